@@ -57,6 +57,7 @@ public final class Disk {
         switch (verb) {
             case "lose" -> {
                 cuts++;
+                moments.cancel();
                 load();
                 dark = false;
                 notifyAll();

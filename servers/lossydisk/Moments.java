@@ -26,6 +26,9 @@ final class Moments {
         wanted = moment.substring(moment.indexOf(':') + 1);
     }
 
+    /** The power has gone before the moment came: the next start must not meet it. */
+    void cancel() { wanted = ""; }
+
     /** Counts it, and says whether the power is to be cut there. */
     boolean isWanted(String kind, String path) {
         String what = kind + ":" + pattern(path);

@@ -4,12 +4,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.*;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -152,6 +154,14 @@ class DiskTest {
         assertThat(assertThrows(ExecutionException.class, server::get).getCause(), hasToString(containsString("errno 5")));
         assertThat(disk.list("/").keySet(), contains(there.substring(1)));
         assertThat(disk.command("moments", 0), is("rename:/log.#:2 fsync:/:1"));
+    }
+
+    @Test void aMomentThatDidNotComeBeforeTheLossDoesNotComeAfterIt(@TempDir Path folder) throws Exception {
+        var disk = new Disk(folder);
+        disk.cutAt("before:fsync:/:1");
+        disk.command("lose", 0);
+        assertTimeoutPreemptively(Duration.ofSeconds(20), () -> disk.fsync("/", Optional.empty()));
+        assertThat(disk.command("dark", 0), is("false"));
     }
 
     @Test void whatIsNewStaysItsOwners(@TempDir Path folder) throws IOException {
