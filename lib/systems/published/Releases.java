@@ -35,25 +35,23 @@ public record Releases(String affected, String fixed) {
     /** For a bug that shows each time. */
     public void judge(Case c, Steps steps) { judge(c, 1, steps); }
 
-    /** @param tries after which the affected release proves nothing; the fixed one gets as many as the affected one took, and at least two */
+    /** @param tries for the affected release; the fixed one gets as many as that took, by chance at least two */
     public void judge(Case c, int tries, Steps steps) {
         int[] taken = {0};
         c.step(affected + " shows the bug", () -> taken[0] = shows(c, tries, steps));
         c.step(fixed + " does not", () -> {
-            for (int i = 0; i < Math.max(2, taken[0]); i++) c.check("fixed.shows-nothing", steps.on(new Run(fixed, taken[0] + 1 + i)), is(Optional.empty()));
+            for (int i = 0; i < Math.clamp(tries, 1, Math.max(2, taken[0])); i++)
+                c.check("fixed.shows-nothing", steps.on(new Run(fixed, taken[0] + 1 + i)), is(Optional.empty()));
         });
     }
 
-    /** What the checks at the end of a cluster find here is the bug, and no finding of the case. */
-    private Optional<String> apart(Case c, Steps steps, Run run) {
-        var seen = new FutureTask<>(() -> steps.on(run));
-        c.rehearse(seen::run);
-        return Together.result(seen);
-    }
-
+    /** Rehearses: what the checks at the end of a cluster find here is the bug, and no finding of the case. */
     private int shows(Case c, int tries, Steps steps) {
         for (int i = 1; i <= tries; i++) {
-            Optional<String> seen = apart(c, steps, new Run(affected, i));
+            var run = new Run(affected, i);
+            var attempt = new FutureTask<>(() -> steps.on(run));
+            c.rehearse(attempt::run);
+            Optional<String> seen = Together.result(attempt);
             if (seen.isEmpty()) continue;
             c.note(affected + (tries == 1 ? "" : ", try " + i) + ": " + seen.get());
             return i;

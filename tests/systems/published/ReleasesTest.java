@@ -36,6 +36,14 @@ class ReleasesTest {
         assertThat(ran, is(List.of("1.0", "1.0", "1.0", "1.1", "1.1", "1.1")));
     }
 
+    @Test void aBugThatShowsEachTimeIsTriedOnceOnEachRelease() {
+        TestCase.run(temp, c -> new Releases("1.0", "1.1").judge(c, run -> {
+            ran.add(run.release());
+            return LOST.filter(_ -> run.release().equals("1.0"));
+        }));
+        assertThat(ran, is(List.of("1.0", "1.1")));
+    }
+
     @Test void aBugThatIsStillThereFails() { assertThat(verdict(release -> LOST), is(Verdict.FAIL)); }
 
     @Test void oneThatDoesNotShowProvesNothing() {
