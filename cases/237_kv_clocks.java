@@ -33,8 +33,8 @@ class KvClocks {
     private static final Duration FAR = Duration.ofHours(2);
     private static final int KEYS = 20;
     private static final int JUMPS = 2;
-    /** futex(2) on x86-64: FUTEX_WAIT_BITSET with FUTEX_CLOCK_REALTIME and a deadline. */
-    private static final Pattern TIMED_WAIT = Pattern.compile("202 \\S+ 0x1[08]9 \\S+ 0x[^0]");
+    /** futex(2) on x86-64 or Arm: FUTEX_WAIT_BITSET with FUTEX_CLOCK_REALTIME and a deadline. */
+    private static final Pattern TIMED_WAIT = Pattern.compile("(202|98) \\S+ 0x1[08]9 \\S+ 0x[^0]");
     /** Allocators and storage libraries may have a few such waits, on which no request depends. */
     private static final int BACKGROUND_THREADS = 10;
     private final Case c;

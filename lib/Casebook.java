@@ -24,7 +24,7 @@
 //SOURCES shell/*.java
 //SOURCES install/*.java
 //FILES META-INF/jbang-integration.list=kit/jbang-integration.list
-//FILES cluster/clock-x86-64.txt=cluster/clock-x86-64.txt
+//FILES cluster/clock-amd64.txt=cluster/clock-amd64.txt cluster/clock-aarch64.txt=cluster/clock-aarch64.txt
 //FILES history/TraceReplay.tla=history/TraceReplay.tla
 //FILES history/pictures.css=history/pictures.css
 //FILES report/report.css=report/report.css

@@ -2,20 +2,19 @@ package cluster;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import kit.Skipped;
 import kit.TextFile;
 
-/**
- * The machine code of {@code clock-x86-64.txt}, and its place in the vDSO of this machine, which is the same for every
- * process.
- */
+/** The machine code of {@code clock-PROCESSOR.txt}, and its place in the vDSO, which is the same for every process. */
 final class ClockCode {
-    private static final String LISTING = "clock-x86-64.txt";
-    private static final int JUMP_BYTES = 5;
+    private static final String PROCESSOR = System.getProperty("os.arch");
+    private static final boolean ARM = PROCESSOR.equals("aarch64");
     final byte[] bytes;
     private final Map<String, Integer> labels = new HashMap<>();
     final int place;
@@ -23,27 +22,29 @@ final class ClockCode {
     final Map<Integer, byte[][]> entries = new TreeMap<>();
 
     ClockCode() throws IOException {
-        if (!System.getProperty("os.name").equals("Linux") || !System.getProperty("os.arch").equals("amd64"))
-            throw new Skipped("a node has a clock of its own on Linux on x86-64 only, and this is "
-                + System.getProperty("os.name") + " on " + System.getProperty("os.arch"));
+        if (!System.getProperty("os.name").equals("Linux") || !(ARM || PROCESSOR.equals("amd64")))
+            throw new Skipped("a node has a clock of its own on Linux on x86-64 and 64-bit Arm only, and this is "
+                + System.getProperty("os.name") + " on " + PROCESSOR);
         bytes = assembled();
         ByteBuffer image = new Vdso(ProcessHandle.current().pid()).image();
         place = image.capacity() - bytes.length & -Long.BYTES;
-        for (int at = place; at < image.capacity(); at++)
-            if (image.get(at) != 0) throw new Skipped("the vDSO of this kernel has no room for another clock");
-        for (String name : new String[] {"clock_gettime", "gettimeofday", "time"}) {
-            int at = Vdso.function(image, "__vdso_" + name);
-            byte[] original = new byte[JUMP_BYTES];
-            image.get(at, original);
-            byte[] jump = new byte[JUMP_BYTES];
-            Vdso.little(jump).put((byte) 0xe9).putInt(at(name) - at - JUMP_BYTES);
-            entries.put(at, new byte[][] {original, jump});
+        if (place < Vdso.used(image)) throw new Skipped("the vDSO of this kernel has no room for another clock");
+        for (String name : Stream.of("clock_gettime", "gettimeofday", "time").filter(labels::containsKey).toList()) {
+            int at = Vdso.function(image, (ARM ? "__kernel_" : "__vdso_") + name);
+            byte[] jump = jump(at(name) - at);
+            entries.put(at, new byte[][] {Arrays.copyOfRange(image.array(), at, at + jump.length), jump});
         }
+    }
+
+    /** x86-64: jmp. Arm: "bti c", where a guarded page lets calls land, and b, which counts words. */
+    private static byte[] jump(int bytes) {
+        if (!ARM) return Vdso.little(new byte[5]).put((byte) 0xe9).putInt(bytes - 5).array();
+        return Vdso.little(new byte[8]).putInt(0xd503245f).putInt(0x14000000 | (bytes - 4) / 4).array();
     }
 
     private byte[] assembled() {
         var code = new StringBuilder();
-        for (String line : TextFile.beside(ClockCode.class, LISTING).split("\n")) {
+        for (String line : TextFile.beside(ClockCode.class, "clock-" + PROCESSOR + ".txt").split("\n")) {
             if (line.startsWith("#")) continue;
             String[] columns = line.split("\\| ", 2);
             if (columns[1].matches("[a-z_]+:.*")) labels.put(columns[1].replaceAll(":.*", ""), code.length() / 2);

@@ -19,7 +19,6 @@ import kit.Unchecked;
  * stays as it is.
  */
 record ProcessClock(ProcessHandle process, ClockCode code, Vdso library) {
-    private static final String NAP = "35";
     private static final int SET_BYTES = 3 * Long.BYTES;
     private static final int LOOK_MS = 1;
     private static final int MOST_LOOKS = 2000;
@@ -112,7 +111,7 @@ record ProcessClock(ProcessHandle process, ClockCode code, Vdso library) {
      */
     Optional<long[]> reading() {
         String nap = "0x" + Long.toHexString(library.start + code.at("nap"));
-        return tasks().stream().filter(t -> t[0].equals(NAP) && t[1].equals(nap)).findFirst()
+        return tasks().stream().filter(t -> t.length > 4 && t[1].equals(nap)).findFirst()
             .map(t -> new long[] {Long.decode(t[3]), Long.decode(t[4])});
     }
 

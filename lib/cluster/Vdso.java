@@ -51,12 +51,13 @@ final class Vdso {
         }
     }
 
-    /** All of it, with what is unused at the end of its last page. */
+    /** All of it, up to the end of its last page. */
     ByteBuffer image() throws IOException {
-        ByteBuffer head = little(read(0, PAGE));
-        int pages = Math.ceilDiv((int) head.getLong(header(head, LOADED) + 40), PAGE);
-        return little(read(0, pages * PAGE));
+        return little(read(0, Math.ceilDiv(used(little(read(0, PAGE))), PAGE) * PAGE));
     }
+
+    /** How many bytes a program uses. Behind them stand zeros, or tables that only a debugger reads. */
+    static int used(ByteBuffer image) { return (int) image.getLong(header(image, LOADED) + 40); }
 
     private static int header(ByteBuffer image, int type) {
         int at = (int) image.getLong(32);
@@ -83,8 +84,6 @@ final class Vdso {
     private static String text(ByteBuffer image, int from) {
         int to = from;
         while (image.get(to) != 0) to++;
-        byte[] name = new byte[to - from];
-        image.get(from, name);
-        return new String(name, StandardCharsets.US_ASCII);
+        return new String(image.array(), from, to - from, StandardCharsets.US_ASCII);
     }
 }
