@@ -40,6 +40,7 @@ public final class PacketFilter implements Carrier {
     private final Map<Link, Collection<Impairment>> impaired = new HashMap<>();
     private final Set<Shaping> shaped = ConcurrentHashMap.newKeySet();
     private final Map<String, Set<String>> ports = new ConcurrentHashMap<>();
+    private final Map<Link, String> classes = new ConcurrentHashMap<>();
     private final Links links;
 
     private PacketFilter(Links links, List<? extends HostedNode> all) {
@@ -59,7 +60,7 @@ public final class PacketFilter implements Carrier {
         return Links.carriedBy(c, links -> new PacketFilter(links, all), wanted);
     }
 
-    private static void requireFit(HostedNode node) {
+    static void requireFit(HostedNode node) {
         node.plan.requireSize();
         if (!node.ip.matches("[\\d.]+") || (node.peerPorts().isEmpty() && node.namespace().isEmpty()))
             throw new Skipped("a cut needs an IPv4 network or peer ports that " + node + " has for itself");
@@ -115,16 +116,18 @@ public final class PacketFilter implements Carrier {
     }
 
     private void shape(HostedNode node) {
-        shaped.stream().filter(s -> s.node().equals(node)).forEach(s -> node.host.run(s.removal()));
+        shaped.stream().filter(s -> s.node().equals(node) && shaped.remove(s)).forEach(s -> node.host.run(s.removal()));
         Map<Link, Shaping> slow = new HashMap<>();
         for (Link link : impaired.keySet())
             if (verdict(link).equals(SLOW)) peerOf("" + node.number, link).ifPresent(peer -> {
-                slow.put(link, Shaping.of(node, peer));
+                slow.put(link, Shaping.of(node, peer, classOf(link)));
                 impaired.get(link).forEach(slow.get(link)::requireFit);
             });
         shaped.addAll(slow.values());
         slow.forEach((link, shaping) -> shaping.add(link, impaired.get(link)));
     }
+
+    private String classOf(Link link) { return classes.computeIfAbsent(link, _ -> Shaping.newId()); }
 
     /** The other end of a link; empty if this node is at neither. */
     private Optional<HostedNode> peerOf(String id, Link link) {
@@ -141,12 +144,11 @@ public final class PacketFilter implements Carrier {
     private String rules(String id) {
         StringBuilder input = new StringBuilder(), output = new StringBuilder();
         for (Link link : impaired.keySet()) peerOf(id, link).ifPresent(peer -> {
-            String priority = '"' + Shaping.classOf(link) + '"';
             boolean listens = link.to().equals(id);
             String match = "ip %s " + peer.ip + " meta l4proto { tcp, udp } th %s { "
                 + String.join(", ", ports.get(link.to())) + " } %s; ";
             if (verdict(link).equals(SLOW)) output.append(
-                match.formatted("daddr", listens ? "sport" : "dport", "meta priority set " + priority));
+                match.formatted("daddr", listens ? "sport" : "dport", "meta priority set \"" + classOf(link) + "\""));
             else if (listens) input.append(
                 match.formatted("saddr", "dport", "counter " + verdict(link) + " comment " + link));
             else input.append(match.formatted("saddr", "sport", verdict(link)));
@@ -172,7 +174,7 @@ public final class PacketFilter implements Carrier {
     private String deviation(Link link, Long packets) {
         if (!impaired.containsKey(link)) return packets == null ? null : link + ": its rule is still there";
         if (verdict(link).equals(SLOW))
-            return Shaping.of(nodes.get(link.from()), nodes.get(link.to())).carries(link) ? null
+            return Shaping.of(nodes.get(link.from()), nodes.get(link.to()), classOf(link)).carries() ? null
                 : link + ": its class has carried no packet";
         if (packets == null) return link + ": its rule is gone";
         return packets == 0 ? link + ": its rule has counted no packet" : null;

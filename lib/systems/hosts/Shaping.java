@@ -1,6 +1,7 @@
 package systems.hosts;
 
 import java.util.Collection;
+import java.util.Random;
 import kit.ChildProcess.Said;
 import kit.Skipped;
 import links.Impairment;
@@ -8,21 +9,22 @@ import links.Link;
 
 /**
  * Slows links down by tc. Each slowed link has a class of its own, into which the packet filter sorts its packets; all
- * other packets pass by. A device with queueing rules of its owner is left alone.
+ * other packets pass by. Cases share the root of a device; one with queueing rules of its owner is left alone.
  */
-record Shaping(HostedNode node, String device) {
+record Shaping(HostedNode node, String device, String id) {
     private static final String HANDLE = "ca5e:";
     private static final int UNLIMITED_KBPS = 1_000_000;
 
-    /** The shaping of the device by which a node reaches a peer. */
-    static Shaping of(HostedNode node, HostedNode peer) {
+    /** The class with this id on the device by which a node reaches a peer. */
+    static Shaping of(HostedNode node, HostedNode peer, String id) {
         String route = node.host.run(node.inNetwork() + "ip -o route get " + peer.ip);
-        return new Shaping(node, route.replaceFirst("(?s).* dev (\\S+).*", "$1"));
+        return new Shaping(node, route.replaceFirst("(?s).* dev (\\S+).*", "$1"), id);
     }
 
-    static String classOf(Link link) {
-        return HANDLE + "%x%02x".formatted(Integer.parseInt(link.from()), Integer.parseInt(link.to()));
-    }
+    static String newId() { return HANDLE + Integer.toHexString(new Random().nextInt(1, 1 << 16)); }
+
+    /** Keeps another case from removing the root between the commands of a script. */
+    private static String alone(String script) { return "(flock 9; " + script + ") 9< /"; }
 
     private String tc(String verb) { return node.inNetwork() + "tc " + verb + " dev " + device + " "; }
 
@@ -32,13 +34,14 @@ record Shaping(HostedNode node, String device) {
         Said tried = node.host.attempt("$AS_ROOT unshare -n tc qdisc add dev lo root " + kind);
         if (tried.exitCode() != 0)
             throw new Skipped("a slow link needs tc with " + kind + " on " + node.host + ": " + tried.text());
-        if (!node.host.run(tc("qdisc show") + "root").matches("(?s)qdisc \\S+ 0:.*"))
+        if (!node.host.run(tc("qdisc show") + "root").matches("(?s)qdisc \\S+ (0:|" + HANDLE + ").*"))
             throw new Skipped(device + " of " + node + " has queueing rules, which a slow link would replace");
     }
 
-    /** The script that removes all classes. */
+    /** The script that removes the class, and the root with the last one. */
     String removal() {
-        return "! " + tc("qdisc show") + "| grep -q " + HANDLE + " || " + tc("qdisc del") + "root";
+        return alone(tc("class del") + "classid " + id + "; ! " + tc("qdisc show") + "| grep -q " + HANDLE + " || "
+            + tc("class show") + "| grep -q 'htb " + HANDLE + "' || " + tc("qdisc del") + "root");
     }
 
     /** Adds the class of a link. Its rate holds in both directions, its delay for what the opening side sends. */
@@ -51,15 +54,14 @@ record Shaping(HostedNode node, String device) {
                 jitter += more;
             }
         }
-        node.host.onUndo(tc("qdisc"), removal());
-        node.host.run(tc("qdisc add") + "root handle " + HANDLE + " htb; "
-            + tc("class add") + "parent " + HANDLE + " classid " + classOf(link) + " htb rate " + rate + "kbps");
-        if (delay > 0)
-            node.host.run(tc("qdisc add") + "parent %s netem delay %dms %dms".formatted(classOf(link), delay, jitter));
+        node.host.onUndo(tc("class") + id, removal());
+        node.host.run(alone(tc("qdisc add") + "root handle " + HANDLE + " htb; "
+            + tc("class add") + "parent " + HANDLE + " classid " + id + " htb rate " + rate + "kbps"));
+        if (delay > 0) node.host.run(tc("qdisc add") + "parent %s netem delay %dms %dms".formatted(id, delay, jitter));
     }
 
-    /** Whether the class of a link has sent or holds a packet. */
-    boolean carries(Link link) {
-        return node.host.run(tc("-s class show") + "classid " + classOf(link)).matches("(?s).*(Sent|backlog) [1-9].*");
+    /** Whether the class has sent or holds a packet. */
+    boolean carries() {
+        return node.host.run(tc("-s class show") + "classid " + id).matches("(?s).*(Sent|backlog) [1-9].*");
     }
 }

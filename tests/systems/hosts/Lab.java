@@ -51,17 +51,20 @@ final class Lab implements AutoCloseable {
         return ChildProcess.run(builder).text().strip();
     }
 
-    private String line(String flags) {
+    private String line(String below, String flags) {
         List<String> options = List.of("-Djava.io.tmpdir=" + folder);
         return Host.script(SyntheticRepository.line(options, "runner.RunAllProcess", "299_faults.java", "--driver",
-            folder + "/EtcdByJson.java")) + " " + flags;
+            "" + folder.resolve(below).resolve("EtcdByJson.java"))) + " " + flags;
     }
 
-    String run(String flags) throws IOException { return sh(line(flags)); }
+    String run(String flags) throws IOException { return run("", flags); }
+
+    /** A run with the driver in a folder below, so that it ignores the file "hold". */
+    String run(String below, String flags) throws IOException { return sh(line(below, flags)); }
 
     /** Begins a run that writes to the file "out", and returns while node 1 is cut off and node 2 is paused. */
     void hold(String flags) throws IOException {
-        sh("rm -f broken; touch hold; setsid " + line(flags) + " > out 2>&1 & echo $! > run");
+        sh("rm -f broken; touch hold; setsid " + line("", flags) + " > out 2>&1 & echo $! > run");
         await("ls broken || cat out", anyOf(is("broken"), containsString("report.html")), LIMIT);
         assertThat(sh("ls broken || cat out"), is("broken"));
     }

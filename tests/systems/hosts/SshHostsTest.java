@@ -27,9 +27,15 @@ class SshHostsTest {
         }
     }
 
-    @Test void aRunThatIsKilledInAPartitionLeavesNothing() throws IOException {
+    @Test void aSecondRunLeavesTheFaultsOfTheFirstAndAKilledOneLeavesNothing() throws IOException {
         try (var lab = new Lab(folder)) {
             lab.hold(ON);
+            String classes = "tc -n h3 class show dev eth0";
+            String first = lab.sh(classes);
+            assertThat(first, containsString("htb"));
+            lab.sh("mkdir second; cp EtcdByJson.java second");
+            assertThat(lab.run("second", ON), containsString("1 PASS in"));
+            assertThat(lab.sh(classes), is(first));
             assertThat(lab.sh(LEFT), allOf(containsString("table inet casebook-"), containsString("etcd")));
             lab.killRun();
             lab.await(LEFT, is(""), BOUND);
@@ -52,6 +58,15 @@ class SshHostsTest {
             assertThat(lab.run(ON + " --binary foreign"), containsString("foreign is no program for h1: build it for"));
             assertThat(lab.run("--on ssh:h1,h2,h3:23 --yes"),
                 allOf(containsString("Connection refused"), containsString("has to log in without a question")));
+            assertThat(lab.sh(LEFT), is(""));
+        }
+    }
+
+    @Test void missingRightsAreToldBeforeAFileIsCopied() throws IOException {
+        try (var lab = new Lab(folder)) {
+            lab.sh("for program in /usr/sbin/nft $(command -v tar); do" // a copy would fail, too
+                + " nsenter -m -t $(ip netns pids h2) mount --bind /bin/false $program; done");
+            assertThat(lab.run(ON), containsString("a cut needs nft, ss and bash on h2, and root or sudo"));
             assertThat(lab.sh(LEFT), is(""));
         }
     }
