@@ -54,4 +54,28 @@ class ContainersTest {
             lab.sh("kubectl delete statefulset kv --cascade=foreground");
         }
     }
+
+    @Test void theComposeFileOfTheManualWorks() throws IOException {
+        try (var lab = new Lab(folder, "podman", "runc", "busybox", "docker-compose", "/usr/lib/podman/aardvark-dns")) {
+            assertThat(lab.sh("sh \"$FILES/engines.sh\" compose_of_the_manual"), endsWith("ready"));
+            assertThat(lab.run("--on compose:$CASEBOOK_HOME/docs/examples/compose.yaml"), containsString("1 PASS in"));
+        }
+    }
+
+    @Test void theStatefulSetOfTheManualWorksAndIsMendedWhenTheConnectionFallsSilent() throws IOException {
+        String on = "--on kubernetes:statefulset/kv --yes";
+        try (var lab = new Lab(folder, "podman", "busybox", "containerd", "kubelet", "kube-scheduler", "coredns",
+            "/usr/lib/cni/bridge")) {
+            assertThat(lab.sh("sh \"$FILES/engines.sh\" kubernetes_of_the_manual"), endsWith("ready"));
+            assertThat(lab.run(on), containsString("1 PASS in"));
+
+            lab.hold(on);
+            assertThat(lab.sh(BROKEN), allOf(containsString("table inet casebook-"), containsString("stopped")));
+            lab.sh("nft 'add table inet lab; add chain inet lab out { type filter hook output priority 0; };"
+                + " add rule inet lab out tcp dport 10250 drop'"); // to the kubelet, which carries kubectl exec
+            lab.await(BROKEN, is(""), BOUND);
+            lab.killRun();
+            lab.sh("nft delete table inet lab; kubectl delete statefulset kv --cascade=foreground");
+        }
+    }
 }

@@ -1,5 +1,6 @@
 #!/bin/sh
 # engines.sh compose|kubernetes: an engine inside the namespaces of lab.sh, with a description of three etcd nodes.
+# With _of_the_manual behind the word, the description is that of docs/examples.
 # The image holds a static busybox, and containers borrow /usr of this machine. The file env gets the variables.
 set -eu
 [ -e /run/netns/h1 ] # never outside the lab
@@ -74,7 +75,7 @@ machine() {
   done
   serve kubelet --kubeconfig kubeconfig --hostname-override lab --node-ip 10.77.0.254 --fail-swap-on=false \
     --cgroups-per-qos=false --enforce-node-allocatable= --feature-gates KubeletInUserNamespace=true \
-    --volume-plugin-dir /run/flex
+    --cluster-dns 10.77.0.254 --cluster-domain cluster.local --volume-plugin-dir /run/flex
   soon kubectl wait node lab --for condition=Ready
 }
 
@@ -105,6 +106,49 @@ spec:
           ports: [{name: client, containerPort: 2379}]
           volumeMounts: [{name: usr, mountPath: /usr, readOnly: true}, {name: data, mountPath: /data}]
 END
+  kubectl rollout status statefulset kv --timeout 3m
+}
+
+# The image of the manual's examples: etcd behind the command line of its store.
+mystore() {
+  cat > /run/image/bin/mystore <<'END'
+#!/bin/sh
+id=$2 data=$4 listen=$6 all= n=0
+for peer in $(echo "$8" | busybox tr , ' '); do
+  n=$((n + 1)) all="$all,$n=http://$peer"
+  if [ $n = "$id" ]; then own=$peer; fi
+done
+exec etcd --name "$id" --data-dir "$data" --pre-vote --initial-cluster "${all#,}" --listen-peer-urls http://0.0.0.0:7001 \
+  --initial-advertise-peer-urls "http://$own" --listen-client-urls "http://0.0.0.0$listen" --advertise-client-urls "http://127.0.0.1$listen"
+END
+  chmod +x /run/image/bin/mystore
+  rm /run/image/lib /run/image/lib64
+  cp /usr/bin/etcd /run/image/bin
+  ldd /usr/bin/etcd | grep -o '/[^ ]*' | xargs cp --parents -t /run/image
+  tar -cC /run/image . | podman import -q -c 'ENTRYPOINT ["/bin/mystore"]' - localhost/mystore:1
+}
+
+compose_of_the_manual() {
+  mystore
+  compose
+}
+
+kubernetes_of_the_manual() {
+  mystore
+  control_plane
+  machine
+  podman save localhost/mystore:1 | ctr -n k8s.io images import -
+  serve kube-scheduler --kubeconfig kubeconfig --leader-elect=false
+  printf '%s\n' '. {' 'bind 10.77.0.254' 'kubernetes cluster.local {' 'kubeconfig kubeconfig lab' '}' '}' > Corefile
+  serve coredns
+  for i in 1 2 3; do kubectl apply -f - <<END
+apiVersion: v1
+kind: PersistentVolume
+metadata: {name: v$i}
+spec: {capacity: {storage: 100Mi}, accessModes: [ReadWriteOnce], hostPath: {path: /var/lib/v$i}}
+END
+  done
+  kubectl apply -f "$CASEBOOK_HOME/docs/examples/statefulset.yaml"
   kubectl rollout status statefulset kv --timeout 3m
 }
 
