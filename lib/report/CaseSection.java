@@ -214,7 +214,6 @@ final class CaseSection {
     }
 
     private void checks() {
-        if (result.checks().isEmpty()) return;
         long notable = result.checks().stream().filter(c -> NOTABLE.contains(c.verdict())).count();
         long held = result.checks().size() - notable;
         if (held == 0) return;
@@ -242,7 +241,7 @@ final class CaseSection {
             }
             boolean anchor = !l.failedCheck().isEmpty() && anchored.add(l.failedCheck());
             int colour = l.source().equals(LogExcerpt.CASE) ? 0 : 1 + sources.indexOf(l.source()) % 6;
-            add("<p" + (anchor ? " id=\"" + html(logId(l.failedCheck())) + "\"" : "") + (l.failedCheck().isEmpty() ? "" : " class=\"failed\"") + " data-t=\"" + l.atMs() + "\"><time>" + Timeline.seconds(l.atMs())
+            add("<p" + (anchor ? " id=\"" + html(logId(l.failedCheck())) + "\"" : "") + (l.failedCheck().isEmpty() ? "" : " class=\"failed\"") + " data-t=\"" + l.atMs() + "\"><time>" + l.time(result.durationMs())
                 + "</time><b class=\"s" + colour + "\">" + html(l.source()) + "</b><span>" + html(l.text()) + "</span></p>");
         }
         add("</div>");

@@ -39,7 +39,10 @@ record LogExcerpt(List<Line> lines, List<Path> files) {
      * @param failedCheck its id where the line tells of one, else empty
      * @param source {@link #CASE}, or the name of a node's log; empty for a note about lines left out
      */
-    record Line(long atMs, String source, String text, String failedCheck) {}
+    record Line(long atMs, String source, String text, String failedCheck) {
+        /** Its time in seconds; a dash for a log without times, which stands at the end of the case. */
+        String time(long endMs) { return atMs == endMs && !source.equals(CASE) ? "–" : Timeline.seconds(atMs); }
+    }
 
     /** @param budgetChars no more than so many in all, however long the lines */
     static LogExcerpt of(CaseOutcome o, int budgetChars) {

@@ -106,7 +106,7 @@ final class SummaryMarkdown {
             .limit(CHECKS_SHOWN).map(Timeline::told).map(Shown::line).toList().reversed()));
         var log = LogExcerpt.of(o, Integer.MAX_VALUE).leadingTo(atMs, r.durationMs(), LINES_PER_LOG);
         block.append(titled("Logs before it",
-            log.stream().map(l -> Timeline.seconds(l.atMs()) + " " + l.source() + "  " + l.text()).toList()));
+            log.stream().map(l -> l.time(r.durationMs()) + " " + l.source() + "  " + l.text()).toList()));
         if (failed.size() > 1) block.append("\nAfter that:\n").append(fenced(failed.stream().skip(1).limit(CHECKS_SHOWN - 1).map(check -> "FAIL " + Shown.quote(FailureText.folded(check))).collect(joining("\n"))));
         if (failed.size() > CHECKS_SHOWN) block.append("\n… and ").append(failed.size() - CHECKS_SHOWN).append(" more failed checks\n");
         return block.append("\nRun it again:\n").append(fenced(o.againWithReports())).toString();

@@ -1,10 +1,7 @@
 package report;
 
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.stream.Stream;
 import kit.FailureText;
 import kit.Result;
@@ -34,7 +31,7 @@ final class Timeline {
     private final long endMs;
     private final long spanMs;
     private final StringBuilder svg = new StringBuilder();
-    private final List<String> labels = new ArrayList<>();
+    private final StringBuilder names = new StringBuilder();
     private int y = AXIS_PX;
 
     private Timeline(Result result) {
@@ -60,25 +57,22 @@ final class Timeline {
     private String draw() {
         row("steps", this::steps);
         row("checks", this::checks);
-        Map<String, List<FaultResult>> own = new LinkedHashMap<>();
-        for (FaultResult f : result.faults()) if (nodeOf(f) == null) own.computeIfAbsent(f.target(), k -> new ArrayList<>()).add(f);
         for (NodeResult n : result.nodes()) row(n.id(), () -> node(n));
-        own.forEach((target, faults) -> row(target, () -> faults.forEach(this::fault)));
-        String axis = axis();
-        var names = new StringBuilder();
-        labels.forEach(l -> names.append("<span title=\"").append(Shown.html(l)).append("\">").append(Shown.html(l)).append("</span>"));
+        List<FaultResult> own = result.faults().stream().filter(f -> nodeOf(f) == null).toList();
+        for (String target : own.stream().map(FaultResult::target).distinct().toList())
+            row(target, () -> own.stream().filter(f -> f.target().equals(target)).forEach(this::fault));
         return """
             <div class="timeline" data-start="%d" data-span="%d"><div class="names">%s</div><div class="plot"><svg width="100%%" height="%d" role="img" aria-label="Timeline of the case">
             %s%s<rect class="chosen" height="100%%"/>
             <g class="cursor"><line y1="0" y2="%d"/><text y="12"></text></g></svg></div></div>
             <p class="legend"><button type="button" class="span">Drag over the timeline to filter the logs</button>
-            %s</p>""".formatted(startMs, spanMs, names, y, axis, svg, y,
+            %s</p>""".formatted(startMs, spanMs, names, y, axis(), svg, y,
             result.nodes().isEmpty() && result.faults().isEmpty() ? "" : LEGEND);
     }
 
     private void row(String label, Runnable content) {
-        if (labels.size() == ROWS) return;
-        labels.add(label);
+        if (y == AXIS_PX + ROWS * ROW_PX) return;
+        names.append("<span title=\"%1$s\">%1$s</span>".formatted(Shown.html(label)));
         svg.append("<line class=\"rule\" x1=\"0\" x2=\"100%\" y1=\"").append(y).append("\" y2=\"").append(y).append("\"/>");
         content.run();
         y += ROW_PX;

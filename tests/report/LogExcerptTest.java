@@ -11,6 +11,7 @@ import static org.hamcrest.Matchers.is;
 import static org.hamcrest.Matchers.lessThan;
 
 import cluster.Node;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -95,5 +96,12 @@ class LogExcerptTest {
         var lines = LogExcerpt.of(run.cases().getFirst(), 100_000).leadingTo(4200, 8000, 2);
         assertThat(lines.stream().map(l -> l.source() + " " + l.atMs()).toList(),
             contains("case 4180", "case 4190", "n1 4190", "n1 4200"));
+    }
+
+    @Test void aLogWithoutTimesIsGivenNone() throws Exception {
+        var o = new SampleRun(temp).add("001_x", Verdict.FAIL, "x").logs(1, "y").run().cases().getFirst();
+        Files.writeString(o.folder().resolve("nodes/n1.log"), "listening\n");
+        var lines = LogExcerpt.of(o, 1000).lines().stream().filter(l -> l.source().equals("n1"));
+        assertThat(lines.map(l -> l.time(o.result().durationMs()) + l.text()).toList(), contains("–listening"));
     }
 }
