@@ -10,6 +10,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 import kit.FailureText;
+import kit.Few;
 import kit.Header;
 import kit.Ink;
 import kit.Ledger;
@@ -124,7 +125,9 @@ record ConsoleReport(PrintStream out, Ink ink, StatusLine status, Repository rep
         if (result.tooFew()) return List.of("FAILED: " + result.judged() + " cases were judged, and --min asks for " + result.minimum() + ".");
         if (result.count(Verdict.SKIP) == result.cases().size()) return List.of("Every selected case was skipped: nothing was judged.");
         Stream<String> flaky = result.flaky().stream().map(o -> "- " + o.label());
-        Stream<String> passed = Stream.of("All integration cases passed.");
+        var skipped = result.cases().stream().filter(o -> o.verdict() == Verdict.SKIP).map(o -> o.file().id()).toList();
+        Stream<String> passed = Stream.of("Skipped, so not judged: " + String.join(", ", Few.of(skipped)),
+            "All integration cases passed.").skip(skipped.isEmpty() ? 1 : 0);
         return result.flaky().isEmpty() ? passed.toList() : Stream.of(Stream.of("FLAKY cases:"), flaky, passed).flatMap(lines -> lines).toList();
     }
 }
