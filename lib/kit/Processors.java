@@ -14,8 +14,8 @@ public final class Processors {
     private static final long PERIOD_NANOS = Duration.ofSeconds(1).toNanos();
     /** An election or a time-out of this age may still be what a check sees. */
     private static final int PERIODS_KEPT = 120;
-    /** Less work in a period says nothing. */
-    private static final double LEAST_RUN = 0.005;
+    /** Share of a period. Threads that wait less in all miss no time-out by that, however little they ran. */
+    private static final double LEAST_WAIT = 0.25;
     /** Load that a processor bears, where the system tells nothing of threads. */
     private static final int BEARABLE_LOAD = 4;
     /** Beside its own servers and clients, a machine with few processors is this slow anyhow. */
@@ -75,7 +75,7 @@ public final class Processors {
     static double slowdown(Spent spent, double nanos, int processors) {
         double had = spent.ranNanos() / nanos;
         double wanted = had + spent.waitedNanos() / nanos;
-        return had < LEAST_RUN ? 1 : Math.min(wanted, Math.max(had, processors)) / had;
+        return wanted - had < LEAST_WAIT ? 1 : Math.min(wanted, Math.max(had, processors)) / Math.max(had, 0.001);
     }
 
     private static double byLoad() {
