@@ -25,6 +25,7 @@ final class Defects {
         new Planted("changes-old", "16, 17", "each fifth change carries the first value", "put",
             call -> call.isEvery(5) ? call.passOnWith(1, "1") : call.passOn()),
         new Planted("extra-permits", "18", "a semaphore has nine permits", "tryAcquire", call -> call.passOnWith(1, 9)),
+        new Planted("no-permits", "18", "no permit is granted", "tryAcquire", _ -> false),
         new Planted("barrier-early", "19", "a barrier waits for one party", "arrive", call -> call.passOnWith(1, 1)),
         new Planted("barrier-stuck", "19", "a barrier waits for nine parties", "arrive", call -> call.passOnWith(1, 9)),
         new Planted("ids-repeat", "20", "ids begin again after five", "nextId", call -> call.number() % 5L));

@@ -5,7 +5,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.apache.iggy.partition.Partition;
 import org.apache.kafka.common.Node;
 import systems.log.KafkaAdmin;
 import systems.log.Topic;

@@ -1,7 +1,6 @@
 package systems.kafka.planted;
 
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
@@ -42,7 +41,10 @@ final class FalseProducer extends MockProducer<byte[], byte[]> {
 
     @Override public synchronized Future<RecordMetadata> send(ProducerRecord<byte[], byte[]> record, Callback callback) {
         boolean chosen = ++sent % EVERY == 0;
-        if (planted.contains(Defect.REFUSED) || planted.contains(Defect.REFUSED_IN_NEED) && inNeed.getAsBoolean()) return never(callback);
+        if (planted.contains(Defect.REFUSED) || planted.contains(Defect.REFUSED_IN_NEED) && inNeed.getAsBoolean()) {
+            callback.onCompletion(null, new RecordTooLargeException("planted"));
+            return new CompletableFuture<>();
+        }
         if (planted.contains(Defect.SENDING_PAUSES) && sent == PAUSES_AT) LockSupport.parkNanos(PAUSE.toNanos());
         if (planted.contains(Defect.ACKED_LATE)) return client.send(record, (taken, error) -> later.schedule(() -> callback.onCompletion(taken, error), ACKED_LATE_MS, TimeUnit.MILLISECONDS));
         if (planted.contains(Defect.ACKED_ANYWAY)) return client.send(record, (taken, error) -> {
@@ -58,11 +60,6 @@ final class FalseProducer extends MockProducer<byte[], byte[]> {
         return client.send(planted.contains(Defect.OTHER_BYTES_SENT) ? changed(record) : record, callback);
     }
 
-    private static Future<RecordMetadata> never(Callback callback) {
-        callback.onCompletion(null, new RecordTooLargeException("planted"));
-        return new CompletableFuture<>();
-    }
-
     private Future<RecordMetadata> acked(ProducerRecord<byte[], byte[]> record, Callback callback) {
         callback.onCompletion(new RecordMetadata(new TopicPartition(record.topic(), record.partition()), 1_000_000L + sent, 0, 0, 0, 0), null);
         return new CompletableFuture<>();
@@ -70,7 +67,7 @@ final class FalseProducer extends MockProducer<byte[], byte[]> {
 
     private static ProducerRecord<byte[], byte[]> changed(ProducerRecord<byte[], byte[]> r) {
         if (r.value() == null || r.value().length == 0) return r;
-        byte[] value = Arrays.copyOf(r.value(), r.value().length);
+        byte[] value = r.value().clone();
         value[value.length - 1] ^= 1;
         return new ProducerRecord<>(r.topic(), r.partition(), r.timestamp(), r.key(), value, r.headers());
     }
