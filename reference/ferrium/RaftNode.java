@@ -2,6 +2,7 @@ package ferrium;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.UUID;
@@ -39,6 +40,7 @@ final class RaftNode {
     /** For a defect: whether this process took up a group, and the term that it first saw then. */
     private final boolean restarted;
     private long firstTerm;
+    private volatile long keptTerm;
     private volatile boolean founding;
     /** For a defect. */
     private volatile boolean stuck;
@@ -93,6 +95,17 @@ final class RaftNode {
     ClientId client() { return self; }
 
     long nextCall() { return calls.incrementAndGet(); }
+
+    /** Ratis renames the file with its term and syncs no folder: a term that was told could go with the power (K23). */
+    void keepTerm(long term, RaftServer.Division division) {
+        if (term <= keptTerm) return;
+        try (var folder = FileChannel.open(division.getRaftStorage().getStorageDir().getCurrentDir().toPath())) {
+            folder.force(true);
+            keptTerm = term;
+        } catch (IOException e) {
+            Log.warn("cannot sync the folder of the term: " + e);
+        }
+    }
 
     synchronized long termsBefore(long term) {
         if (restarted && firstTerm == 0) firstTerm = term;

@@ -38,6 +38,7 @@ record View(RaftNode node, Hint hint) {
             leader = leaderId();
             json = head(state(division), division.getInfo().getCurrentTerm(), leader);
         }
+        node.keepTerm(json.path("current_term").asLong(), division);
         var last = division.getRaftLog().getLastEntryTermIndex();
         if (last == null) last = snapshot(division);
         json.put("last_log_index", last == null ? null : last.getIndex());
