@@ -1,9 +1,11 @@
 package kit;
 
 import java.lang.management.ManagementFactory;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.stream.IntStream;
 import kit.ProcessorTime.Spent;
 
 /**
@@ -45,7 +47,8 @@ public final class Processors {
 
     /** Looks once a second until {@link #leave}. */
     static synchronized void watch() {
-        if (watching++ == 0) looking = Thread.ofPlatform().daemon().name("processors").start(Processors::look);
+        if (watching++ > 0) return;
+        looking = Thread.ofPlatform().daemon().name("processors").start(() -> Unchecked.await(Processors::look));
     }
 
     static synchronized void leave() {
@@ -54,25 +57,28 @@ public final class Processors {
         PERIODS.clear();
     }
 
-    private static void look() {
-        long from = System.nanoTime();
-        ProcessorTime before = ProcessorTime.now();
-        try {
-            while (true) {
-                Thread.sleep(Duration.ofNanos(PERIOD_NANOS));
-                long to = System.nanoTime();
-                ProcessorTime now = ProcessorTime.now();
-                keep(now.ranAndWaited().isEmpty() ? byLoad() : slowdown(now.since(before), to - from, COUNT));
-                before = now;
-                from = to;
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+    private static void look() throws InterruptedException {
+        long from = System.nanoTime(), busyBefore = busyNanos();
+        for (ProcessorTime before = ProcessorTime.now(), now; ; before = now) {
+            Thread.sleep(Duration.ofNanos(PERIOD_NANOS));
+            long to = System.nanoTime(), busy = busyNanos();
+            now = ProcessorTime.now();
+            double used = Math.min(COUNT, (double) (busy - busyBefore) / (to - from));
+            keep(now.ranAndWaited().isEmpty() ? byLoad() : slowdown(now.since(before), to - from, used));
+            busyBefore = busy;
+            from = to;
         }
     }
 
-    /** @param spent within this time, on a machine with so many processors */
-    static double slowdown(Spent spent, double nanos, int processors) {
+    /** The time in which processors had any work. Linux tells it in hundredths of a second; 4 and 5 are idle. */
+    private static long busyNanos() {
+        String[] ticks = Unchecked.orElse("", () -> TextFile.of(Path.of("/proc/stat"))).split("\\s+", 10);
+        return IntStream.of(1, 2, 3, 6, 7, 8).filter(i -> i < ticks.length)
+            .mapToLong(i -> Long.parseLong(ticks[i]) * 10_000_000).sum();
+    }
+
+    /** @param processors how many had work in this time: a burst of own threads waits while none is taken by others */
+    static double slowdown(Spent spent, double nanos, double processors) {
         double had = spent.ranNanos() / nanos;
         double wanted = had + spent.waitedNanos() / nanos;
         return wanted - had < LEAST_WAIT ? 1 : Math.min(wanted, Math.max(had, processors)) / Math.max(had, 0.001);

@@ -70,6 +70,7 @@ class StarvedTest {
         assertThat(Processors.slowdown(new Spent(0.5, 1.5), 1, 2), is(4.0));
         assertThat(Processors.slowdown(new Spent(0.1, 0), 1, 2), is(1.0));
         assertThat("a short wait", Processors.slowdown(new Spent(0.01, 0.05), 1, 2), is(1.0));
+        assertThat("a burst of its own", Processors.slowdown(new Spent(0.4, 1.6), 1, 0.4), is(1.0));
         assertThat("idle", Processors.slowdown(new Spent(0.001, 0.1), 1, 2), is(1.0));
     }
 }

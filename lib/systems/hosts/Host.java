@@ -22,6 +22,7 @@ import kit.HostLost;
 import kit.Json;
 import kit.Lifeline;
 import kit.SetupError;
+import kit.TextFile;
 import kit.Typed;
 import kit.Unchecked;
 import kit.UsageError;
@@ -52,7 +53,8 @@ final class Host implements AutoCloseable {
         shell = Unchecked.get(name + " needs " + way.getFirst() + " on the PATH", builder::start);
         input = new PrintStream(shell.getOutputStream(), true, UTF_8);
         Thread.ofPlatform().daemon().start(this::read);
-        input.println("MARK=" + mark + " HOST_LEASE=" + LEASE.toSeconds() + "\n" + prelude());
+        String prelude = TextFile.beside(Host.class, "host.sh").lines().collect(joining("\n"));
+        input.println("MARK=" + mark + " HOST_LEASE=" + LEASE.toSeconds() + "\n" + prelude);
         await();
         if (ended.isDone()) throw new UsageError(name + " gives no shell: " + ended.join().text() + "\n" + remedy);
         Thread.ofPlatform().daemon().start(this::renew);
@@ -65,14 +67,6 @@ final class Host implements AutoCloseable {
 
     /** A name that no other run uses. */
     static String ownName() { return "casebook-" + UUID.randomUUID().toString().substring(0, 8); }
-
-    private static String prelude() {
-        return Unchecked.get(() -> {
-            try (var in = Host.class.getResourceAsStream("host.sh")) {
-                return String.join("\n", new String(in.readAllBytes(), UTF_8).lines().toList());
-            }
-        });
-    }
 
     private void read() {
         var text = new StringBuilder();
