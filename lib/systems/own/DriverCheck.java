@@ -233,6 +233,8 @@ final class DriverCheck {
         var fault = links.impair(links.isolating(Set.of("" + cut)), new Impairment.Refusal());
         String seen;
         try {
+            for (var p = Patience.of(bound); !p.isOver() && !trial.write(leader, "c", request).equals(Trial.DONE); )
+                Unchecked.run(() -> Thread.sleep(BETWEEN)); // the node may have led a part of the data
             writes(trial, leader, "c", " while node " + cut + " is cut off");
             seen = trial.read(cut, request);
         } finally {

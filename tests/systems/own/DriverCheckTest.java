@@ -71,6 +71,11 @@ class DriverCheckTest {
         assertThat(result.reason(), result.verdict(), is(Verdict.PASS));
     }
 
+    @Test void aCutMayCostAWrite() {
+        Result result = check("elects-after-a-cut");
+        assertThat(result.reason(), result.verdict(), is(Verdict.PASS));
+    }
+
     @Test void nodesThatFindEachOtherPastTheLinksHaveNoFaultsOnThem() {
         Result result = check("round-the-links");
         assertThat(result.reason(), result.verdict(), is(Verdict.PASS));

@@ -7,6 +7,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -23,6 +24,7 @@ public final class TinyStore {
     private final Map<Integer, String> peers = new TreeMap<>();
     private final int id;
     private final String flaw;
+    private final Set<Integer> away = ConcurrentHashMap.newKeySet();
     private long applied;
     private boolean formed;
 
@@ -93,7 +95,10 @@ public final class TinyStore {
         if (words[0].equals("APPEND")) return append(words[1], words[2]);
         String value = words[0].equals("SET") ? words[2] : "-";
         String said = apply(words[1], value);
-        for (int peer : peers.keySet()) if (peer != id) ask(peer, "COPY " + words[1] + " " + value);
+        for (int peer : peers.keySet()) {
+            boolean missed = peer != id && ask(peer, "COPY " + words[1] + " " + value).startsWith("ERROR");
+            if (missed && flaw.equals("elects-after-a-cut") && away.add(peer)) said = "ERROR an election runs";
+        }
         return said;
     }
 
