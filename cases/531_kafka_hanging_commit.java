@@ -40,6 +40,8 @@ class KafkaHangingCommit {
     private static final Duration LIMIT = Duration.ofSeconds(15);
     /** The coordinator looks for the partition's leader, and gives up. */
     private static final Duration AWAY = Duration.ofSeconds(4);
+    /** A mended coordinator ends the transaction as soon as the node is back. */
+    private static final Duration TO_END = Duration.ofSeconds(8);
     private static final String SHOP = "shop";
     private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
     private final LogCluster cluster;
@@ -87,7 +89,7 @@ class KafkaHangingCommit {
         Thread commit = Thread.ofVirtual().start(shop::commitTransaction);
         cluster.pass(AWAY);
         cluster.restart(only);
-        commit.join(LIMIT);
+        commit.join(TO_END);
         return isRead() ? Optional.empty()
             : Optional.of("a record that was committed is given to no reader, though its node is back");
     }
@@ -104,7 +106,7 @@ class KafkaHangingCommit {
     private boolean isRead() {
         var committed = new ListOffsetsOptions(IsolationLevel.READ_COMMITTED);
         try {
-            return Wait.until("the transaction has ended", LIMIT, () -> {}, () -> {
+            return Wait.until("the transaction has ended", TO_END, () -> {}, () -> {
                 var told = admin.listOffsets(Map.of(ORDERS, OffsetSpec.latest()), committed);
                 return told.partitionResult(ORDERS).get().offset() > 0 ? Seen.done(true) : Seen.notYet("it is open");
             });
