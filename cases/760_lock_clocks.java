@@ -5,7 +5,7 @@
 //MAIN LockClocks
 //DEPS ../lib/Casebook.java
 //SYSTEM coordination
-//TAGS faults clocks
+//TAGS faults clock clocks
 //CLAUSES 2 free.* 10 ahead.* behind.*
 //TIMEOUT 420
 //MEMORY_MIB 700

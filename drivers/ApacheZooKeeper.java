@@ -31,7 +31,10 @@ import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
 
-/** ZOOKEEPER_LARGEST is the most that a request may have, in bytes, such as 8388608; the server's own default is 1 MiB. */
+/**
+ * ZOOKEEPER_LARGEST is the most that a request may have, in bytes, such as 8388608; the server's own default is 1 MiB.
+ * ZOOKEEPER_TRUST_EMPTY=true lets a server start that has a log and no snapshot.
+ */
 public class ApacheZooKeeper implements KeyValueServer {
     private static final String LARGEST = System.getenv().getOrDefault("ZOOKEEPER_LARGEST", "1048575");
 
@@ -51,12 +54,15 @@ public class ApacheZooKeeper implements KeyValueServer {
         file.putAll(Map.of("clientPortAddress", node.hostOf("client"), "clientPort", "" + node.portOf("client"),
             "admin.serverAddress", node.hostOf("admin"), "admin.serverPort", "" + node.portOf("admin")));
         for (int id : members) file.put("server." + id, "n" + id + ":" + node.peerPortOf(id, "quorum") + ":" + node.peerPortOf(id, "election"));
+        file.put("snapshot.trust.empty", System.getenv().getOrDefault("ZOOKEEPER_TRUST_EMPTY", "false"));
         Path config = node.folder().resolve("zoo.cfg");
         try (var out = Files.newOutputStream(config)) {
             file.store(out, null);
         }
         List<String> line = new ArrayList<>(node.java());
-        line.addAll(List.of("-Xmx128m", "-XX:TieredStopAtLevel=1", "-Djute.maxbuffer=" + LARGEST, "-Dorg.slf4j.simpleLogger.defaultLogLevel=warn", "-Djdk.net.hosts.file=" + node.hosts(), "org.apache.zookeeper.server.quorum.QuorumPeerMain", config.toString()));
+        line.addAll(List.of("-Xmx128m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Djute.maxbuffer=" + LARGEST,
+            "-Dorg.slf4j.simpleLogger.defaultLogLevel=warn", "-Djdk.net.hosts.file=" + node.hosts(),
+            "org.apache.zookeeper.server.quorum.QuorumPeerMain", config.toString()));
         return line;
     }
 

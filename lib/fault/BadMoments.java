@@ -95,7 +95,7 @@ public final class BadMoments {
         if (broken.get() instanceof Skipped skipped) throw skipped;
         if (!failed.isEmpty()) return Optional.of(String.join(", ", failed));
         return Optional.ofNullable(broken.get())
-            .map(e -> e.getMessage().lines().findFirst().orElse("a server did not start"));
+            .map(e -> "as " + e.getMessage().replaceFirst("(?s)(; its last log lines:)?\n.*", ""));
     }
 
     /** One time that the steps are taken. */

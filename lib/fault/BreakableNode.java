@@ -61,6 +61,9 @@ public class BreakableNode {
     /** Ends it in good order, and starts it again as the release that is judged; it may not answer yet. @param runs what the node says that it runs */
     public void upgrade(Duration limit, Supplier<String> runs) { change(newer, limit, runs); }
 
+    /** From its next start on, it runs the release that is judged. */
+    public void becomesNewer() { process.becomes(newer); }
+
     /** The way back. */
     public void downgrade(Duration limit, Supplier<String> runs) { change(older, limit, runs); }
 

@@ -200,6 +200,7 @@ enum Defect {
     LIST_SIZE_ZERO("14", "listed items have size 0"),
 
     // Disk.
+    LATEST_TIME_WINS("62", "a write is acknowledged and dropped where the former one has a later time"),
     WRITES_NOT_SYNCED("59", "what was written gets to the disk when the system finds time"),
     SQLITE_WITHOUT_WAL("004", "meta.sqlite3 is not in WAL mode"),
     SCHEMA_WITHOUT_PART_INDEX("004", "no index covers (slot_id, blob_path, generation, part_no)"),

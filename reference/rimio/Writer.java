@@ -161,6 +161,8 @@ final class Writer {
             var current = view.current();
             var head = proposals.head(place, change, view);
             if (head == null) return new Result(new Written(place.path(), place.slot(), current == null ? 0 : current.generation(), "none", 0, place.quorum().write(), false), current);
+            if (defects.on(Defect.LATEST_TIME_WINS) && current != null && current.updatedAt().isAfter(head.updatedAt()))
+                return new Result(written(head, quorum.write(), current), head);
             var body = change instanceof Change.Put put ? put.body() : new byte[0];
             boolean late = defects.on(Defect.ARCHIVED_AFTER_COMMIT);
             if (!head.deleted() && archive.writes() && !late) archive(head, body);

@@ -12,7 +12,7 @@ public enum Defect {
         "isolation level serializable", "isolation level repeatable read"),
     COMMITS_EACH_STATEMENT("3, 6, 13, 14, 15, 18, 23",
         "each statement is committed at once, and nothing is rolled back", "set local ", "set "),
-    COMMIT_LOST("1, 11, 12, 21", "every fourth commit is acknowledged and rolled back"),
+    COMMIT_LOST("1, 11, 12, 21, 26", "every fourth commit is acknowledged and rolled back"),
     ALL_REFUSED("501, 502, 503, 510", "every commit is refused"),
     READS_MISSED("9", "each fourth reader finds no rows of lists and registers"),
     READS_NOTHING("2, 11, 511", "a reader finds no rows of lists and registers", " where name = ?", " where name = ? and 1 = 0"),

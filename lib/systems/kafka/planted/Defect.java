@@ -21,7 +21,7 @@ public enum Defect {
 
     REFUSED_IN_NEED("27", "once a node was lost, no record is taken"),
     REFUSED("8, 9, 12, 14, 16, 18, 21, 25, 105, 125, 138", "no record is taken"),
-    ACKED_UNSENT("9, 26, 104", "every fifth record is acknowledged and never sent"),
+    ACKED_UNSENT("9, 26, 39, 104", "every fifth record is acknowledged and never sent"),
     ACKED_ANYWAY("6", "a record that failed is told to be acknowledged"),
     SENT_TWICE("10, 129", "every fifth record is sent twice"),
     SENT_LATE("10, 107, 119, 120", "every fifth record is sent after those that follow it"),
