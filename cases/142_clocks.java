@@ -49,7 +49,8 @@ class LogClocks {
     }
 
     static void check(Case c) {
-        var asked = ReplicatedLog.cluster(c).nodes(3); // Kafka would apply its retention every five minutes only
+        var asked = ReplicatedLog.cluster(c).nodes(3);
+        // Kafka would apply its retention, of a week, only every five minutes
         if (c.options().driver().isEmpty() && c.options().target(c.header()).equals("kafka"))
             asked.property("log.retention.check.interval.ms", "500").property("log.initial.task.delay.ms", "0");
         try (var cluster = asked.start()) {
@@ -81,7 +82,7 @@ class LogClocks {
         cluster.waitForAcks(cluster.bounds().restartInSync(), load, A_SECOND);
         List<Append> sent = load.stop();
         Set<String> read = cluster.read(topic).stream().map(Entry::id).collect(Collectors.toSet());
-        List<String> lost = sent.stream().filter(Append::acked).map(Append::id).filter(id -> !read.contains(id)).toList();
+        var lost = sent.stream().filter(Append::acked).map(Append::id).filter(id -> !read.contains(id)).toList();
         c.check("confirmed.is-there", Few.of(lost), is(empty()));
     }
 }

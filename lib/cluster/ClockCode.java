@@ -2,7 +2,6 @@ package cluster;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.Map;
@@ -26,13 +25,14 @@ final class ClockCode {
             throw new Skipped("a node has a clock of its own on Linux on x86-64 and 64-bit Arm only, and this is "
                 + System.getProperty("os.name") + " on " + PROCESSOR);
         bytes = assembled();
-        ByteBuffer image = new Vdso(ProcessHandle.current().pid()).image();
+        var own = new Vdso(ProcessHandle.current().pid());
+        ByteBuffer image = own.image();
         place = image.capacity() - bytes.length & -Long.BYTES;
         if (place < Vdso.used(image)) throw new Skipped("the vDSO of this kernel has no room for another clock");
         for (String name : Stream.of("clock_gettime", "gettimeofday", "time").filter(labels::containsKey).toList()) {
             int at = Vdso.function(image, (ARM ? "__kernel_" : "__vdso_") + name);
             byte[] jump = jump(at(name) - at);
-            entries.put(at, new byte[][] {Arrays.copyOfRange(image.array(), at, at + jump.length), jump});
+            entries.put(at, new byte[][] {own.read(at, jump.length), jump});
         }
     }
 

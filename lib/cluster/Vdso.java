@@ -84,6 +84,6 @@ final class Vdso {
     private static String text(ByteBuffer image, int from) {
         int to = from;
         while (image.get(to) != 0) to++;
-        return new String(image.array(), from, to - from, StandardCharsets.US_ASCII);
+        return StandardCharsets.US_ASCII.decode(image.slice(from, to - from)).toString();
     }
 }

@@ -116,7 +116,7 @@ public final class PacketFilter implements Carrier {
     }
 
     private void shape(HostedNode node) {
-        shaped.stream().filter(s -> s.node().equals(node) && shaped.remove(s)).forEach(s -> node.host.run(s.removal()));
+        for (Shaping old : shaped) if (old.node().equals(node) && shaped.remove(old)) node.host.run(old.removal());
         Map<Link, Shaping> slow = new HashMap<>();
         for (Link link : impaired.keySet())
             if (verdict(link).equals(SLOW)) peerOf("" + node.number, link).ifPresent(peer -> {
