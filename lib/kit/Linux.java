@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /** Linux, also in a container, which keeps all in files. */
 final class Linux extends OperatingSystem {
@@ -74,6 +75,13 @@ final class Linux extends OperatingSystem {
         for (Path task : Unchecked.orElse(List.<Path>of(), () -> Leftovers.entries(proc.resolve(pid + "/task"))))
             all.put(task.toString(), ranAndWaited(task.resolve("schedstat"))); // none if it has just ended
         return all;
+    }
+
+    /** The columns are hundredths of a second; 4 and 5 are idle. */
+    @Override long busyNanos() {
+        String[] ticks = Unchecked.orElse("", () -> TextFile.of(proc.resolve("stat"))).split("\\s+", 10);
+        return IntStream.of(1, 2, 3, 6, 7, 8).filter(i -> i < ticks.length)
+            .mapToLong(i -> Long.parseLong(ticks[i]) * 10_000_000).sum();
     }
 
     private static long[] ranAndWaited(Path file) {

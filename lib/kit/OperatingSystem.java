@@ -59,6 +59,9 @@ public abstract class OperatingSystem {
     /** By thread, for how many nanoseconds it ran and for how many it waited for a processor; nothing where the system does not tell. */
     public abstract Map<String, long[]> threads(long pid);
 
+    /** The time in which processors had any work; 0 where the system does not tell. */
+    long busyNanos() { return 0; }
+
     /** The first port that the system gives to connections by itself. */
     public abstract int firstPortOfConnections() throws IOException;
 

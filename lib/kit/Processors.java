@@ -1,11 +1,9 @@
 package kit;
 
 import java.lang.management.ManagementFactory;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.stream.IntStream;
 import kit.ProcessorTime.Spent;
 
 /**
@@ -58,23 +56,16 @@ public final class Processors {
     }
 
     private static void look() throws InterruptedException {
-        long from = System.nanoTime(), busyBefore = busyNanos();
+        long from = System.nanoTime(), busyBefore = OperatingSystem.here().busyNanos();
         for (ProcessorTime before = ProcessorTime.now(), now; ; before = now) {
             Thread.sleep(Duration.ofNanos(PERIOD_NANOS));
-            long to = System.nanoTime(), busy = busyNanos();
+            long to = System.nanoTime(), busy = OperatingSystem.here().busyNanos();
             now = ProcessorTime.now();
             double used = Math.min(COUNT, (double) (busy - busyBefore) / (to - from));
             keep(now.ranAndWaited().isEmpty() ? byLoad() : slowdown(now.since(before), to - from, used));
             busyBefore = busy;
             from = to;
         }
-    }
-
-    /** The time in which processors had any work. Linux tells it in hundredths of a second; 4 and 5 are idle. */
-    private static long busyNanos() {
-        String[] ticks = Unchecked.orElse("", () -> TextFile.of(Path.of("/proc/stat"))).split("\\s+", 10);
-        return IntStream.of(1, 2, 3, 6, 7, 8).filter(i -> i < ticks.length)
-            .mapToLong(i -> Long.parseLong(ticks[i]) * 10_000_000).sum();
     }
 
     /** @param processors how many had work in this time: a burst of own threads waits while none is taken by others */
