@@ -60,7 +60,7 @@ public final class PacketFilter implements Carrier {
         return Links.carriedBy(c, links -> new PacketFilter(links, all), wanted);
     }
 
-    static void requireFit(HostedNode node) {
+    private static void requireFit(HostedNode node) {
         node.plan.requireSize();
         if (!node.ip.matches("[\\d.]+") || (node.peerPorts().isEmpty() && node.namespace().isEmpty()))
             throw new Skipped("a cut needs an IPv4 network or peer ports that " + node + " has for itself");

@@ -50,11 +50,10 @@ public abstract class Site implements AutoCloseable {
      *
      * @param libraries the driver's class path
      * @param wanted how many nodes the case counts on
-     * @param links whether it will cut or slow them
      * @param serves whether the node with this id answers now
      */
     public record Plan(Case c, Server server, String libraries, String prefix, List<Integer> ids, int wanted,
-                       boolean links, IntPredicate serves) {
+                       IntPredicate serves) {
         String name(int id) { return prefix + "n" + id; }
 
         /** Skips a case that breaks a cluster of another size: its idea of a majority would be wrong. */

@@ -38,7 +38,6 @@ final class SshHosts extends Site {
         if (nodes.stream().map(node -> node.ip).distinct().count() < count)
             throw new UsageError(on + ": two of them are one host; each node needs an address of its own");
         nodes.forEach(SshNode::prepare);
-        if (plan.links()) Together.each(nodes, PacketFilter::requireFit);
         Together.each(nodes, SshNode::copy);
         return nodes;
     }

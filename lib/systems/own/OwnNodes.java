@@ -86,7 +86,7 @@ class OwnNodes extends Nodes {
                 e -> new SetupError(own.name() + ".command(node " + id + ") failed: " + e, e))));
         } else {
             var plan = new Site.Plan(c, server, own.libraries(), shape.prefix(), List.copyOf(shape.ids()),
-                shape.wanted(), shape.links(), id -> view(id).answered());
+                shape.wanted(), id -> view(id).answered());
             List<? extends HostedNode> hosted = site.get().nodes(plan);
             for (HostedNode node : hosted) {
                 Place place = node.place();

@@ -62,10 +62,9 @@ class SshHostsTest {
         }
     }
 
-    @Test void missingRightsAreToldBeforeAFileIsCopied() throws IOException {
+    @Test void missingRightsForACutAreToldAndNothingIsLeft() throws IOException {
         try (var lab = new Lab(folder)) {
-            lab.sh("for program in /usr/sbin/nft $(command -v tar); do" // a copy would fail, too
-                + " nsenter -m -t $(ip netns pids h2) mount --bind /bin/false $program; done");
+            lab.sh("nsenter -m -t $(ip netns pids h2) mount --bind /bin/false /usr/sbin/nft");
             assertThat(lab.run(ON), containsString("a cut needs nft, ss and bash on h2, and root or sudo"));
             assertThat(lab.sh(LEFT), is(""));
         }
