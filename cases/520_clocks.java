@@ -1,5 +1,5 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
-//DESCRIPTION Under load, the server's clock jumps hours ahead and back, and it is killed meanwhile: no commit is lost.
+//DESCRIPTION Under load, the clock jumps hours ahead and back, and then the server is killed: no commit is lost.
 //JAVA 25+
 //RUNTIME_OPTIONS -XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED
 //MAIN DatabaseClocks

@@ -61,7 +61,7 @@ public class BreakableNode {
     /** Ends it in good order, and starts it again as the release that is judged; it may not answer yet. @param runs what the node says that it runs */
     public void upgrade(Duration limit, Supplier<String> runs) { change(newer, limit, runs); }
 
-    /** From its next start on, it runs the release that is judged. */
+    /** The node runs the release that is judged from its next start on. */
     public void becomesNewer() { process.becomes(newer); }
 
     /** The way back. */

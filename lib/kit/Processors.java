@@ -57,12 +57,13 @@ public final class Processors {
 
     private static void look() throws InterruptedException {
         long from = System.nanoTime(), busyBefore = OperatingSystem.here().busyNanos();
-        for (ProcessorTime before = ProcessorTime.now(), now; ; before = now) {
+        for (ProcessorTime before = ProcessorTime.now(); ; ) {
             Thread.sleep(Duration.ofNanos(PERIOD_NANOS));
             long to = System.nanoTime(), busy = OperatingSystem.here().busyNanos();
-            now = ProcessorTime.now();
+            ProcessorTime now = ProcessorTime.now();
             double used = Math.min(COUNT, (double) (busy - busyBefore) / (to - from));
             keep(now.ranAndWaited().isEmpty() ? byLoad() : slowdown(now.since(before), to - from, used));
+            before = now;
             busyBefore = busy;
             from = to;
         }

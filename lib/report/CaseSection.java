@@ -241,8 +241,10 @@ final class CaseSection {
             }
             boolean anchor = !l.failedCheck().isEmpty() && anchored.add(l.failedCheck());
             int colour = l.source().equals(LogExcerpt.CASE) ? 0 : 1 + sources.indexOf(l.source()) % 6;
-            add("<p" + (anchor ? " id=\"" + html(logId(l.failedCheck())) + "\"" : "") + (l.failedCheck().isEmpty() ? "" : " class=\"failed\"") + " data-t=\"" + l.atMs() + "\"><time>" + l.time(result.durationMs())
-                + "</time><b class=\"s" + colour + "\">" + html(l.source()) + "</b><span>" + html(l.text()) + "</span></p>");
+            add("<p" + (anchor ? " id=\"" + html(logId(l.failedCheck())) + "\"" : ""));
+            add((l.failedCheck().isEmpty() ? "" : " class=\"failed\"") + " data-t=\"" + l.atMs() + "\">");
+            add("<time>" + l.time(result.durationMs()) + "</time>");
+            add("<b class=\"s" + colour + "\">" + html(l.source()) + "</b><span>" + html(l.text()) + "</span></p>");
         }
         add("</div>");
     }

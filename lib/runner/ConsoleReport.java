@@ -124,10 +124,11 @@ record ConsoleReport(PrintStream out, Ink ink, StatusLine status, Repository rep
         if (result.interrupted()) return interrupted.toList();
         if (result.tooFew()) return List.of("FAILED: " + result.judged() + " cases were judged, and --min asks for " + result.minimum() + ".");
         if (result.count(Verdict.SKIP) == result.cases().size()) return List.of("Every selected case was skipped: nothing was judged.");
-        Stream<String> flaky = result.flaky().stream().map(o -> "- " + o.label());
+        List<String> lines = new ArrayList<>(result.flaky().stream().map(o -> "- " + o.label()).toList());
+        if (!lines.isEmpty()) lines.addFirst("FLAKY cases:");
         var skipped = result.cases().stream().filter(o -> o.verdict() == Verdict.SKIP).map(o -> o.file().id()).toList();
-        Stream<String> passed = Stream.of("Skipped, so not judged: " + String.join(", ", Few.of(skipped)),
-            "All integration cases passed.").skip(skipped.isEmpty() ? 1 : 0);
-        return result.flaky().isEmpty() ? passed.toList() : Stream.of(Stream.of("FLAKY cases:"), flaky, passed).flatMap(lines -> lines).toList();
+        if (!skipped.isEmpty()) lines.add("Skipped, so not judged: " + String.join(", ", Few.of(skipped)));
+        lines.add("All integration cases passed.");
+        return lines;
     }
 }

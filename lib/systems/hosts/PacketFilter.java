@@ -40,7 +40,6 @@ public final class PacketFilter implements Carrier {
     private final Map<Link, Collection<Impairment>> impaired = new HashMap<>();
     private final Set<Shaping> shaped = ConcurrentHashMap.newKeySet();
     private final Map<String, Set<String>> ports = new ConcurrentHashMap<>();
-    private final Map<Link, String> classes = new ConcurrentHashMap<>();
     private final Links links;
 
     private PacketFilter(Links links, List<? extends HostedNode> all) {
@@ -120,14 +119,12 @@ public final class PacketFilter implements Carrier {
         Map<Link, Shaping> slow = new HashMap<>();
         for (Link link : impaired.keySet())
             if (verdict(link).equals(SLOW)) peerOf("" + node.number, link).ifPresent(peer -> {
-                slow.put(link, Shaping.of(node, peer, classOf(link)));
+                slow.put(link, Shaping.of(node, peer, table + link));
                 impaired.get(link).forEach(slow.get(link)::requireFit);
             });
         shaped.addAll(slow.values());
         slow.forEach((link, shaping) -> shaping.add(link, impaired.get(link)));
     }
-
-    private String classOf(Link link) { return classes.computeIfAbsent(link, _ -> Shaping.newId()); }
 
     /** The other end of a link; empty if this node is at neither. */
     private Optional<HostedNode> peerOf(String id, Link link) {
@@ -147,8 +144,8 @@ public final class PacketFilter implements Carrier {
             boolean listens = link.to().equals(id);
             String match = "ip %s " + peer.ip + " meta l4proto { tcp, udp } th %s { "
                 + String.join(", ", ports.get(link.to())) + " } %s; ";
-            if (verdict(link).equals(SLOW)) output.append(
-                match.formatted("daddr", listens ? "sport" : "dport", "meta priority set \"" + classOf(link) + "\""));
+            if (verdict(link).equals(SLOW)) output.append(match.formatted("daddr", listens ? "sport" : "dport",
+                "meta priority set \"" + Shaping.classOf(table + link) + "\""));
             else if (listens) input.append(
                 match.formatted("saddr", "dport", "counter " + verdict(link) + " comment " + link));
             else input.append(match.formatted("saddr", "sport", verdict(link)));
@@ -174,7 +171,7 @@ public final class PacketFilter implements Carrier {
     private String deviation(Link link, Long packets) {
         if (!impaired.containsKey(link)) return packets == null ? null : link + ": its rule is still there";
         if (verdict(link).equals(SLOW))
-            return Shaping.of(nodes.get(link.from()), nodes.get(link.to()), classOf(link)).carries() ? null
+            return Shaping.of(nodes.get(link.from()), nodes.get(link.to()), table + link).carries() ? null
                 : link + ": its class has carried no packet";
         if (packets == null) return link + ": its rule is gone";
         return packets == 0 ? link + ": its rule has counted no packet" : null;

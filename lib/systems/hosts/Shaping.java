@@ -1,7 +1,6 @@
 package systems.hosts;
 
 import java.util.Collection;
-import java.util.Random;
 import kit.ChildProcess.Said;
 import kit.Skipped;
 import links.Impairment;
@@ -15,13 +14,13 @@ record Shaping(HostedNode node, String device, String id) {
     private static final String HANDLE = "ca5e:";
     private static final int UNLIMITED_KBPS = 1_000_000;
 
-    /** The class with this id on the device by which a node reaches a peer. */
-    static Shaping of(HostedNode node, HostedNode peer, String id) {
+    /** A class on the device by which a node reaches a peer. @param name of the case's table and the link */
+    static Shaping of(HostedNode node, HostedNode peer, String name) {
         String route = node.host.run(node.inNetwork() + "ip -o route get " + peer.ip);
-        return new Shaping(node, route.replaceFirst("(?s).* dev (\\S+).*", "$1"), id);
+        return new Shaping(node, route.replaceFirst("(?s).* dev (\\S+).*", "$1"), classOf(name));
     }
 
-    static String newId() { return HANDLE + Integer.toHexString(new Random().nextInt(1, 1 << 16)); }
+    static String classOf(String name) { return HANDLE + Integer.toHexString(name.hashCode() & 0xffff | 0x8000); }
 
     /** Keeps another case from removing the root between the commands of a script. */
     private static String alone(String script) { return "(flock 9; " + script + ") 9< /"; }
