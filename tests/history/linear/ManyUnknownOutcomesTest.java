@@ -3,11 +3,15 @@ package history.linear;
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.*;
 
+import java.io.IOException;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
+import suite.Measures;
+import suite.Speed;
 
 /** Of one key that twelve clients use at once, with a fifth of all outcomes unknown, nearly every history is decided within a second, and none wrongly. */
+@Measures("it measures how long it takes")
 class ManyUnknownOutcomesTest {
     private static final int HISTORIES = 60;
     private static final int OPERATIONS = 200;
@@ -24,14 +28,19 @@ class ManyUnknownOutcomesTest {
         return seed % 2 == 0 ? clients.of(seed) : Contradictions.values()[random.nextInt(Contradictions.values().length)].plantedInto(clients.of(seed), random);
     }
 
-    @Test void nearlyAllAreDecidedWithinASecond() {
-        int slow = 0;
-        for (int seed = 0; seed < HISTORIES; seed++) {
-            var meter = new Meter(Budget.standard());
-            assertThat("seed " + seed, Decision.of(new KeyHistory(history(seed)), meter).linearizable(), is(seed % 2 == 0));
-            if (meter.spentNanos() > SECOND_NANOS) slow++;
+    @Test void nearlyAllAreDecidedWithinASecond() throws IOException { Speed.withBothCompilers(Timed.class); }
+
+    static final class Timed {
+        static void main(String[] args) {
+            int slow = 0;
+            for (int seed = 0; seed < HISTORIES; seed++) {
+                var meter = new Meter(Budget.standard());
+                boolean legal = Decision.of(new KeyHistory(history(seed)), meter).linearizable();
+                assertThat("seed " + seed, legal, is(seed % 2 == 0));
+                if (meter.spentNanos() > SECOND_NANOS) slow++;
+            }
+            assertThat("decided later", slow, lessThanOrEqualTo(1));
         }
-        assertThat("decided later", slow, lessThanOrEqualTo(1));
     }
 
     /** Most outcomes unknown, many of them equal: where an operation may seem to take effect twice. */

@@ -5,32 +5,30 @@ import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.*;
 
 import history.linear.Budget;
-import java.lang.management.ManagementFactory;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import kit.Inconclusive;
 import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Test;
+import suite.Measures;
+import suite.Speed;
 
 /** Many transactions are judged in the time that docs/transactions.md promises, one wrong among them is found, and what is not decided in time is not called kept. */
+@Measures("it measures how long it takes")
 class ManyTransactionsTest {
     private static final int SEED = 7;
-    private static final int ATTEMPTS = 3;
     private static final double MOST_SECONDS = 3;
 
-    private static double cpuSeconds() { return ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime() / 1e9; }
+    @Test void aHundredThousandTransactionsOnLists() throws IOException { Speed.withBothCompilers(Lists.class); }
 
-    /** The fastest of three counts: what other users of the machine's processors take is in a thread's time, too. */
-    @Test void aHundredThousandTransactionsOnLists() {
-        List<Transaction> history = BusyDatabase.history(100_000, 50, false, SEED);
-        double fastest = Double.MAX_VALUE;
-        for (int i = 0; i < ATTEMPTS && fastest > MOST_SECONDS; i++) {
-            double before = cpuSeconds();
-            assertThat(Isolation.judge(history, Level.STRICT_SERIALIZABLE, Order.REAL_TIME, Budget.standard()), isolated());
-            fastest = Math.min(fastest, cpuSeconds() - before);
+    static final class Lists {
+        static void main(String[] args) {
+            List<Transaction> history = BusyDatabase.history(100_000, 50, false, SEED);
+            assertThat(Speed.within(MOST_SECONDS, () ->
+                Isolation.judge(history, Level.STRICT_SERIALIZABLE, Order.REAL_TIME, Budget.standard())), isolated());
         }
-        assertThat("seconds on one core", fastest, lessThan(MOST_SECONDS));
     }
 
     @Test void aThousandTransactionsOnRegisters() {
