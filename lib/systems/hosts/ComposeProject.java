@@ -78,6 +78,8 @@ final class ComposeProject extends Site {
 
     @Override public boolean isJoined() { return joined; }
 
+    @Override public void requireCuts() { PacketFilter.requireRights(local, "$AS_ROOT "); }
+
     @Override public List<? extends HostedNode> nodes(Plan plan) {
         services.forEach(service -> ports(plan, service));
         Map<String, Path> disks = disks(plan);

@@ -63,13 +63,17 @@ public final class PacketFilter implements Carrier {
         node.plan.requireSize();
         if (!node.ip.matches("[\\d.]+") || (node.peerPorts().isEmpty() && node.namespace().isEmpty()))
             throw new Skipped("a cut needs an IPv4 network or peer ports that " + node + " has for itself");
-        Said said = node.host.attempt("{ " + node.inNetwork() + "nft list tables && ss -V && bash -c :; } > /dev/null");
-        if (said.exitCode() != 0)
-            throw new Skipped("a cut needs nft, ss and bash on " + node.host + ", and root or sudo without a password: "
-                + said.text());
+        requireRights(node.host, node.inNetwork());
         String second = node.inNetwork() + "ip -o address show scope global | sed 1d | grep -q .";
         if (!node.namespace().isEmpty() && node.host.attempt(second).exitCode() == 0)
             throw new Skipped("a cut needs one address of " + node + ", and it has more: peers could use another");
+    }
+
+    /** Changes nothing. @param asRoot stands before a command that needs root */
+    static void requireRights(Host host, String asRoot) {
+        Said said = host.attempt("{ " + asRoot + "nft list tables && ss -V && bash -c :; } > /dev/null");
+        if (said.exitCode() != 0) throw new Skipped(
+            "a cut needs nft, ss and bash on " + host + ", and root or sudo without a password: " + said.text());
     }
 
     /** A node's peer ports; in a container all ports but those of outgoing connections. */

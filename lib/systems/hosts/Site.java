@@ -42,6 +42,9 @@ public abstract class Site implements AutoCloseable {
     /** Whether the cluster was there before the case, so that its data must stay. */
     public boolean isJoined() { return true; }
 
+    /** Skips a case that cuts links where a host cannot do so, before anything is copied to it or started there. */
+    public void requireCuts() {}
+
     /** Prepares the nodes of one cluster, in the order of their ids. */
     public abstract List<? extends HostedNode> nodes(Plan plan);
 

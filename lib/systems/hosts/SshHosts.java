@@ -29,6 +29,10 @@ final class SshHosts extends Site {
 
     @Override public List<Integer> ids(List<Integer> wanted) { return wanted; }
 
+    @Override public void requireCuts() {
+        Together.each(on.where(), name -> PacketFilter.requireRights(logIn(name), "$AS_ROOT "));
+    }
+
     /** No file is copied before all hosts are known to be fit. */
     @Override public List<? extends HostedNode> nodes(Plan plan) {
         int count = plan.ids().size();
@@ -42,14 +46,21 @@ final class SshHosts extends Site {
         return nodes;
     }
 
+    private String ssh(String name) {
+        return c.options().environment("CASEBOOK_SSH").orElse("ssh") + OPTIONS + quoted("ssh://" + name);
+    }
+
+    private Host logIn(String name) {
+        return c.closeAtEnd(new Host(name, List.of("sh", "-c", "exec " + ssh(name) + " sh"), "ssh ssh://" + name
+            + " has to log in without a question: check the name, accept the host key once, and use ssh-copy-id."));
+    }
+
     private SshNode connect(Plan plan, int index, List<SshNode> all) {
         String name = on.where().get(index);
-        String ssh = c.options().environment("CASEBOOK_SSH").orElse("ssh") + OPTIONS + quoted("ssh://" + name);
-        Host host = c.closeAtEnd(new Host(name, List.of("sh", "-c", "exec " + ssh + " sh"), "ssh ssh://" + name
-            + " has to log in without a question: check the name, accept the host key once, and use ssh-copy-id."));
+        Host host = logIn(name);
         Path root = Path.of("/var/tmp", Host.ownName());
         local.onUndo("" + root, "rm -rf " + root);
         local.run("mkdir -m 700 " + root + " " + root + "/data " + root + "/programs");
-        return new SshNode(plan, plan.ids().get(index), host, ssh, root, all);
+        return new SshNode(plan, plan.ids().get(index), host, ssh(name), root, all);
     }
 }

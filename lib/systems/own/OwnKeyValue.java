@@ -42,6 +42,7 @@ public final class OwnKeyValue extends OwnNodes implements Driver {
     /** By the file of {@code --driver}, once it has been checked. @param wanted how many nodes the case counts on */
     public static OwnKeyValue of(Case c, KvConfig config, int wanted) {
         OwnServer<KeyValueServer> own = OwnServer.of(c.options().driver().orElseThrow(), KeyValueServer.class, c.repository());
+        if (config.links()) Site.of(c).ifPresent(Site::requireCuts);
         Optional<String> aroundLinks = DriverCheck.once(c, own, (ids, links) -> KeyValueTrial.of(c, own, ids, links));
         return new OwnKeyValue(c, config, own, aroundLinks, wanted);
     }

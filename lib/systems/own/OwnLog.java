@@ -23,6 +23,7 @@ import kit.Unchecked;
 import links.Link;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.producer.Producer;
+import systems.hosts.Site;
 import systems.log.Capability;
 import systems.log.ClusterConfig;
 import systems.log.Driver;
@@ -41,6 +42,7 @@ public final class OwnLog extends OwnNodes implements Driver {
     /** By the file of {@code --driver}, once it has been checked. */
     public static OwnLog of(Case c, ClusterConfig config) {
         OwnServer<LogServer> own = OwnServer.of(c.options().driver().orElseThrow(), LogServer.class, c.repository());
+        if (config.links()) Site.of(c).ifPresent(Site::requireCuts);
         Optional<String> aroundLinks = DriverCheck.once(c, own, (ids, links) -> LogTrial.of(c, own, ids, links));
         return new OwnLog(c, config, own, aroundLinks);
     }

@@ -8,6 +8,7 @@ import static org.hamcrest.Matchers.is;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -62,9 +63,11 @@ class SshHostsTest {
         }
     }
 
-    @Test void missingRightsForACutAreToldAndNothingIsLeft() throws IOException {
+    /** With a tar that fails, a copy to that host would end the case with another message. */
+    @Test void missingRightsForACutAreToldBeforeAnythingIsCopied() throws IOException {
         try (var lab = new Lab(folder)) {
-            lab.sh("nsenter -m -t $(ip netns pids h2) mount --bind /bin/false /usr/sbin/nft");
+            for (String program : List.of("/usr/sbin/nft", "/usr/bin/tar"))
+                lab.sh("nsenter -m -t $(ip netns pids h2) mount --bind /bin/false " + program);
             assertThat(lab.run(ON), containsString("a cut needs nft, ss and bash on h2, and root or sudo"));
             assertThat(lab.sh(LEFT), is(""));
         }
