@@ -15,13 +15,13 @@ import org.apache.ratis.protocol.RaftPeer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** GET /metrics has an answer at any time, also while a node makes a cluster of itself. */
+/** GET /metrics has an answer at any time, also while a node makes a cluster of itself, or has lost its term. */
 class ViewTest {
     private static final int ROUNDS = 3;
     @TempDir Path temp;
 
     private RaftNode node(int round) throws Exception {
-        Path data = Files.createDirectory(temp.resolve("data" + round));
+        Path data = Files.createDirectories(temp.resolve("data" + round));
         return RaftNode.start(Config.of(Toml.parse(DefaultConfig.TEXT.replace("./data", data.toString()), Defects.NONE)), new Parameters(), Defects.NONE);
     }
 
@@ -44,6 +44,19 @@ class ViewTest {
         }
         assertThat(seen, hasItem("Learner"));
         assertThat(seen, everyItem(is(oneOf("Learner", "Follower", "Candidate", "Leader"))));
+    }
+
+    @Test void aNodeWhoseTermFileIsEmptyStartsInALaterTerm() throws Exception {
+        RaftNode node = node(0);
+        found(node);
+        Path file = node.division().getRaftStorage().getStorageDir().getCurrentDir().toPath().resolve("raft-meta");
+        long before = node.division().getInfo().getCurrentTerm();
+        node.stop();
+        Files.write(file, new byte[0]);
+        RaftNode again = node(0);
+        long after = again.division().getInfo().getCurrentTerm();
+        again.stop();
+        assertThat(after, greaterThan(before + 1000));
     }
 
     private static String state(View view) {
