@@ -31,7 +31,7 @@ class SshHostsTest {
     @Test void aSecondRunLeavesTheFaultsOfTheFirstAndAKilledOneLeavesNothing() throws IOException {
         try (var lab = new Lab(folder)) {
             lab.hold(ON);
-            String classes = "tc -n h3 class show dev eth0";
+            String classes = "tc -n h3 class show dev eth0 | sort";
             String first = lab.sh(classes);
             assertThat(first, containsString("htb"));
             lab.sh("mkdir second; cp EtcdByJson.java second");
