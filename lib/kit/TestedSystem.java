@@ -111,7 +111,4 @@ public interface TestedSystem {
 
     /** Whether its servers may keep their data in memory: it is little, and needs nothing of a disk but files. */
     default boolean fitsMemoryDisk() { return false; }
-
-    /** Whether its steps see answers that {@code --tamper} falsifies. */
-    default boolean hasAnswersToTamperWith() { return false; }
 }

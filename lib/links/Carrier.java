@@ -14,8 +14,6 @@ public interface Carrier extends AutoCloseable {
 
     void release(Collection<Link> over, String id, Impairment impairment);
 
-    void healAll();
-
     /** As {@link Links#deviations}. */
     List<String> deviations();
 

@@ -187,8 +187,8 @@ public final class Links implements AutoCloseable {
 
     /** Undoes everything at once. Prove it by {@link #deviations}. */
     public synchronized void healAll() {
-        held.clear();
-        carrier.healAll();
+        for (Link link : impaired())
+            impairmentsOf(link).forEach((id, impairment) -> new Impaired(id, List.of(link), impairment).release());
     }
 
     /** The links that are impaired at present. */

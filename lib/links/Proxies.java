@@ -45,17 +45,6 @@ record Proxies(Links links, ToxiproxyServer server, ProxyApi api) implements Car
         }
     }
 
-    @Override public void healAll() {
-        if (!server.shared()) api.reset();
-        else
-            for (Link link : links.all()) {
-                ProxySpec proxy = api.proxies().get(name(link));
-                if (proxy == null) throw new NoWitness(link + ": its proxy is gone");
-                proxy.toxics().keySet().forEach(toxic -> api.remove(proxy.name(), toxic));
-                if (!proxy.enabled()) api.enable(proxy.name());
-            }
-    }
-
     @Override public List<String> deviations() {
         List<String> ofProxies = Deviations.ofProxies(this);
         return ofProxies.isEmpty() ? Deviations.ofProbes(links) : ofProxies;

@@ -120,7 +120,8 @@ public final class Proof {
 
     /** One way after the other, until each check of the case was red, or several ways in a row showed nothing new. */
     private void tampered(TrialLanes.Lane lane, CaseFile f) {
-        if (TestedSystems.of(f.header().orElseThrow()).filter(TestedSystem::hasAnswersToTamperWith).isEmpty()) return;
+        String system = TestedSystems.of(f.header().orElseThrow()).map(TestedSystem::name).orElse("");
+        if (!List.of("ferrium", "rimio", "s3").contains(system)) return; // the steps of others see no false answers
         int left = table.neverRed(f.id()).size();
         int vain = 0;
         for (Tamper way : Tamper.values()) {

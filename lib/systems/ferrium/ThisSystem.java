@@ -58,8 +58,6 @@ public final class ThisSystem implements TestedSystem {
 
     @Override public boolean takesAt(Options options) { return options.driver().isPresent(); }
 
-    @Override public boolean hasAnswersToTamperWith() { return true; }
-
     @Override public Optional<ByHand> byHand() { return Optional.of(new KeyValueByHand()); }
 
     @Override public List<SeededDefect> defects(Repository repository) { return ReferenceServer.defects(repository, name()); }

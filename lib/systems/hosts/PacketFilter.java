@@ -93,8 +93,6 @@ public final class PacketFilter implements Carrier {
 
     @Override public void release(Collection<Link> over, String id, Impairment impairment) { follow(); }
 
-    @Override public void healAll() { follow(); }
-
     /** Makes the tables say what the links have recorded. */
     private synchronized void follow() {
         impaired.clear();

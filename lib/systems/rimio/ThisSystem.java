@@ -49,8 +49,6 @@ public final class ThisSystem implements TestedSystem {
 
     @Override public boolean takesBinary(Options options) { return true; }
 
-    @Override public boolean hasAnswersToTamperWith() { return true; }
-
     @Override public boolean fitsMemoryDisk() { return true; }
 
     @Override public Optional<ByHand> byHand() {

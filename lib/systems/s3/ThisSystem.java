@@ -37,8 +37,6 @@ public final class ThisSystem implements TestedSystem {
 
     @Override public boolean countsClauses() { return true; }
 
-    @Override public boolean hasAnswersToTamperWith() { return true; }
-
     @Override public Optional<String> announcement(Options options) {
         if (options.at().isEmpty()) {
             requireProgram(options);
