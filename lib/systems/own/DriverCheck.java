@@ -14,7 +14,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
@@ -28,6 +27,7 @@ import kit.Unchecked;
 import kit.UsageError;
 import links.Impairment;
 import links.Links;
+import systems.hosts.Site;
 import systems.kv.Bounds;
 
 /**
@@ -57,8 +57,9 @@ final class DriverCheck {
         request = own.request(c);
     }
 
-    /** Returns why links between its nodes cannot be broken; empty where they can. @throws SetupError that says what the driver does not do */
-    static Optional<String> once(Case c, OwnServer<?> own, Trials trials) {
+    /** Returns whether links between its nodes can be cut. @throws SetupError that says what the driver does not do */
+    static boolean once(Case c, OwnServer<?> own, boolean caseCuts, Trials trials) {
+        if (caseCuts) Site.of(c).ifPresent(Site::requireCuts);
         var check = new DriverCheck(c, own);
         Path ofRun = c.workspace().caseFolder().resolveSibling("driver-check.json");
         Path good = check.standing ? ofRun : c.repository().cache().resolve("drivers").resolve("checked-" + own.fingerprint() + "-" + program(c) + ".json");
@@ -67,9 +68,9 @@ final class DriverCheck {
             if (!Files.exists(good)) check.inTurn(trials, good, bad);
             return Json.MAPPER.readTree(good.toFile());
         });
-        Optional<String> aroundLinks = Optional.of(known.path("aroundLinks").asText()).filter(why -> !why.isEmpty());
-        aroundLinks.ifPresent(why -> c.note("no faults on links: " + why));
-        return aroundLinks;
+        String aroundLinks = known.path("aroundLinks").asText();
+        if (!aroundLinks.isEmpty()) c.note("no faults on links: " + aroundLinks);
+        return aroundLinks.isEmpty();
     }
 
     /** Cases that begin together on one driver wait for the check of the first one; those on other drivers do not. */
@@ -171,11 +172,10 @@ final class DriverCheck {
     private void values(Trial trial, List<Integer> ids, int leader) {
         writes(trial, leader, "a", "");
         for (int id : ids) { // a follower may send clients on; whether it may be late is for the cases to judge
-            var patience = Patience.of(request);
             String got = trial.read(id, request);
             if (id != leader && got.startsWith(Trial.NOT_TAKEN) && !got.contains("no connection")) continue;
-            for (; !got.equals("value a") && !patience.isOver(); got = trial.read(id, request))
-                Unchecked.run(() -> Thread.sleep(BETWEEN));
+            got = Patience.lastWhile(it -> !it.equals("value a"), Patience.of(request)::isOver,
+                () -> trial.read(id, request));
             must(trial.reads() + " at node " + id + " of what was written at node " + leader, got, "value a");
         }
         trial.more(leader);
@@ -231,15 +231,14 @@ final class DriverCheck {
         int cut = leader == follower ? before : follower;
         Links links = trial.driver().links();
         var fault = links.impair(links.isolating(Set.of("" + cut)), new Impairment.Refusal());
-        String seen;
         try {
-            for (var p = Patience.of(bound); !p.isOver() && !trial.write(leader, "c", request).equals(Trial.DONE); )
-                Unchecked.run(() -> Thread.sleep(BETWEEN)); // the node may have led a part of the data
-            writes(trial, leader, "c", " while node " + cut + " is cut off");
-            seen = trial.read(cut, request);
+            String said = Patience.lastWhile(it -> !it.equals(Trial.DONE), Patience.of(bound)::isOver,
+                () -> trial.write(leader, "c", request)); // the node may have led a part of the data
+            must(trial.writes() + " at node " + leader + " while node " + cut + " is cut off", said, Trial.DONE);
+            return trial.read(cut, request).equals("value c") ? "a node that is cut off learns what is written:"
+                + " nodes tell each other other addresses than those of peer()" : "";
         } finally {
             fault.release();
         }
-        return seen.equals("value c") ? "a node that is cut off learns what is written: nodes tell each other other addresses than those of peer()" : "";
     }
 }

@@ -20,7 +20,7 @@ record KeyValueTrial(OwnKeyValue driver, Duration request) implements Trial {
 
     static Trial of(Case c, OwnServer<KeyValueServer> own, List<Integer> ids, boolean links) {
         var config = new KvConfig("check-", ids, List.of(), links, false, Optional.empty(), Map.of(), new Bounds(c.options().timeScale()));
-        return new KeyValueTrial(new OwnKeyValue(c, config, own, Optional.empty(), ids.size()), own.request(c));
+        return new KeyValueTrial(new OwnKeyValue(c, config, own, true, ids.size()), own.request(c));
     }
 
     @Override public String writes() { return "set()"; }

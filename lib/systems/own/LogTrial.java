@@ -12,7 +12,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalInt;
 import kit.Case;
 import systems.log.Bounds;
@@ -25,7 +24,7 @@ record LogTrial(OwnLog driver, LogServer server, Duration request) implements Tr
 
     static Trial of(Case c, OwnServer<LogServer> own, List<Integer> ids, boolean links) {
         var config = new ClusterConfig("check-", ids.size(), links, 0, 0, Map.of(), new Bounds(c.options().timeScale()));
-        return new LogTrial(new OwnLog(c, config, own, Optional.empty()), own.server(), own.request(c));
+        return new LogTrial(new OwnLog(c, config, own, true), own.server(), own.request(c));
     }
 
     @Override public String writes() { return "append()"; }

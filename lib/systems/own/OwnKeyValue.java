@@ -36,30 +36,28 @@ public final class OwnKeyValue extends OwnNodes implements Driver {
     private final KeyValueServer server;
     private final Map<Integer, Clients<Client>> clients = new TreeMap<>();
     private final Keys keys;
-    /** Why links cannot be broken; empty where they can. */
-    private final Optional<String> aroundLinks;
+    private final boolean cuttable;
 
     /** By the file of {@code --driver}, once it has been checked. @param wanted how many nodes the case counts on */
     public static OwnKeyValue of(Case c, KvConfig config, int wanted) {
         OwnServer<KeyValueServer> own = OwnServer.of(c.options().driver().orElseThrow(), KeyValueServer.class, c.repository());
-        if (config.links()) Site.of(c).ifPresent(Site::requireCuts);
-        Optional<String> aroundLinks = DriverCheck.once(c, own, (ids, links) -> KeyValueTrial.of(c, own, ids, links));
-        return new OwnKeyValue(c, config, own, aroundLinks, wanted);
+        var cuttable = DriverCheck.once(c, own, config.links(), (ids, links) -> KeyValueTrial.of(c, own, ids, links));
+        return new OwnKeyValue(c, config, own, cuttable, wanted);
     }
 
     /** By a driver that needs no check. */
     public static OwnKeyValue of(Case c, KvConfig config, ShelfDriver shelf, int wanted) {
-        return new OwnKeyValue(c, config, OwnServer.of(shelf.file(c), KeyValueServer.class, c.repository()), Optional.empty(), wanted);
+        return new OwnKeyValue(c, config, OwnServer.of(shelf.file(c), KeyValueServer.class, c.repository()), true, wanted);
     }
 
     /** Prepares addresses, folders and command lines of all nodes; nothing is started. */
-    OwnKeyValue(Case c, KvConfig config, OwnServer<KeyValueServer> own, Optional<String> aroundLinks, int wanted) {
+    OwnKeyValue(Case c, KvConfig config, OwnServer<KeyValueServer> own, boolean cuttable, int wanted) {
         String lacks = own.name() + ": the driver has no ";
         if (config.tls().on()) throw new Skipped(lacks + "certificates");
         if (config.recorded()) throw new Skipped(lacks + "recorder of what nodes say to each other");
         if (!config.later().isEmpty()) throw new Skipped(lacks + "members that come later");
-        super(c, new Shape(config.name(), config.all(), config.links() && aroundLinks.isEmpty(), wanted), own);
-        this.aroundLinks = aroundLinks;
+        super(c, new Shape(config.name(), config.all(), config.links() && cuttable, wanted), own);
+        this.cuttable = cuttable;
         server = own.server();
         for (int id : config.all())
             clients.put(id, c.closeAtEnd(new Clients<>(c.trail(), () -> server.connect(place(id)), process(id))));
@@ -107,7 +105,7 @@ public final class OwnKeyValue extends OwnNodes implements Driver {
     @Override public Set<Capability> capabilities() {
         Set<Capability> all = EnumSet.noneOf(Capability.class);
         server.features().forEach(feature -> all.add(CAPABILITIES.get(feature)));
-        if (aroundLinks.isEmpty()) all.add(Capability.LINK_FAULTS);
+        if (cuttable) all.add(Capability.LINK_FAULTS);
         if (Site.of(c).isPresent()) all.remove(Capability.BACKUP); // the folders of its nodes are elsewhere
         return all;
     }

@@ -12,7 +12,6 @@ import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
@@ -23,7 +22,6 @@ import kit.Unchecked;
 import links.Link;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.producer.Producer;
-import systems.hosts.Site;
 import systems.log.Capability;
 import systems.log.ClusterConfig;
 import systems.log.Driver;
@@ -35,26 +33,24 @@ public final class OwnLog extends OwnNodes implements Driver {
     private static final Duration LIMIT = Duration.ofSeconds(5);
     private final LogServer server;
     private final Map<Integer, Clients<Client>> clients = new TreeMap<>();
-    private final Optional<String> aroundLinks;
+    private final boolean cuttable;
     /** How many partitions they have. */
     private final Map<String, Integer> topics = new ConcurrentSkipListMap<>();
 
     /** By the file of {@code --driver}, once it has been checked. */
     public static OwnLog of(Case c, ClusterConfig config) {
         OwnServer<LogServer> own = OwnServer.of(c.options().driver().orElseThrow(), LogServer.class, c.repository());
-        if (config.links()) Site.of(c).ifPresent(Site::requireCuts);
-        Optional<String> aroundLinks = DriverCheck.once(c, own, (ids, links) -> LogTrial.of(c, own, ids, links));
-        return new OwnLog(c, config, own, aroundLinks);
+        boolean cuttable = DriverCheck.once(c, own, config.links(), (ids, links) -> LogTrial.of(c, own, ids, links));
+        return new OwnLog(c, config, own, cuttable);
     }
 
     /** By a driver that needs no check. */
-    public static OwnLog of(Case c, ClusterConfig config, ShelfDriver shelf) { return new OwnLog(c, config, OwnServer.of(shelf.file(c), LogServer.class, c.repository()), Optional.empty()); }
+    public static OwnLog of(Case c, ClusterConfig config, ShelfDriver shelf) { return new OwnLog(c, config, OwnServer.of(shelf.file(c), LogServer.class, c.repository()), true); }
 
     /** Prepares addresses, folders and command lines of all nodes; nothing is started. */
-    OwnLog(Case c, ClusterConfig config, OwnServer<LogServer> own, Optional<String> aroundLinks) {
-        boolean linked = config.links() && aroundLinks.isEmpty();
-        super(c, new Shape(config.name(), config.ids(), linked, config.nodeCount()), own);
-        this.aroundLinks = aroundLinks;
+    OwnLog(Case c, ClusterConfig config, OwnServer<LogServer> own, boolean cuttable) {
+        super(c, new Shape(config.name(), config.ids(), config.links() && cuttable, config.nodeCount()), own);
+        this.cuttable = cuttable;
         server = own.server();
         for (int id : config.ids())
             clients.put(id, c.closeAtEnd(new Clients<>(c.trail(), () -> server.connect(place(id)), process(id))));
@@ -138,7 +134,7 @@ public final class OwnLog extends OwnNodes implements Driver {
         Set<Capability> all = EnumSet.noneOf(Capability.class);
         if (server.features().contains(Feature.LOCAL_READS)) all.add(Capability.PER_NODE_READ);
         if (tellsTerms()) all.add(Capability.TERM_VISIBLE);
-        if (aroundLinks.isEmpty()) all.add(Capability.LINK_FAULTS);
+        if (cuttable) all.add(Capability.LINK_FAULTS);
         return all;
     }
 

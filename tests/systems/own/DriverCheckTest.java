@@ -11,7 +11,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
@@ -28,14 +27,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 class DriverCheckTest {
     @TempDir Path temp;
 
-    private final AtomicReference<Optional<String>> aroundLinks = new AtomicReference<>();
+    private final AtomicReference<Boolean> cuttable = new AtomicReference<>();
 
     private Result check(String flaw) { return check(flaw, UUID.randomUUID().toString()); }
 
     private Result check(String flaw, String fingerprint) {
         var own = new OwnServer<KeyValueServer>(new TinyDriver(flaw), "Tiny", fingerprint, "");
         return TestCase.run(temp, List.of("--time-scale", "0.2"), c -> {
-            aroundLinks.set(DriverCheck.once(c, own, (ids, links) -> KeyValueTrial.of(c, own, ids, links)));
+            cuttable.set(DriverCheck.once(c, own, false, (ids, links) -> KeyValueTrial.of(c, own, ids, links)));
             c.check("driver.is-ready", true, is(true));
         });
     }
@@ -43,7 +42,7 @@ class DriverCheckTest {
     private Result checkLog(String flaw) {
         var own = new OwnServer<LogServer>(new TinyLogDriver(flaw), "TinyLog", UUID.randomUUID().toString(), "");
         return TestCase.run(temp, List.of("--time-scale", "0.2"), c -> {
-            aroundLinks.set(DriverCheck.once(c, own, (ids, links) -> LogTrial.of(c, own, ids, links)));
+            cuttable.set(DriverCheck.once(c, own, false, (ids, links) -> LogTrial.of(c, own, ids, links)));
             c.check("driver.is-ready", true, is(true));
         });
     }
@@ -51,7 +50,7 @@ class DriverCheckTest {
     @Test void aGoodOneIsReadyForCases() {
         for (Result result : List.of(check("none"), checkLog("none"), check("to-be-formed"), checkLog("tells-no-place"))) {
             assertThat(result.reason(), result.verdict(), is(Verdict.PASS));
-            assertThat(aroundLinks.get(), is(Optional.empty()));
+            assertThat(cuttable.get(), is(true));
         }
     }
 
@@ -79,7 +78,8 @@ class DriverCheckTest {
     @Test void nodesThatFindEachOtherPastTheLinksHaveNoFaultsOnThem() {
         Result result = check("round-the-links");
         assertThat(result.reason(), result.verdict(), is(Verdict.PASS));
-        assertThat(aroundLinks.get().orElse(""), containsString("other addresses than those of peer()"));
+        assertThat(cuttable.get(), is(false));
+        assertThat(result.notes(), hasItem(containsString("other addresses than those of peer()")));
     }
 
     /** Not even for a moment: what is known of a driver is nobody else's business. */

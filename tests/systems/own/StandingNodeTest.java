@@ -91,7 +91,7 @@ class StandingNodeTest {
         String at = clients.stream().map(port -> "127.0.0.1:" + port).collect(Collectors.joining(","));
         return TestCase.run(temp.resolve("run" + ++runs), List.of("--at", at, "--driver", temp.resolve("Tiny.java").toString()), c -> {
             var config = new KvConfig("", List.of(1, 2, 3), List.of(), false, false, Optional.empty(), Map.of(), new Bounds(1));
-            var store = new OwnKeyValue(c, config, new OwnServer<>(driver, "Tiny", "tiny", ""), Optional.of("they run already"), 3);
+            var store = new OwnKeyValue(c, config, new OwnServer<>(driver, "Tiny", "tiny", ""), false, 3);
             for (int id : config.ids()) c.closeAtEnd(store.process(id)).start();
             work.with(c, store);
             c.check("it.went-on", true, is(true));
