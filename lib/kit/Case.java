@@ -136,6 +136,9 @@ public final class Case {
         return run.recorder.add(new FaultBand(name, target, run::elapsedMs, run.trail));
     }
 
+    /** The time since the case began, as its log and reports show it. */
+    public long elapsedMs() { return run.elapsedMs(); }
+
     /** Registers something to close at the end of the case; closing twice must do no harm. */
     public <C extends AutoCloseable> C closeAtEnd(C resource) { return run.resources.add(resource); }
 

@@ -4,10 +4,10 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import kit.Case;
@@ -18,10 +18,10 @@ import org.hamcrest.TypeSafeDiagnosingMatcher;
 
 /** Values that clients send, none of them twice, and the promises that a service makes about them. */
 public final class SentValues {
-    private static final int SHOWN = 5;
+    private static final int SHOWN = 4;
     private final Case c;
-    /** By value; the text tells who sent it where and what came of it. */
-    private final Map<String, Sent> all = new HashMap<>();
+    /** By value, in the order of sending. */
+    private final Map<String, Sent> all = new LinkedHashMap<>();
     private final Map<String, Integer> numbers = new ConcurrentHashMap<>();
 
     private record Sent(String client, int number, String told, boolean acknowledged) {}
@@ -45,7 +45,7 @@ public final class SentValues {
         String client = Thread.currentThread().getName().replaceAll("[^a-zA-Z0-9]", "");
         int number = numbers.merge(client, 1, Integer::sum);
         String value = client + "-" + number;
-        String asked = "sent " + value + " to " + node.name() + " -> ";
+        String asked = "sent %s to %s at %d ms -> ".formatted(value, node.name(), c.elapsedMs());
         note(value, new Sent(client, number, asked + "no answer", false));
         try {
             boolean acknowledged = request.send(value);
@@ -61,7 +61,7 @@ public final class SentValues {
 
     private synchronized void note(String value, Sent sent) { all.put(value, sent); }
 
-    private synchronized Map<String, Sent> soFar() { return new TreeMap<>(all); }
+    private synchronized Map<String, Sent> soFar() { return new LinkedHashMap<>(all); }
 
     /** Each acknowledged value is there, and none that nobody sent. */
     public Matcher<Collection<String>> areAllThere() {
@@ -102,9 +102,9 @@ public final class SentValues {
         return new TypeSafeDiagnosingMatcher<>() {
             @Override protected boolean matchesSafely(Collection<String> there, Description mismatch) {
                 List<String> found = wrong.apply(there);
-                String shown = String.join("\n  ", found.stream().limit(SHOWN).toList());
-                String more = found.size() > SHOWN ? "\n  and " + (found.size() - SHOWN) + " more" : "";
-                mismatch.appendText("of " + there.size() + " values:\n  " + shown + more);
+                mismatch.appendText(there.size() + " values found, " + found.size() + " wrong or missing:");
+                found.stream().limit(SHOWN).forEach(line -> mismatch.appendText("\n  " + line));
+                if (found.size() > SHOWN) mismatch.appendText("\n  and the last: " + found.getLast());
                 return found.isEmpty();
             }
 

@@ -49,7 +49,8 @@ class SentValuesTest {
             assertThat(mismatch(List.of("c1-1"), all), is(""));
             assertThat(mismatch(List.of("c1-3", "c1-1", "c1-2"), all), is(""));
             assertThat(mismatch(List.of("c1-2"), all),
-                is("of 1 values:\n  c1-1 is missing: sent c1-1 to node -> acknowledged"));
+                matchesRegex("1 values found, 1 wrong or missing:\n"
+                    + "  c1-1 is missing: sent c1-1 to node at \\d+ ms -> acknowledged"));
             assertThat(mismatch(List.of("c1-1", "x"), all), endsWith("x is there, and no client sent it"));
         });
     }
@@ -62,6 +63,18 @@ class SentValuesTest {
             assertThat(mismatch(List.of("c1-1", "c1-2", "c1-1"), once), containsString("c1-1 comes twice: sent c1-1"));
             assertThat(mismatch(List.of("c1-3", "c1-1"), once), containsString("c1-1 comes after number 3"));
         });
+    }
+
+    @Test void ofManyLostValuesTheFirstAndTheLastAreNamedInTheOrderOfSending() {
+        var result = TestCase.run(temp, c -> {
+            var node = Service.of(c).command(n -> List.of("sleep", "60")).ready(ServiceNode::isAlive).start().node(1);
+            var sent = SentValues.of(c);
+            Thread.currentThread().setName("c1");
+            for (int i = 0; i < 12; i++) sent.send(node, value -> true);
+            c.check("told.in-order", mismatch(List.<String>of(), sent.areAllThere()).replaceAll(" is missing.*", ""),
+                is("0 values found, 12 wrong or missing:\n  c1-1\n  c1-2\n  c1-3\n  c1-4\n  and the last: c1-12"));
+        });
+        assertThat(result.reason(), result.verdict().good(), is(true));
     }
 
     @Test void aSumStays() {
