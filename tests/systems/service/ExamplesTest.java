@@ -18,10 +18,12 @@ import runner.SyntheticRepository;
 class ExamplesTest {
     private static final Repository CHECKOUT = Repository.find();
     private static final Path EXAMPLES = CHECKOUT.root().resolve("docs/examples");
-    private static final List<String> CASES = List.of("one_holder", "reads_are_fresh", "jobs_are_done");
+    private static final List<String> CASES = List.of("one_holder", "reads_are_fresh", "jobs_are_done",
+        "orders_survive");
     /** By the file of a server, words of its bug and those that mend it. */
     private static final Map<String, Map<String, String>> MENDED = Map.of(
         "locks.py", Map.of("continue", "return 503"),
+        "orders.py", Map.of("last_id = 0", "last_id = len(list(pathlib.Path().glob('*.order')))"),
         "cache.py", Map.of(" and time.time() - checked > 0.5", ""),
         "jobs.js", Map.of(
             "work() {\n", "work() {\n  while ((await redis('LMOVE working jobs LEFT RIGHT')).length);\n",
@@ -35,9 +37,10 @@ class ExamplesTest {
         for (String name : CASES) Files.copy(EXAMPLES.resolve(name + ".java"), folder.resolve(name + ".java"));
         for (String server : MENDED.keySet()) Files.copy(EXAMPLES.resolve(server), folder.resolve(server));
         assertThat(run(), allOf(containsString("FAIL one_holder/lock.held-by-one"),
+            containsString("FAIL orders_survive/orders.are-all-there"),
             containsString("FAIL reads_are_fresh/value.is-the-newest"), containsString("FAIL jobs_are_done/jobs.are-all-done")));
         for (var server : MENDED.entrySet()) mend(folder.resolve(server.getKey()), server.getValue());
-        assertThat(run(), containsString("3 PASS"));
+        assertThat(run(), containsString("4 PASS"));
     }
 
     private static void mend(Path server, Map<String, String> words) throws Exception {
@@ -49,7 +52,7 @@ class ExamplesTest {
         Files.writeString(server, text);
     }
 
-    /** Runs all three as a user would from a folder of his own, and returns what is printed. */
+    /** Runs all cases as a user would from a folder of his own, and returns what is printed. */
     private String run() throws Exception {
         String[] files = CASES.stream().map(name -> name + ".java").toArray(String[]::new);
         var builder = new ProcessBuilder(SyntheticRepository.line(List.of(), "runner.RunAllProcess", files));

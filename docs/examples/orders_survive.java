@@ -1,0 +1,31 @@
+///usr/bin/env jbang "$0" "$@" ; exit $?
+//DESCRIPTION An order that was acknowledged is there after a kill and a restart.
+//JAVA 25+
+//RUNTIME_OPTIONS -XX:TieredStopAtLevel=1
+//MAIN OrdersSurvive
+//DEPS casebook:casebook:1.1.0
+//SYSTEM service
+
+import java.time.Duration;
+import java.util.List;
+import kit.Case;
+import systems.service.SentValues;
+import systems.service.Service;
+
+class OrdersSurvive {
+    static void main(String[] args) { Case.run(args, OrdersSurvive::check); }
+
+    static void check(Case c) {
+        var shop = Service.of(c).command(n -> List.of("python3", "orders.py", "" + n.port())).start();
+        var sent = SentValues.of(c);
+        shop.clients(2, (node, i) -> sent.send(node, order -> node.post("/", order).status() == 201));
+        c.step("orders come in", () -> shop.pass(Duration.ofSeconds(1)));
+        c.step("the server is killed and comes back", () -> {
+            shop.node(1).kill();
+            shop.node(1).start();
+            shop.pass(Duration.ofSeconds(1));
+        });
+        shop.stopClients();
+        c.check("orders.are-all-there", shop.node(1).get("/").text().lines().toList(), sent.areAllThere());
+    }
+}
