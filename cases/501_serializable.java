@@ -36,7 +36,8 @@ class SerializableStories {
         try (var database = Database.cluster(c).start()) {
             var run = new SerializableStories(c, database);
             c.step("two read the same, and each writes what the other one read", run::skew);
-            c.step("the same, while a third writes over what one of them missed", () -> run.judge("overwritten", Stories.missedAndOverwritten(database)));
+            c.step("two each miss what the other wrote, while a third writes there and rolls back",
+                () -> run.judge("overwritten", Stories.missedAndOverwritten(database)));
             c.step("who only reads sees one of two, which had to come second", run::onlyReads);
         }
     }

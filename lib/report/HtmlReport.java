@@ -37,7 +37,7 @@ final class HtmlReport {
             CaseOutcome o = badFirst.get(i);
             cases.append(CaseSection.of(o, run.folder(), !o.good() && i < OPEN_CASES, longestMs, chars, contracts));
         }
-        String title = run.counts(ORDER, Verdict::name) + " · " + run.target() + " · Casebook";
+        String title = run.counts(ORDER, Verdict::name) + " · " + run.targets() + " · Casebook";
         return resource("report.html").formatted(html(title), resource("report.css"), counts(run), facts(run),
             html(run.commandLine()), interrupted(run), RunStrip.of(run), ScoreSection.of(run), chips(run), cases,
             notRun(run), resource("report.js"));
@@ -55,7 +55,7 @@ final class HtmlReport {
 
     private static String facts(RunResult run) {
         String started = run.startedAt().toString().replaceFirst("\\..*", "Z").replace('T', ' ');
-        return fact("target", run.target()) + fact("started", started) + fact("took", SummaryMarkdown.seconds(run.durationMs()) + " s") + fact("jobs", "" + run.jobs());
+        return fact("target", run.targets()) + fact("started", started) + fact("took", SummaryMarkdown.seconds(run.durationMs()) + " s") + fact("jobs", "" + run.jobs());
     }
 
     private static String fact(String name, String value) { return "<span>" + name + " <b>" + html(value) + "</b></span>"; }

@@ -90,7 +90,7 @@ final class SummaryMarkdown {
     private static String head(RunResult run) {
         List<String> gone = Few.of(run.cases().stream().flatMap(o -> o.gone().stream()).toList());
         return "## Casebook: " + run.counts(HtmlReport.ORDER, Verdict::name)
-            + "\n\nTarget **" + inline(run.target()) + "**, " + seconds(run.durationMs()) + " s, "
+            + "\n\nTarget **" + inline(run.targets()) + "**, " + seconds(run.durationMs()) + " s, "
             + run.startedAt().toString().replaceFirst("\\..*", "Z") + (run.interrupted() ? ", **interrupted**" : "") + (run.tooFew() ? ", **" + run.judged() + " cases judged, --min asks for " + run.minimum() + "**" : "") + "\n" + fenced(run.commandLine())
             + titled("Failures that are alike", run.causes()) + titled("Gone since the last run", gone);
     }

@@ -123,7 +123,8 @@ record ConsoleReport(PrintStream out, Ink ink, StatusLine status, Repository rep
         if (!bad.isEmpty()) return Stream.of(interrupted, Stream.of("FAILED cases:"), bad.stream()).flatMap(lines -> lines).toList();
         if (result.interrupted()) return interrupted.toList();
         if (result.tooFew()) return List.of("FAILED: " + result.judged() + " cases were judged, and --min asks for " + result.minimum() + ".");
-        if (result.count(Verdict.SKIP) == result.cases().size()) return List.of("Every selected case was skipped: nothing was judged.");
+        if (result.count(Verdict.SKIP) == result.cases().size())
+            return List.of("Every selected case was skipped: nothing was judged. --min 1 makes that a failure.");
         List<String> lines = new ArrayList<>(result.flaky().stream().map(o -> "- " + o.label()).toList());
         if (!lines.isEmpty()) lines.addFirst("FLAKY cases:");
         var skipped = result.cases().stream().filter(o -> o.verdict() == Verdict.SKIP).map(o -> o.file().id()).toList();

@@ -25,6 +25,11 @@ public record RunResult(Path folder, Instant startedAt, String commandLine, Stri
         return new RunResult(folder, startedAt, commandLine, target, jobs, minimum, tookMs, cutShort, outcomes, left);
     }
 
+    /** The targets that its cases judged. */
+    public String targets() {
+        return cases.stream().map(o -> o.result().target()).distinct().reduce((a, b) -> a + ", " + b).orElse(target);
+    }
+
     public List<CaseOutcome> bad() { return cases.stream().filter(c -> !c.good()).toList(); }
 
     /** A line for each group of bad cases that fail alike; it ends with a colon and their ids. */

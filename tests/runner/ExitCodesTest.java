@@ -33,7 +33,7 @@ class ExitCodesTest {
     @Test void onlySkippedIs0ButSaysSo() throws Exception {
         var ended = repository.run("002");
         assertThat(ended.exitCode(), is(0));
-        assertThat(ended.lastLine(), is("Every selected case was skipped: nothing was judged."));
+        assertThat(ended.lastLine(), is("Every selected case was skipped: nothing was judged. --min 1 makes that a failure."));
     }
 
     @Test void theGateOpensByFlagAndByEnvironment() throws Exception {

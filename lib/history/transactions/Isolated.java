@@ -7,7 +7,7 @@ import org.hamcrest.Matcher;
 
 /** Matches the judgement on transactions that were kept apart as their level promises; a mismatch is the argument why they were not. */
 public final class Isolated extends CustomTypeSafeMatcher<Judgement> {
-    private Isolated() { super("transactions that keep their level"); }
+    private Isolated() { super("transactions that keep their isolation level"); }
 
     public static Matcher<Judgement> isolated() { return new Isolated(); }
 
