@@ -11,9 +11,9 @@ final class Starved {
         + "try again when less runs beside it";
     /** Slower than servers ever are by themselves, and more than enough for a lost heartbeat. */
     private static final double FROM = 4;
-    /** Ends of the ids of checks that compare times, or want no election. */
-    private static final Pattern OF_TIME =
-        Pattern.compile("(.*[.-])?(ms|in-time|at-the-same-time|same-leader|same-term|leader-stays|gets-an-answer)");
+    /** Ends of the ids of checks that compare times or rates, or want no election. */
+    private static final Pattern OF_TIME = Pattern.compile("(.*[.-])?(ms|in-time|at-the-same-time|same-leader|same-term"
+        + "|leader-stays|gets-an-answer|finds-a-rate|goals-are-kept|errors-are-few)");
     private static final Pattern NO_ANSWER = Pattern.compile(
         "(unknown|not sent|rejected): |no answer|TimeoutException|waited \\d+ s until|(was|answered) <?50[034]\\b");
 

@@ -21,6 +21,9 @@ class StarvedTest {
     @ParameterizedTest @CsvSource(delimiter = '|', textBlock = """
         back.same-leader      | 2                                              | INCONCLUSIVE
         latency.slowest-put-ms | 5200                                          | INCONCLUSIVE
+        search.finds-a-rate   | 0.0                                            | INCONCLUSIVE
+        steady.goals-are-kept | p99<50ms is missed: 80 ms                      | INCONCLUSIVE
+        strike.errors-are-few | 12                                             | INCONCLUSIVE
         down.all-acked        | unknown: no answer within 5000 ms              | INCONCLUSIVE
         cluster.serves        | waited 20 s until a leader is there            | INCONCLUSIVE
         topic.is-listed       | errors.TimeoutException: Timed out waiting     | INCONCLUSIVE
