@@ -61,6 +61,7 @@ public final class Wait {
                 if (seen.value().isPresent()) return seen.value().get();
                 last = seen.words();
             } catch (Exception e) {
+                if (e instanceof UnsupportedOperationException unwritten) throw unwritten; // no wait mends that
                 last = e.getMessage() == null ? e.toString() : e.getMessage();
             }
             Unchecked.run(() -> Thread.sleep(period));

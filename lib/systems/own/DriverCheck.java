@@ -39,7 +39,6 @@ final class DriverCheck {
     private static final Duration SOON = Duration.ofSeconds(1);
     private static final int TRIES = 3;
     private static final Duration BETWEEN = Duration.ofMillis(100);
-    private static final List<Integer> NODES = List.of(1, 2, 3);
     private final Case c;
     private final OwnServer<?> own;
     private final Duration bound;
@@ -105,8 +104,8 @@ final class DriverCheck {
                 around.set(judge(trials));
             } catch (UsageError e) {
                 wrong.set(e.getMessage());
-            } catch (Wrong | SetupError e) {
-                wrong.set("the driver " + own.name() + " is not ready for cases: " + e.getMessage() + slower(e.getMessage()));
+            } catch (Wrong | SetupError | UnsupportedOperationException e) {
+                wrong.set("the driver " + own.name() + " is not ready for cases: " + e.getMessage() + slower("" + e));
             }
         }));
         if (wrong.get() != null) {
@@ -133,7 +132,7 @@ final class DriverCheck {
 
     private String judge(Trials trials) {
         boolean linked = !standing && !own.server().peerPorts().isEmpty();
-        List<Integer> ids = OwnServer.nodes(c, NODES);
+        List<Integer> ids = OwnServer.nodes(c, List.of(1, 2, 3));
         Trial trial = trials.of(ids, linked);
         OwnNodes nodes = trial.driver();
         ids.forEach(id -> nodes.process(id).start());

@@ -70,6 +70,11 @@ class DriverCheckTest {
         assertThat(result.reason(), result.verdict(), is(Verdict.PASS));
     }
 
+    @Test void aMethodOfTheSkeletonThatIsNotWrittenYetIsNamedWithoutAWait() {
+        Result result = check("tell-is-not-written");
+        assertThat(result.reason(), is("the driver Tiny is not ready for cases: tell(): ask the node"));
+    }
+
     @Test void aCutMayCostAWrite() {
         Result result = check("elects-after-a-cut");
         assertThat(result.reason(), result.verdict(), is(Verdict.PASS));

@@ -27,7 +27,10 @@ public class TinyDriver implements KeyValueServer {
 
     @Override public void afterStart(Place node, List<Integer> members) throws IOException { nodes.afterStart(node); }
 
-    @Override public Told tell(Place node) throws IOException { return nodes.tell(node); }
+    @Override public Told tell(Place node) throws IOException {
+        if (flaw.equals("tell-is-not-written")) throw new UnsupportedOperationException("tell(): ask the node");
+        return nodes.tell(node);
+    }
 
     @Override public Client connect(Place node) throws IOException {
         return new Session(nodes.line(node), plus, node.id() == 1 ? "none" : flaw, new AtomicInteger());
