@@ -60,11 +60,11 @@ final class PastRuns implements RunListener {
     }
 
     /**
-     * In which a run takes them: the longest first. Where several begin together the shortest is one of them, so that a first verdict comes soon. Of a server
-     * that was never judged, the quick and plain ones say most: those that break nothing, and the shortest of them first.
+     * The longest cases first, beside the shortest one for an early verdict. On a server that has not passed most of
+     * them yet, the cases without faults come first, and of these the shortest: they say most.
      */
     List<CaseFile> order(List<CaseFile> selected, int jobs) {
-        if (before.isEmpty() && !target.equals(TestedSystem.REFERENCE))
+        if (2 * notGoodYet(selected).size() > selected.size() && !target.equals(TestedSystem.REFERENCE))
             return selected.stream().sorted(Comparator.comparing((CaseFile f) -> f.tags().contains("faults")).thenComparing(this::expectedMs)).toList();
         List<CaseFile> order = new ArrayList<>(longestFirst(selected));
         if (jobs > 1 && order.size() > jobs && expectedMs(order.getLast()) < expectedMs(order.getFirst())) order.addFirst(order.removeLast());

@@ -46,6 +46,11 @@ class PastRunsTest {
             var checkout = new Repository(repository.root);
             var order = new PastRuns(checkout, "MyStore").order(CaseFile.all(checkout), 2);
             assertThat(order.stream().map(CaseFile::name).toList(), contains("003_quick", "002_slow", "001_breaks"));
+            Files.writeString(checkout.cache().resolve("past/MyStore.json"), """
+                {"003_quick": {"durationMs": 1, "verdicts": ["PASS"]}}""");
+            var afterOneCase = new PastRuns(checkout, "MyStore");
+            assertThat(afterOneCase.verdicts(order.getFirst()), hasSize(1));
+            assertThat(afterOneCase.order(CaseFile.all(checkout), 1), is(order));
         }
     }
 
