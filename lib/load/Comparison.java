@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
 
 /**
@@ -19,11 +18,13 @@ public final class Comparison {
     private static final double Z = 1.96;
     private static final double WORTH = 0.05;
     private static final String INVALID = "invalid";
+    private static final String COLUMNS = "%-12s %-8s %12.3f %12.3f %10s  %s";
 
     /** @param verdict "faster", "slower", "same", "more" or "fewer" errors, "unknown" with too few requests for it, "gone" or "new" where one side has none, or "invalid" */
     public record Row(String operation, String metric, double a, double b, String verdict) {
         @Override public String toString() {
-            return String.format(Locale.ROOT, "%-12s %-8s %12.3f %12.3f %+8.1f %%  %s", operation, metric, a, b, a == 0 ? 0 : 100 * (b - a) / a, verdict);
+            String change = a == 0 ? "" : String.format(Locale.ROOT, "%+.1f %%", 100 * (b - a) / a);
+            return String.format(Locale.ROOT, COLUMNS, operation, metric, a, b, change, verdict);
         }
     }
 
@@ -44,11 +45,13 @@ public final class Comparison {
 
     private final List<JsonNode> a;
     private final List<JsonNode> b;
+    private final List<String> faults;
     private final List<Row> rows = new ArrayList<>();
 
     private Comparison(List<JsonNode> results) {
         a = IntStream.range(0, results.size() / 2).mapToObj(i -> results.get(2 * i)).toList();
         b = IntStream.range(0, results.size() / 2).mapToObj(i -> results.get(2 * i + 1)).toList();
+        faults = results.stream().flatMap(r -> r.path(INVALID).valueStream()).map(JsonNode::asText).toList();
         var operations = new TreeSet<String>();
         results.forEach(r -> r.path("whole").fieldNames().forEachRemaining(operations::add));
         for (String operation : operations) {
@@ -73,7 +76,7 @@ public final class Comparison {
     }
 
     /** Whether the generator was the bottleneck of any. */
-    boolean isInvalid() { return a.stream().anyMatch(r -> !r.path("invalid").isEmpty()) || b.stream().anyMatch(r -> !r.path("invalid").isEmpty()); }
+    boolean isInvalid() { return !faults.isEmpty(); }
 
     private String valid(String verdict) { return isInvalid() ? INVALID : verdict; }
 
@@ -124,7 +127,7 @@ public final class Comparison {
         List<String> lines = new ArrayList<>(List.of(String.format(Locale.ROOT, "%-12s %-8s %12s %12s %10s", "operation", "", "A", "B", "change")));
         rows.forEach(r -> lines.add(r.toString()));
         if (a.stream().anyMatch(r -> !r.path("plan").equals(b.getFirst().path("plan")))) lines.add("The two were not sent alike: " + a.getFirst().path("schedule").asText() + " and " + b.getFirst().path("schedule").asText());
-        if (isInvalid()) lines.add("INVALID: the generator was the bottleneck of " + Stream.concat(a.stream(), b.stream()).map(r -> r.path("invalid")).filter(i -> !i.isEmpty()).toList());
+        faults.forEach(fault -> lines.add("INVALID: " + fault));
         if (a.size() == 1) lines.add("One pair of runs: how far two runs of the same differ is not known. Give several, in the order in which they ran: A B A B.");
         return lines;
     }

@@ -70,6 +70,11 @@ class ComparisonTest {
         assertThat("one of 4", of(List.of(a, written("c", 2, 1, 3))).get("errors %"), is("more"));
     }
 
+    @Test void aRiseFromZeroHasNoPercentage() {
+        assertThat("" + new Comparison.Row("get", "errors %", 0, 11, "more"), matchesRegex(".* 11.000 +more"));
+        assertThat("" + new Comparison.Row("get", "errors %", 10, 11, "more"), endsWith("+10.0 %  more"));
+    }
+
     @Test void whatOneSideLacksIsTold() {
         JsonNode a = written("a", 1, 1, 100);
         var b = (ObjectNode) a.deepCopy();
@@ -78,6 +83,7 @@ class ComparisonTest {
         assertThat(Comparison.of(List.of(b, a)).isWorse(), is(true));
         b.putArray("invalid").add("lagged");
         assertThat(Comparison.of(List.of(a, b)).isInvalid(), is(true));
+        assertThat(Comparison.of(List.of(a, b)).lines(), hasItem("INVALID: lagged"));
         assertThat(Comparison.of(List.of(a, b)).rows().stream().filter(r -> r.operation().equals("get")).map(Comparison.Row::verdict).toList(), everyItem(is("invalid")));
     }
 
