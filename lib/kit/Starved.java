@@ -14,8 +14,8 @@ final class Starved {
     /** Ends of the ids of checks that compare times or rates, or want no election. */
     private static final Pattern OF_TIME = Pattern.compile("(.*[.-])?(ms|in-time|at-the-same-time|same-leader|same-term"
         + "|leader-stays|gets-an-answer|finds-a-rate|goals-are-kept|errors-are-few)");
-    private static final Pattern NO_ANSWER = Pattern.compile(
-        "(unknown|not sent|rejected): |no answer|TimeoutException|waited \\d+ s until|(was|answered) <?50[034]\\b");
+    private static final Pattern NO_ANSWER = Pattern.compile("(unknown|not sent|rejected): |no answer"
+        + "|(Timeout|SdkClient)Exception|waited \\d+ s until|(was|answered) <?50[034]\\b");
 
     private Starved() {}
 

@@ -27,6 +27,7 @@ class StarvedTest {
         down.all-acked        | unknown: no answer within 5000 ms              | INCONCLUSIVE
         cluster.serves        | waited 20 s until a leader is there            | INCONCLUSIVE
         topic.is-listed       | errors.TimeoutException: Timed out waiting     | INCONCLUSIVE
+        upload.gets-through   | SdkClientException                             | INCONCLUSIVE
         get.answers           | was 503                                        | INCONCLUSIVE
         get.last-value        | value 503                                      | FAIL
         members.all-there     | 2 of 3                                         | FAIL""")

@@ -4,7 +4,6 @@ import cluster.FileGuard;
 import cluster.Node;
 import cluster.Wait;
 import cluster.Wait.Seen;
-import com.fasterxml.jackson.databind.JsonNode;
 import driver.Told;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -63,11 +62,10 @@ final class DriverCheck {
         Path ofRun = c.workspace().caseFolder().resolveSibling("driver-check.json");
         Path good = check.standing ? ofRun : c.repository().cache().resolve("drivers").resolve("checked-" + own.fingerprint() + "-" + program(c) + ".json");
         Path bad = ofRun.resolveSibling("driver-check.txt");
-        JsonNode known = Unchecked.get("what is known of the driver cannot be kept", () -> {
+        String aroundLinks = Unchecked.get("what is known of the driver cannot be kept", () -> {
             if (!Files.exists(good)) check.inTurn(trials, good, bad);
-            return Json.MAPPER.readTree(good.toFile());
+            return Json.MAPPER.readTree(good.toFile()).path("aroundLinks").asText();
         });
-        String aroundLinks = known.path("aroundLinks").asText();
         if (!aroundLinks.isEmpty()) c.note("no faults on links: " + aroundLinks);
         return aroundLinks.isEmpty();
     }
@@ -199,8 +197,7 @@ final class DriverCheck {
         Node paused = trial.driver().process(follower);
         paused.pause();
         try {
-            boolean judged = false;
-            for (int i = 0; i < TRIES && !judged; i++) judged = readsBeside(trial, leader, follower);
+            for (int i = 0; i < TRIES; i++) if (readsBeside(trial, leader, follower)) return;
         } finally {
             paused.resume();
         }
