@@ -10,12 +10,9 @@ import kit.SetupError;
 import kit.Unchecked;
 
 /** A process that has the name of a server's program and nothing to do with it. */
-public final class Decoy implements AutoCloseable {
+public record Decoy(Process process) implements AutoCloseable {
     private static final Path IDLER = Path.of("/bin/sleep");
     private static final String SECONDS = "600";
-    private final Process process;
-
-    private Decoy(Process process) { this.process = process; }
 
     /** Named like the program that a node runs. */
     public static Decoy of(Case c, Node node) {

@@ -30,7 +30,7 @@ import kit.Skipped;
 /** A database for one case, in a schema of its own (docs/contracts/transactions.md): servers that take writes, and replicas that can only be read. */
 public final class DatabaseCluster implements AutoCloseable, Running {
     private final Case c;
-    private final List<Server> servers;
+    final List<Server> servers;
     /** Those that are ours. */
     private final Cluster processes;
     private final UnaryOperator<Connection> between;
@@ -129,8 +129,6 @@ public final class DatabaseCluster implements AutoCloseable, Running {
     Wait.Server processes() { return processes; }
 
     public Bounds bounds() { return bounds; }
-
-    List<Server> servers() { return servers; }
 
     /** Of the server that takes writes. */
     Address address() { return writable.getFirst().address(); }

@@ -35,7 +35,6 @@ import systems.kv.Bounds;
  */
 final class DriverCheck {
     private static final Duration TURN = Duration.ofMinutes(5);
-    private static final Duration SOON = Duration.ofSeconds(1);
     private static final int TRIES = 3;
     private static final Duration BETWEEN = Duration.ofMillis(100);
     private final Case c;
@@ -61,9 +60,8 @@ final class DriverCheck {
         var check = new DriverCheck(c, own);
         Path ofRun = c.workspace().caseFolder().resolveSibling("driver-check.json");
         Path good = check.standing ? ofRun : c.repository().cache().resolve("drivers").resolve("checked-" + own.fingerprint() + "-" + program(c) + ".json");
-        Path bad = ofRun.resolveSibling("driver-check.txt");
         String aroundLinks = Unchecked.get("what is known of the driver cannot be kept", () -> {
-            if (!Files.exists(good)) check.inTurn(trials, good, bad);
+            if (!Files.exists(good)) check.inTurn(trials, good, ofRun.resolveSibling("driver-check.txt"));
             return Json.MAPPER.readTree(good.toFile()).path("aroundLinks").asText();
         });
         if (!aroundLinks.isEmpty()) c.note("no faults on links: " + aroundLinks);
@@ -81,7 +79,7 @@ final class DriverCheck {
 
     private FileGuard turn(Path lock) throws IOException {
         try {
-            return FileGuard.hold(lock, SOON);
+            return FileGuard.hold(lock, Duration.ofSeconds(1));
         } catch (SetupError held) {
             c.note("waits while another case checks the driver " + own.name());
             return FileGuard.hold(lock, TURN);
