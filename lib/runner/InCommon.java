@@ -1,8 +1,7 @@
 package runner;
 
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,11 +17,13 @@ import kit.Verdict;
 /** What red cases share in their first wrong answers: one bug turns many cases red. */
 final class InCommon {
     private static final Pattern ANSWERED = Pattern.compile("(?s).* on (\\S*?)n(\\d+) -> (.*) after \\d+ ms");
-    private static final int LEAST = 2;
+    /** The name that the judge of a history gives, as in "was not: stale read of k1". */
+    private static final Pattern ANOMALY = Pattern.compile("^was not[^:\\n]*: ([a-z -]+?)(?: of |:)");
+    private static final String HISTORY = "histories show ";
 
     private InCommon() {}
 
-    /** A line for each group, the largest first; a case that shares nothing is in none. */
+    /** A line for each group: those of one anomaly, which says more than a fault before it, then the largest. */
     static List<String> lines(List<CaseOutcome> red) {
         Map<String, List<String>> sharing = new LinkedHashMap<>();
         for (CaseOutcome o : red)
@@ -30,9 +31,13 @@ final class InCommon {
                 .forEach(trait -> sharing.computeIfAbsent(trait, k -> new ArrayList<>()).add(o.turn().id()));
         List<String> lines = new ArrayList<>();
         while (true) {
-            String most = sharing.keySet().stream().max(Comparator.comparingInt(t -> sharing.get(t).size())).orElse("");
-            List<String> group = List.copyOf(sharing.getOrDefault(most, List.of()));
-            if (group.size() < LEAST) return lines;
+            sharing.values().removeIf(cases -> cases.size() < 2);
+            if (sharing.isEmpty()) return lines;
+            String most = Collections.max(sharing.keySet(),
+                Comparator.comparing((String t) -> t.startsWith(HISTORY)).thenComparing(t -> sharing.get(t).size()));
+            List<String> group = sharing.remove(most);
+            if (most.startsWith(HISTORY)) most += sharing.keySet().stream()
+                .filter(t -> sharing.get(t).containsAll(group)).findFirst().map(t -> ", " + t).orElse("");
             lines.add("  " + group.size() + " of " + red.size() + "  " + most + ": " + String.join(" ", group));
             sharing.values().forEach(cases -> cases.removeAll(group));
         }
@@ -40,10 +45,10 @@ final class InCommon {
 
     /** Where as many cases share several, the first one explains most. */
     private static List<String> traits(CaseOutcome o, CheckResult check) {
-        List<String> traits = new ArrayList<>();
-        if (check.failures().isEmpty()) return traits;
+        if (check.failures().isEmpty()) return List.of();
         boolean followers = check.failures().stream().allMatch(f -> isOfFollower(o, f));
         Failure first = check.failures().getFirst();
+        List<String> traits = new ArrayList<>();
         traits.add(("expected " + first.expected() + ", got " + first.got()).split(":?\\R")[0]);
         long at = first.atMs() == null ? Long.MAX_VALUE : first.atMs();
         boolean restarted = o.result().nodes().stream().anyMatch(node -> node.changes().stream()
@@ -53,6 +58,9 @@ final class InCommon {
         o.result().faults().stream().filter(f -> f.atMs() <= at)
             .map(f -> f.untilMs() != null && f.untilMs() <= at ? "after a " + f.name() : "during a " + f.name())
             .distinct().forEach(traits::add);
+        o.result().telling(Verdict.FAIL).stream().flatMap(failed -> failed.failures().stream())
+            .flatMap(f -> ANOMALY.matcher(f.got()).results()).limit(1)
+            .forEach(name -> traits.add(HISTORY + '"' + name.group(1) + '"'));
         return traits;
     }
 
@@ -61,11 +69,9 @@ final class InCommon {
         var answered = ANSWERED.matcher(f.asked().isEmpty() ? "" : f.asked().getLast());
         if (!answered.matches() || !f.got().contains(answered.group(3))) return false;
         String node = answered.group(2);
-        Path samples = o.folder().resolve(answered.group(1) + "leaders.txt");
-        if (!Files.exists(samples)) return false;
         long begun = o.result().nodes().stream().filter(n -> n.id().equals(answered.group(1) + "n" + node))
             .mapToLong(n -> n.changes().getFirst().atMs()).findFirst().orElse(0);
-        return Unchecked.get(() -> TextFile.of(samples)).lines()
+        return Unchecked.orElse("", () -> TextFile.of(o.folder().resolve(answered.group(1) + "leaders.txt"))).lines()
             .map(line -> line.split(" ")) // when, which node, whether it answered, whom it named
             .takeWhile(words -> Long.parseLong(words[0]) <= f.atMs() - begun)
             .filter(words -> words[1].equals(node) && words[2].equals("yes"))

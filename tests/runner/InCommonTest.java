@@ -83,6 +83,17 @@ class InCommonTest {
             "  2 of 6  all wrong answers came from followers: 201 222"));
     }
 
+    /** Most cases restart a node, so that a restart alone would join the failures of two bugs. */
+    @Test void theAnomalyOfAHistorySaysMoreThanARestartBefore() throws IOException {
+        String stale = "was not: stale read of k1:\n  A  get", back = "was not: resurrected delete of k2:\n  A  get";
+        CaseOutcome quiet = red("201_a", stale);
+        nodesComeBack(NodeState.DEAD, 3000);
+        List<CaseOutcome> red = List.of(quiet, red("206_b", stale), red("207_c", stale), red("209_d", back),
+            red("234_e", back));
+        assertThat(InCommon.lines(red), contains("  3 of 5  histories show \"stale read\": 201 206 207",
+            "  2 of 5  histories show \"resurrected delete\", after a restart: 209 234"));
+    }
+
     @Test void oneAloneSharesNothing() throws IOException {
         assertThat(InCommon.lines(List.of(red("201_a", FOLLOWER))), is(empty()));
     }
