@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 import kit.OperatingSystem;
+import kit.Patience;
 import kit.SetupError;
 import kit.Sockets;
 import kit.Unchecked;
@@ -146,8 +147,9 @@ public final class Port implements AutoCloseable {
 
     /** A server that no signal reaches, such as one in a container, would be judged as one that is gone. */
     static void requireSilence(List<Port> ports, String ended, String program) {
-        ports.stream().filter(Port::isTaken).findFirst().ifPresent(port -> {
-            throw new SetupError(ended + " was ended, yet a process still listens on " + port.address() + ": " + program + " seems to start the server where no signal reaches it");
-        });
+        for (Port port : ports) // the kernel closes the sockets of io_uring a moment after their process
+            if (Patience.lastWhile(taken -> taken, Duration.ofSeconds(3), port::isTaken))
+                throw new SetupError(ended + " was ended, yet a process still listens on " + port.address() + ": "
+                    + program + " seems to start the server where no signal reaches it");
     }
 }

@@ -48,8 +48,8 @@ final class InCommon {
         if (check.failures().isEmpty()) return List.of();
         boolean followers = check.failures().stream().allMatch(f -> isOfFollower(o, f));
         Failure first = check.failures().getFirst();
-        List<String> traits = new ArrayList<>();
-        traits.add(("expected " + first.expected() + ", got " + first.got()).split(":?\\R")[0]);
+        String words = ("expected " + first.expected() + ", got " + first.got()).split(":?\\R")[0];
+        List<String> traits = new ArrayList<>(List.of(words));
         long at = first.atMs() == null ? Long.MAX_VALUE : first.atMs();
         boolean restarted = o.result().nodes().stream().anyMatch(node -> node.changes().stream()
             .dropWhile(change -> change.state() != NodeState.DEAD).skip(1).anyMatch(change -> change.atMs() <= at));

@@ -10,8 +10,12 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import kit.SetupError;
+import kit.Unchecked;
 import org.junit.jupiter.api.Test;
 
 class PortTest {
@@ -29,6 +33,18 @@ class PortTest {
         }
         int lowest = given.stream().min(Integer::compare).orElseThrow();
         for (int i = 0; i < 200; i++) try (Port port = Port.free()) { assertThat(port.number(), lessThan(lowest)); }
+    }
+
+    @Test void aSocketMayCloseAMomentAfterItsServer() throws IOException {
+        try (Port port = Port.free()) {
+            port.release();
+            try (var late = new ServerSocket(port.number(), 500, InetAddress.getLoopbackAddress())) {
+                assertThrows(SetupError.class, () -> Port.requireSilence(List.of(port), "n1", "server"));
+                CompletableFuture.delayedExecutor(300, TimeUnit.MILLISECONDS).execute(() -> Unchecked.run(late::close));
+                Port.requireSilence(List.of(port), "n1", "server");
+                assertThat(late.isClosed(), is(true));
+            }
+        }
     }
 
     @Test void isHeldAgainstOthersUntilItIsReleased() throws IOException {

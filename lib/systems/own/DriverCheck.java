@@ -70,8 +70,7 @@ final class DriverCheck {
 
     /** Cases that begin together on one driver wait for the check of the first one; those on other drivers do not. */
     private void inTurn(Trials trials, Path good, Path bad) throws IOException {
-        Path lock = Files.createDirectories(good.getParent()).resolve(good.getFileName() + ".lock");
-        try (var turn = turn(lock)) {
+        try (var turn = turn(Files.createDirectories(good.getParent()).resolve(good.getFileName() + ".lock"))) {
             if (Files.exists(bad)) throw new SetupError(TextFile.of(bad));
             if (!Files.exists(good)) run(trials, good, bad);
         }
