@@ -36,7 +36,7 @@ final class InCommon {
             String most = Collections.max(sharing.keySet(),
                 Comparator.comparing((String t) -> t.startsWith(HISTORY)).thenComparing(t -> sharing.get(t).size()));
             List<String> group = sharing.remove(most);
-            if (most.startsWith(HISTORY)) most += sharing.keySet().stream()
+            if (most.startsWith(HISTORY)) most += sharing.keySet().stream().filter(t -> !t.startsWith("expected"))
                 .filter(t -> sharing.get(t).containsAll(group)).findFirst().map(t -> ", " + t).orElse("");
             lines.add("  " + group.size() + " of " + red.size() + "  " + most + ": " + String.join(" ", group));
             sharing.values().forEach(cases -> cases.removeAll(group));
