@@ -10,7 +10,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 import kit.OperatingSystem;
-import kit.Patience;
 import kit.SetupError;
 import kit.Sockets;
 import kit.Unchecked;
@@ -147,9 +146,10 @@ public final class Port implements AutoCloseable {
 
     /** A server that no signal reaches, such as one in a container, would be judged as one that is gone. */
     static void requireSilence(List<Port> ports, String ended, String program) {
-        for (Port port : ports) // the kernel closes the sockets of io_uring a moment after their process
-            if (Patience.lastWhile(taken -> taken, Duration.ofSeconds(3), port::isTaken))
-                throw new SetupError(ended + " was ended, yet a process still listens on " + port.address() + ": "
-                    + program + " seems to start the server where no signal reaches it");
+        if (ports.stream().noneMatch(Port::isTaken)) return;
+        Unchecked.run(() -> Thread.sleep(2000)); // io_uring closes sockets late, and polls would fill a backlog
+        for (Port port : ports) if (port.isTaken())
+            throw new SetupError(ended + " was ended, yet a process still listens on " + port.address() + ": "
+                + program + " seems to start the server where no signal reaches it");
     }
 }
