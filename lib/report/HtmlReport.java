@@ -55,7 +55,8 @@ final class HtmlReport {
 
     private static String facts(RunResult run) {
         String started = run.startedAt().toString().replaceFirst("\\..*", "Z").replace('T', ' ');
-        return fact("target", run.targets()) + fact("started", started) + fact("took", SummaryMarkdown.seconds(run.durationMs()) + " s") + fact("jobs", "" + run.jobs());
+        return fact("target", run.targets()) + fact("started", started)
+            + fact("took", SummaryMarkdown.seconds(run.durationMs()) + " s") + fact("jobs", "" + run.jobs());
     }
 
     private static String fact(String name, String value) { return "<span>" + name + " <b>" + html(value) + "</b></span>"; }

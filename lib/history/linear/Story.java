@@ -132,7 +132,8 @@ final class Story<S, A, R> {
     }
 
     private String shown(Set<S> states) {
-        if (states.size() > SHOWN_STATES) return "one of " + states.size() + " states, such as " + part.model.described(states.iterator().next());
+        if (states.size() > SHOWN_STATES)
+            return "one of " + states.size() + " states, such as " + part.model.described(states.iterator().next());
         return states.stream().map(part.model::described).collect(Collectors.joining(" or "));
     }
 

@@ -161,10 +161,8 @@ final class DriverCheck {
         });
     }
 
-    private void writes(Trial trial, int id, String value) { must(trial.writes() + " at node " + id, trial.write(id, value, request), Trial.DONE); }
-
     private void values(Trial trial, List<Integer> ids, int leader) {
-        writes(trial, leader, "a");
+        must(trial.writes() + " at node " + leader, trial.write(leader, "a", request), Trial.DONE);
         for (int id : ids) { // a follower may send clients on; whether it may be late is for the cases to judge
             String got = trial.read(id, request);
             if (id != leader && got.startsWith(Trial.NOT_TAKEN) && !got.contains("no connection")) continue;
@@ -177,7 +175,7 @@ final class DriverCheck {
 
     private void grows(Trial trial, int leader) {
         long before = applied(trial.driver(), leader).orElse(-1);
-        writes(trial, leader, "b");
+        must(trial.writes() + " at node " + leader, trial.write(leader, "b", request), Trial.DONE);
         long after = applied(trial.driver(), leader).orElse(0);
         if (after <= before) throw new Wrong("tell() says of node " + leader + " that it has applied " + after + " after a write, and " + before + " before; it must grow with each write, or not be told");
     }

@@ -20,7 +20,7 @@ import org.hamcrest.TypeSafeDiagnosingMatcher;
 public final class SentValues {
     private static final int SHOWN = 4;
     private final Case c;
-    /** By value, in the order of sending. */
+    /** The map from each value to its request keeps the order of sending. */
     private final Map<String, Sent> all = new LinkedHashMap<>();
     private final Map<String, Integer> numbers = new ConcurrentHashMap<>();
 

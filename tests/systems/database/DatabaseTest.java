@@ -90,7 +90,9 @@ class DatabaseTest {
     /** As people do who name the servers of theirs by --at. */
     @Test void aReplicaMayBeNamedFirst() {
         Result result = TestCase.run(folder, c -> {
-            try (var ours = Database.cluster(c).replicas(1).start(); var named = new DatabaseCluster(c, ours.servers.reversed().stream().map(s -> Server.standing(s.address())).toList(), UnaryOperator.identity())) {
+            try (var ours = Database.cluster(c).replicas(1).start();
+                 var named = new DatabaseCluster(c, ours.servers.reversed().stream()
+                     .map(s -> Server.standing(s.address())).toList(), UnaryOperator.identity())) {
                 named.start();
                 try (Session session = named.session()) {
                     c.check("named.takes-writes", session.transact(Level.READ_COMMITTED, t -> t.append("x")).said(), is("committed"));
