@@ -109,7 +109,7 @@ final class CaseRun {
         try {
             while (worker.isAlive() && !patience.isOver()) worker.join(DEADLINE_LOOK);
             if (!worker.isAlive()) return;
-            late(limit, "deadline of " + limit.toSeconds() + " s passed in step '" + currentStep + "'" + Ending.stack(worker));
+            late(limit, "deadline of " + limit.toSeconds() + " s passed" + inStep() + Ending.stack(worker));
             worker.interrupt();
             worker.join(TimeUnit.SECONDS.toMillis(2));
         } catch (InterruptedException e) {
@@ -207,9 +207,11 @@ final class CaseRun {
             return;
         }
         abandoned = true;
-        ending = new Ending(Verdict.ERROR, "interrupted in step '" + currentStep + "'");
+        ending = new Ending(Verdict.ERROR, "interrupted" + inStep());
         console.end(conclude());
     }
+
+    private String inStep() { return currentStep.isEmpty() ? "" : " in step '" + currentStep + "'"; }
 
     void step(String title, Case.Work work) {
         long from = elapsedMs();
@@ -257,11 +259,17 @@ final class CaseRun {
         List<String> asked = picture.isEmpty() ? trail.recent() : List.of(); // what is drawn has many exchanges behind it, and the last ones explain nothing
         var failure = new Failure(currentStep, asked, Secrets.mask(expected), Secrets.mask(got), picture.isEmpty() ? null : workspace.keepPicture(Secrets.mask(picture)),
             elapsedMs(), log.isEmpty() ? null : log.stream().map(Secrets::mask).toList());
-        boolean explained = picture.isEmpty() && Starved.explains(slowdown.getAsDouble(), id, got, claim == Claim.IN_TIME);
+        boolean explained = picture.isEmpty() && isExplained(id, got, claim == Claim.IN_TIME);
         String full = recorder.record(id, failure, elapsedMs(), explained ? Claim.UNDECIDED : claim);
         host.ifPresent(h -> h.checked(full, Optional.of(failure)));
         trail.note((explained ? "UNDECIDED " : "FAILED ") + full + ": expected " + expected + ", but " + got);
         return false;
+    }
+
+    private boolean isExplained(String id, String got, boolean within) {
+        boolean late = Starved.explains(slowdown.getAsDouble(), id, got, within);
+        if (late && Starved.isUnfinished(got, within)) recorder.offCourse = true;
+        return late || recorder.offCourse;
     }
 
     /** A set-up within a set-up counts once. */

@@ -37,6 +37,8 @@ final class Recorder {
     private final String caseNumber;
     private final Map<String, Entry> entries = new LinkedHashMap<>();
     private final List<FaultBand> faults = new ArrayList<>();
+    /** Whether starvation has left something {@link Starved#isUnfinished unfinished}. */
+    volatile boolean offCourse;
 
     Recorder(String caseNumber) { this.caseNumber = caseNumber; }
 

@@ -4,7 +4,7 @@ import java.util.regex.Pattern;
 
 /**
  * Failed checks that a starved machine explains as well as a fault of the server: those of times and elections, and
- * answers that did not come. A wrong answer is wrong at any speed.
+ * answers that did not come. A wrong answer is wrong at any speed, unless it follows from one of these.
  */
 final class Starved {
     static final String WORDS = "a starved machine explains that as well as a fault of the server: "
@@ -14,15 +14,18 @@ final class Starved {
     /** Ends of the ids of checks that compare times or rates, or want no election. */
     private static final Pattern OF_TIME = Pattern.compile("(.*[.-])?(ms|in-time|at-the-same-time|same-leader|same-term"
         + "|leader-stays|gets-an-answer|finds-a-rate|goals-are-kept|errors-are-few)");
-    private static final Pattern NO_ANSWER = Pattern.compile("(unknown|not sent|rejected): |no answer"
+    private static final Pattern NO_ANSWER = Pattern.compile("(unknown|not sent|rejected): |no answer|\"runs on\""
         + "|(Timeout|SdkClient)Exception|waited \\d+ s until|(was|answered) <?50[034]\\b");
 
     private Starved() {}
 
     /** @param slowdown the worst that the servers had ({@link Processors}); @param within whether the check had a limit */
     static boolean explains(double slowdown, String check, String got, boolean within) {
-        return slowdown >= FROM && (within || OF_TIME.matcher(check).matches() || NO_ANSWER.matcher(got).find());
+        return slowdown >= FROM && (isUnfinished(got, within) || OF_TIME.matcher(check).matches());
     }
+
+    /** Whether something that the case counts on has not happened, such as a write. Later checks may fail by that. */
+    static boolean isUnfinished(String got, boolean within) { return within || NO_ANSWER.matcher(got).find(); }
 
     /** Tells how much it was; empty when it was not. */
     static String told(double slowdown) {

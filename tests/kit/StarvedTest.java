@@ -28,6 +28,7 @@ class StarvedTest {
         cluster.serves        | waited 20 s until a leader is there            | INCONCLUSIVE
         topic.is-listed       | errors.TimeoutException: Timed out waiting     | INCONCLUSIVE
         upload.gets-through   | SdkClientException                             | INCONCLUSIVE
+        join.is-refused       | runs on                                        | INCONCLUSIVE
         get.answers           | was 503                                        | INCONCLUSIVE
         get.last-value        | value 503                                      | FAIL
         members.all-there     | 2 of 3                                         | FAIL""")
@@ -66,6 +67,20 @@ class StarvedTest {
         });
         assertThat(result.verdict(), is(Verdict.FAIL));
         assertThat(result.reason(), is("999/get.last-value"));
+    }
+
+    @Test void whatFollowsAnUnansweredWriteIsUndecidedAndWhatCameBeforeIsNot() {
+        Case.Body unanswered = c -> {
+            c.check("set.acks", "unknown: no answer within 5000 ms", is("acked"));
+            c.check("get.last-value", "absent", is("new"));
+        };
+        assertThat(on(1, unanswered).reason(), is("999/set.acks, 999/get.last-value"));
+        assertThat(on(5, unanswered).verdict(), is(Verdict.INCONCLUSIVE));
+        Result wrongBefore = on(5, c -> {
+            c.check("get.first-value", "absent", is("old"));
+            unanswered.run(c);
+        });
+        assertThat(wrongBefore.reason(), is("999/get.first-value"));
     }
 
     /** Threads that wait for each other alone on a machine are as fast as they can be there. */
