@@ -105,11 +105,12 @@ final class Host implements AutoCloseable {
         return said;
     }
 
-    /** Returns what the script printed. @throws SetupError if it fails */
+    /** Returns what the script printed. @throws SetupError if it fails, headed by its last line */
     String run(String script) {
         Said said = attempt(script);
         if (said.exitCode() == 0) return said.text();
-        throw new SetupError("on " + name + ", " + script + " answered " + said.exitCode() + ": " + said.text());
+        String cause = said.text().lines().reduce((_, later) -> later).orElse("exit code " + said.exitCode());
+        throw new SetupError("on " + name + ", a command failed: " + cause + "\n$ " + script + "\n" + said.text());
     }
 
     /** Runs a command that prints JSON; its warnings are left out. */

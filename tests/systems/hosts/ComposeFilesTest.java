@@ -31,4 +31,14 @@ class ComposeFilesTest {
                 () -> assertThat(lab.sh("podman images --format '{{.Repository}}'"), is("localhost/lab")));
         }
     }
+
+    /** With an image that is missing, a start of the project would end the case with another message. */
+    @Test void missingRightsForACutAreToldBeforeTheProjectIsStarted() throws IOException {
+        try (var lab = new Lab(folder, "podman", "runc", "busybox", "docker-compose", "/usr/lib/podman/netavark")) {
+            assertThat(lab.sh("sh \"$FILES/engines.sh\" compose"), endsWith("ready"));
+            lab.sh("sed -i 's/image: .*/image: missing\\n    pull_policy: never/' compose.yaml");
+            lab.sh("mount --bind /bin/false /usr/sbin/nft");
+            assertThat(lab.run(ON), containsString("a cut needs nft, ss and bash on this machine, and root or sudo"));
+        }
+    }
 }

@@ -5,6 +5,7 @@ import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.endsWith;
 import static org.hamcrest.Matchers.is;
 import static org.hamcrest.Matchers.not;
+import static org.hamcrest.Matchers.startsWith;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import cluster.Wait;
@@ -38,6 +39,14 @@ class HostTest {
             assertThat(host.attempt("cat; echo wrong >&2; exit 7"), is(new Said(7, "wrong")));
             assertThat(host.attempt("if '").exitCode(), is(not(0)));
             assertThat(host.run("echo next"), is("next"));
+        }
+    }
+
+    /** A verdict shows the first line of a message, and programs print their progress before their error. */
+    @Test void aFailureBeginsWithTheLastLineOfTheScript() {
+        try (var host = Host.local()) {
+            var failure = assertThrows(SetupError.class, () -> host.run("echo creating; echo denied; false"));
+            assertThat(failure.getMessage(), startsWith("on this machine, a command failed: denied\n"));
         }
     }
 
