@@ -10,17 +10,19 @@ import kit.SetupError;
 import kit.Unchecked;
 
 /** A process that has the name of a server's program and nothing to do with it. */
-public record Decoy(Process process) implements AutoCloseable {
+public final class Decoy implements AutoCloseable {
     private static final Path IDLER = Path.of("/bin/sleep");
     private static final String SECONDS = "600";
+    private final Process process;
+
+    private Decoy(Process process) { this.process = process; }
 
     /** Named like the program that a node runs. */
     public static Decoy of(Case c, Node node) {
         String name = ProcessHandle.of(node.pid()).flatMap(p -> p.info().command()).map(Path::of).map(Path::getFileName).map(Path::toString).orElseThrow(() -> new SetupError(node + " does not run"));
         return Unchecked.get("no decoy", () -> {
             Path program = Files.copy(IDLER.toRealPath(), c.workspace().newDataFolder("decoy").resolve(name), StandardCopyOption.COPY_ATTRIBUTES);
-            Process p = ChildProcess.of(program.toString(), SECONDS).start();
-            Lifeline.get().process(p.toHandle());
+            Process p = Lifeline.get().start(ChildProcess.of(program.toString(), SECONDS));
             c.note("decoy: " + name + " " + SECONDS);
             return c.closeAtEnd(new Decoy(p));
         });
@@ -28,8 +30,5 @@ public record Decoy(Process process) implements AutoCloseable {
 
     public boolean isAlive() { return process.isAlive(); }
 
-    @Override public void close() {
-        process.destroyForcibly();
-        Lifeline.get().ended(process.toHandle());
-    }
+    @Override public void close() { process.destroyForcibly(); }
 }

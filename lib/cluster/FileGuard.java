@@ -1,12 +1,14 @@
 package cluster;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import kit.Patience;
 import kit.SetupError;
 import kit.Unchecked;
 
@@ -18,7 +20,6 @@ import kit.Unchecked;
 public final class FileGuard implements AutoCloseable {
     /** A file lock is no lock between threads. */
     private static final Map<Path, FileGuard> HOLDERS = new ConcurrentHashMap<>();
-    private static final long PAUSE_MS = 20;
     private final Path file;
     private FileChannel channel;
 
@@ -26,17 +27,13 @@ public final class FileGuard implements AutoCloseable {
 
     /** @param limit after which a {@link SetupError} names the file whose holder does not end */
     public static FileGuard hold(Path file, Duration limit) throws IOException {
-        long end = System.nanoTime() + limit.toNanos();
         var guard = new FileGuard(file);
         try {
-            while (!guard.tryLock()) {
-                if (System.nanoTime() - end > 0)
-                    throw new SetupError(file + " is still held by another run after " + limit.toSeconds() + " s");
-                Unchecked.run(() -> Thread.sleep(PAUSE_MS));
-            }
-            return guard;
-        } catch (IOException | RuntimeException e) {
+            if (Patience.lastWhile(held -> !held, limit, () -> Unchecked.get(guard::tryLock))) return guard;
+            throw new SetupError(file + " is still held by another run after " + limit.toSeconds() + " s");
+        } catch (RuntimeException e) {
             guard.close();
+            if (e instanceof UncheckedIOException unchecked) throw unchecked.getCause();
             throw e;
         }
     }

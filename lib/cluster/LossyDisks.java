@@ -58,8 +58,7 @@ public final class LossyDisks implements AutoCloseable {
         line.add(kept.toString());
         folders.forEach(folder -> line.add(folder.toString()));
         return Unchecked.get("cannot start the FUSE disk", () -> {
-            Process process = ChildProcess.of(line).redirectError(log.toFile()).start();
-            Lifeline.get().process(process.toHandle());
+            Process process = Lifeline.get().start(ChildProcess.of(line).redirectError(log.toFile()));
             var all = c.closeAtEnd(new LossyDisks(kept, folders, process));
             if (all.answers.readLine() == null) throw new Skipped("cannot mount the FUSE disk: " + TextFile.of(log).lines().findFirst().orElse("its log is empty"));
             PREPARED.putAll(all.disks);
@@ -106,7 +105,6 @@ public final class LossyDisks implements AutoCloseable {
             disks.values().forEach(disk -> Leftovers.unmount(disk.folder()));
             disks.values().forEach(disk -> Lifeline.get().unmounted(disk.folder()));
             process.destroyForcibly();
-            Lifeline.get().ended(process.toHandle());
         }
         for (LossyDisk disk : disks.values()) if (Files.deleteIfExists(disk.folder())) Files.move(kept.resolve(disk.name()), disk.folder());
         Leftovers.deleteTree(kept);

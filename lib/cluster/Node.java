@@ -186,7 +186,7 @@ public class Node implements AutoCloseable, Running, Wait.Server {
         ServerProcess once = spawn(line, folder, output);
         try {
             return Unchecked.get("cannot read " + output, () -> {
-                boolean ended = once.endsOrSays(System.nanoTime() + limit.toNanos(), () -> settled.test(said));
+                boolean ended = once.endsOrSays(limit, () -> settled.test(said));
                 String outcome = ended ? ENDED + once.first.exitValue() : RUNS_ON;
                 if (!ended) once.killed(id, STOP_LIMIT);
                 String text = said.text();
@@ -195,7 +195,6 @@ public class Node implements AutoCloseable, Running, Wait.Server {
             });
         } finally {
             if (once.first.isAlive()) once.kill();
-            Lifeline.get().ended(once.first.toHandle());
             if (!isAlive()) ports.forEach(Port::hold);
         }
     }
@@ -249,7 +248,6 @@ public class Node implements AutoCloseable, Running, Wait.Server {
         String how = "exit code " + (process.first.isAlive() ? "unknown" : process.exitCode());
         trail.note(id + " ended, " + how);
         trail.nodeIs(id, process.first.pid(), NodeState.DEAD, how);
-        Lifeline.get().ended(process.first.toHandle());
         ports.forEach(Port::hold);
         if (ran) Port.requireSilence(ports, id, command.getFirst());
     }

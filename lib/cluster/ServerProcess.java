@@ -3,12 +3,12 @@ package cluster;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import kit.ChildProcess;
 import kit.Lifeline;
+import kit.Patience;
 import kit.ProcessTable;
 import kit.SetupError;
 import kit.Sockets;
@@ -23,8 +23,7 @@ final class ServerProcess {
     private static final int KILLED = 137;
     private static final int LOOK_MS = 5;
     /** A program that says it goes on may yet fail at the next step. */
-    private static final int LAST_WORDS_MS = 300;
-    private static final int SAID_MS = 20;
+    private static final Duration LAST_WORDS = Duration.ofMillis(300);
     /** The one that was started itself. */
     final Process first;
     private final String mark;
@@ -45,8 +44,7 @@ final class ServerProcess {
     static ServerProcess start(ProcessBuilder builder, List<Port> ports) throws IOException {
         String mark = Lifeline.get().tag() + "." + STARTS.incrementAndGet();
         builder.environment().put(Lifeline.TAG_VARIABLE, mark);
-        Process first = builder.start();
-        Lifeline.get().process(first.toHandle());
+        Process first = Lifeline.get().start(builder);
         return new ServerProcess(first, Lifeline.TAG_VARIABLE + "=" + mark + "\0", ports);
     }
 
@@ -113,12 +111,9 @@ final class ServerProcess {
     }
 
     /** Whether the first process has ended, and did not say before that it goes on. */
-    boolean endsOrSays(long deadlineNanos, BooleanSupplier settled) throws InterruptedException {
-        while (!first.waitFor(SAID_MS, TimeUnit.MILLISECONDS)) {
-            if (System.nanoTime() > deadlineNanos) return false;
-            if (settled.getAsBoolean()) return first.waitFor(LAST_WORDS_MS, TimeUnit.MILLISECONDS);
-        }
-        return true;
+    boolean endsOrSays(Duration limit, BooleanSupplier settled) throws InterruptedException {
+        Patience.lastWhile(runs -> runs && !settled.getAsBoolean(), limit, first::isAlive);
+        return Patience.ends(first, LAST_WORDS);
     }
 
     /** Returns when it is gone. */
@@ -129,12 +124,9 @@ final class ServerProcess {
 
     /** Whether all have ended by then. */
     boolean endsWithin(Duration limit) throws InterruptedException {
-        long deadline = System.nanoTime() + limit.toNanos();
-        if (!first.waitFor(limit.toNanos(), TimeUnit.NANOSECONDS)) return false;
-        while (!over && !(over = nobodyStays())) {
-            if (System.nanoTime() > deadline) return false;
-            Thread.sleep(LOOK_MS);
-        }
+        var patience = Patience.of(limit);
+        if (!Patience.ends(first, limit)) return false;
+        for (; !over && !(over = nobodyStays()); Thread.sleep(LOOK_MS)) if (patience.isOver()) return false;
         return true;
     }
 

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
 import kit.Lifeline;
+import kit.Patience;
 import kit.ProcessTable;
 import kit.Unchecked;
 
@@ -14,16 +15,14 @@ public final class BoundedRun {
 
     /** Returns the exit code; nothing where the tool was killed at the limit. */
     public static OptionalInt of(ProcessBuilder tool, Duration limit) throws IOException {
-        Process process = tool.start();
-        Lifeline.get().process(process.toHandle());
+        Process process = Lifeline.get().start(tool);
         try {
-            boolean ended = Unchecked.get(() -> process.waitFor(limit));
+            boolean ended = Unchecked.get(() -> Patience.ends(process, limit));
             return ended ? OptionalInt.of(process.exitValue()) : OptionalInt.empty();
         } finally { // an interrupt does not end this wait, so nothing writes to its files afterwards
             if (process.isAlive())
                 ProcessTable.withDescendants(process.toHandle()).forEach(ProcessHandle::destroyForcibly);
             process.onExit().completeOnTimeout(process, 5, TimeUnit.SECONDS).join();
-            Lifeline.get().ended(process.toHandle());
         }
     }
 }

@@ -107,9 +107,8 @@ public final class Case {
 
     /** A check on something that may take up to {@code limit}: asks again until it holds or the time is over, which comes sooner where the target is known to fail it at times. */
     public <T> boolean checkWithin(Duration limit, String id, Supplier<T> actual, Matcher<? super T> expected) {
-        var patience = Patience.of(ledger().patience(header().id() + "/" + id, limit));
-        T seen = Patience.lastWhile(last -> !expected.matches(last), patience::isOver, actual);
-        return judge(id, seen, expected, Claim.IN_TIME);
+        Duration patience = ledger().patience(header().id() + "/" + id, limit);
+        return judge(id, Patience.lastWhile(it -> !expected.matches(it), patience, actual), expected, Claim.IN_TIME);
     }
 
     /** As {@link #checkWithin}, but nothing after it makes sense when it fails: the case stops. */
@@ -119,7 +118,8 @@ public final class Case {
 
     /** A check on something that must hold all the time, such as that no value is lost: asks again until it fails or the time is over. */
     public <T> boolean checkThroughout(Duration time, String id, Supplier<T> actual, Matcher<? super T> expected) {
-        return check(id, Patience.lastWhile(expected::matches, time, actual), expected);
+        long end = System.nanoTime() + time.toNanos(); // not stretched: it may have to hold no longer than that
+        return check(id, Patience.lastWhile(expected::matches, () -> System.nanoTime() > end, actual), expected);
     }
 
     /** Checks that failed so far and are not in the target's ledger, by their ids. */

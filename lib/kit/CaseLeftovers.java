@@ -19,7 +19,7 @@ public final class CaseLeftovers {
     public static final String OWN_TEMPORARY = "casebook.temporary";
     private static final Map<String, Supplier<List<String>>> LOOKS = new ConcurrentHashMap<>();
     private static final Map<String, List<String>> TOLD = new ConcurrentHashMap<>();
-    private static final int LOOKS_AGAIN = 8;
+    private static final int LOOKS_AGAIN = 10;
     private final Set<Integer> portsBefore = listeningPorts();
 
     /** From now on, each case of this JVM is asked for these, too, at its end; whoever looks also removes what it found. */

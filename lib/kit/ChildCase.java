@@ -6,7 +6,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 
 /** Another case that runs in a JVM of its own, as if somebody had started it: for cases about what a case leaves behind. */
 public final class ChildCase implements AutoCloseable {
@@ -35,8 +34,7 @@ public final class ChildCase implements AutoCloseable {
             Files.createDirectories(run);
             var builder = ChildProcess.of(line).directory(c.repository().root().toFile()).redirectErrorStream(true).redirectOutput(run.resolve("console.log").toFile());
             builder.environment().putAll(variables);
-            Process p = builder.start();
-            Lifeline.get().process(p.toHandle());
+            Process p = Lifeline.get().start(builder);
             return c.closeAtEnd(new ChildCase(run.resolve(file.getFileName().toString().replace(".java", "")), temporary, p));
         });
     }
@@ -49,8 +47,7 @@ public final class ChildCase implements AutoCloseable {
 
     /** The code by which it ends within the limit, in words: {@code exit 1}, or {@code runs on}. */
     public String outcome(Duration limit) {
-        boolean ended = Unchecked.get(() -> process.waitFor(limit.toMillis(), TimeUnit.MILLISECONDS));
-        return ended ? "exit " + process.exitValue() : "runs on";
+        return Unchecked.get(() -> Patience.ends(process, limit)) ? "exit " + process.exitValue() : "runs on";
     }
 
     /** Waits until a server of it has said something. @throws SetupError when it ended before, or the limit is over */
@@ -76,8 +73,5 @@ public final class ChildCase implements AutoCloseable {
     /** Files that it kept, by their paths within its folder. */
     public List<String> kept() { return Leftovers.below(folder); }
 
-    @Override public void close() {
-        process.destroyForcibly();
-        Lifeline.get().ended(process.toHandle());
-    }
+    @Override public void close() { process.destroyForcibly(); }
 }

@@ -13,6 +13,8 @@ import java.util.function.Supplier;
 public final class Patience {
     static final int MOST = 8;
     private static final long LOOK_NANOS = 100_000_000;
+    private static final int SHORTEST_PAUSE_MS = 10;
+    private static final int LONGEST_PAUSE_MS = 50;
     private final long limit;
     private final DoubleSupplier slowdown;
     private long looked = System.nanoTime();
@@ -47,17 +49,24 @@ public final class Patience {
         return false;
     }
 
-    /** Asks every 50 ms while the answer says to go on, up to a fixed limit. Returns the last answer. */
+    /** Waits for the end of a process. Returns false if the time is over first. */
+    public static boolean ends(Process process, Duration limit) throws InterruptedException {
+        var patience = of(limit);
+        while (!process.waitFor(Duration.ofMillis(LONGEST_PAUSE_MS))) if (patience.isOver()) return false;
+        return true;
+    }
+
+    /** Asks while the answer says to go on and the time is not over. Returns the last answer. */
     public static <T> T lastWhile(Predicate<T> goOn, Duration limit, Supplier<T> actual) {
-        long end = System.nanoTime() + limit.toNanos();
-        return lastWhile(goOn, () -> System.nanoTime() > end, actual);
+        return lastWhile(goOn, of(limit)::isOver, actual);
     }
 
     /** The same until something else says that the time is over. */
     public static <T> T lastWhile(Predicate<T> goOn, BooleanSupplier isOver, Supplier<T> actual) {
         T last = actual.get();
-        while (goOn.test(last) && !isOver.getAsBoolean()) {
-            Unchecked.run(() -> Thread.sleep(50));
+        for (int look = 1; goOn.test(last) && !isOver.getAsBoolean(); look++) {
+            long pauseMs = Math.min(look * SHORTEST_PAUSE_MS, LONGEST_PAUSE_MS);
+            Unchecked.run(() -> Thread.sleep(pauseMs));
             last = actual.get();
         }
         return last;

@@ -54,7 +54,6 @@ public final class Reaper {
         String value = line.substring(space + 1);
         switch (what) {
             case "process" -> processes.put(Long.valueOf(value.split(" ")[0]), value);
-            case "ended" -> processes.remove(Long.valueOf(value));
             case "folder" -> folders.add(Path.of(value));
             case "deleted" -> folders.remove(Path.of(value));
             case "mount" -> mounts.add(Path.of(value));
@@ -70,8 +69,9 @@ public final class Reaper {
      * process spawned. Keys are cleared beside it: on a busy machine the Redis client alone takes a second to load.
      */
     private void reap() throws InterruptedException {
-        if (processes.isEmpty() && folders.isEmpty() && made.isEmpty()) return;
-        for (var process : processes.entrySet()) endIfStill(process.getKey(), process.getValue());
+        List<ProcessHandle> alive = stillAlive();
+        if (alive.isEmpty() && folders.isEmpty() && made.isEmpty()) return;
+        end(alive);
         end(Leftovers.tagged(tag));
         Optional<Thread> clearing = made.isEmpty() ? Optional.empty()
             : Optional.of(Thread.ofPlatform().start(() -> made.forEach(Reaper::remove)));
@@ -85,9 +85,9 @@ public final class Reaper {
         }
     }
 
-    private static void endIfStill(long pid, String identity) {
-        Optional<ProcessHandle> found = ProcessHandle.of(pid);
-        if (found.isPresent() && Lifeline.identity(found.get()).equals(identity)) found.get().destroyForcibly();
+    private List<ProcessHandle> stillAlive() {
+        return processes.keySet().stream().flatMap(pid -> ProcessHandle.of(pid).stream())
+            .filter(found -> Lifeline.identity(found).equals(processes.get(found.pid()))).toList();
     }
 
     private static void end(List<ProcessHandle> all) {

@@ -34,12 +34,10 @@ final class KitImage {
         line.addAll(List.of("-XX:SharedClassListFile=" + classes, "-XX:SharedArchiveFile=" + fresh));
         line.addAll(List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "--enable-native-access=ALL-UNNAMED"));
         line.addAll(List.of("-Xlog:disable", "-cp", System.getProperty("java.class.path")));
-        Process writer = ChildProcess.of(line).redirectErrorStream(true)
-            .redirectOutput(ProcessBuilder.Redirect.DISCARD).start();
-        Lifeline.get().process(writer.toHandle());
+        Process writer = Lifeline.get().start(ChildProcess.of(line).redirectErrorStream(true)
+            .redirectOutput(ProcessBuilder.Redirect.DISCARD));
         SharedProcesses.add(writer.toHandle(), fresh, writer::destroyForcibly);
         if (writer.waitFor() == 0) fresh.toFile().renameTo(Path.of(FILE).toFile());
-        Lifeline.get().ended(writer.toHandle());
         SharedProcesses.end(writer.toHandle());
         Files.deleteIfExists(classes);
     }

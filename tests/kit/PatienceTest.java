@@ -24,5 +24,13 @@ class PatienceTest {
         assertThat(waitedMs(100), allOf(greaterThanOrEqualTo(2390L), lessThan(6000L)));
     }
 
+    @Test void aWaitForAProcessEndsWithItOrWithTheLimit() throws Exception {
+        Process process = new ProcessBuilder("sleep", "60").start();
+        boolean endedBefore = Patience.ends(process, LIMIT);
+        process.destroy();
+        assertThat(endedBefore, is(false));
+        assertThat(Patience.ends(process, Duration.ofSeconds(30)), is(true));
+    }
+
     @Test void whereTheSystemTellsNothingTimeIsTime() { assertThat(waitedMs(-1), allOf(greaterThanOrEqualTo(300L), lessThan(590L))); }
 }

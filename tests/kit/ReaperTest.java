@@ -32,8 +32,7 @@ class ReaperTest {
             Lifeline.get().made(Clearing.class, Path.of(args[0]).resolve("in a server").toString());
             Lifeline.get().made(Clearing.class, Path.of(args[0]).resolve("gone before").toString());
             Lifeline.get().removed(Clearing.class, Path.of(args[0]).resolve("gone before").toString());
-            Process known = new ProcessBuilder("env", "-i", "sleep", "120").start(); // hides the tag, as Redis does
-            Lifeline.get().process(known.toHandle());
+            Process known = Lifeline.get().start(new ProcessBuilder("env", "-i", "sleep", "120")); // no tag, as Redis
             Process unregistered = sleeper();
             System.out.println(known.pid() + " " + unregistered.pid());
             Thread.sleep(60_000);

@@ -25,7 +25,7 @@ record LostStarts(Case c, Duration usual) {
     }
 
     private boolean answersInTime(Node node, BooleanSupplier answers) {
-        return Patience.lastWhile(answered -> !answered, Patience.of(usual)::isOver, () -> {
+        return Patience.lastWhile(answered -> !answered, usual, () -> {
             node.requireAlive();
             return answers.getAsBoolean();
         });

@@ -1,7 +1,7 @@
 package systems.database;
 
-import cluster.Wait.Seen;
 import cluster.Wait;
+import cluster.Wait.Seen;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -9,8 +9,8 @@ import java.util.SplittableRandom;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import kit.Patience;
 import kit.SetupError;
 import kit.Together;
 
@@ -22,7 +22,6 @@ public final class Crowd implements AutoCloseable {
         void take(Session session, int number, SplittableRandom random);
     }
 
-    private static final long PAUSE_NANOS = 20_000_000;
     private final DatabaseCluster database;
     private final int turns;
     private final Turn turn;
@@ -63,14 +62,9 @@ public final class Crowd implements AutoCloseable {
 
     /** As soon as the server takes clients; null when nobody needs one any more. */
     private Session opened() {
-        long deadline = System.nanoTime() + database.bounds().ready().toNanos();
-        while (!stopped) {
-            var session = database.sessionIfServed();
-            if (session.isPresent()) return session.get();
-            if (System.nanoTime() > deadline) return database.session(); // which says why there is none
-            LockSupport.parkNanos(PAUSE_NANOS);
-        }
-        return null;
+        Duration limit = database.bounds().ready();
+        return Patience.lastWhile(session -> session.isEmpty() && !stopped, limit, database::sessionIfServed)
+            .orElseGet(() -> stopped ? null : database.session()); // the last attempt says why there is none
     }
 
     /** Waits for what the clients bring about. */

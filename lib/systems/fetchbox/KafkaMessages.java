@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import kit.Patience;
 import kit.SetupError;
 import org.apache.commons.lang3.function.FailableFunction;
 import org.apache.kafka.clients.admin.Admin;
@@ -53,9 +54,9 @@ record KafkaMessages(String address, String namespace) implements MessageLog {
             consumer.assign(all);
             consumer.seekToBeginning(all);
             Map<TopicPartition, Long> ends = consumer.endOffsets(all);
-            long deadline = System.nanoTime() + LIMIT.toNanos();
+            var patience = Patience.of(LIMIT);
             while (all.stream().anyMatch(p -> consumer.position(p) < ends.get(p))) {
-                if (System.nanoTime() > deadline) throw new SetupError(topic.in(namespace) + " cannot be read within " + LIMIT.toSeconds() + " s");
+                if (patience.isOver()) throw new SetupError(topic.in(namespace) + " cannot be read within " + LIMIT.toSeconds() + " s");
                 for (ConsumerRecord<byte[], byte[]> r : consumer.poll(POLL)) found.add(new Message(r.partition(), r.offset(), r.value()));
             }
         }

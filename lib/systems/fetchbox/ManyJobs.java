@@ -13,6 +13,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 import kit.Case;
+import kit.Patience;
 
 /** Jobs of five resources each, posted by clients that ask again until they are answered 202; each resource has bytes of its own, and takes its time. */
 public final class ManyJobs {
@@ -84,16 +85,14 @@ public final class ManyJobs {
 
     /** As clients do: with a key, by which the job that may have been accepted without an answer is found again. */
     private Submitted postUntilAccepted(Manifest manifest, String key) {
-        long deadline = System.nanoTime() + LIMIT.toNanos();
-        while (true) {
-            boolean last = System.nanoTime() > deadline;
+        for (var patience = Patience.of(LIMIT); ; LockSupport.parkNanos(PAUSE.toNanos())) {
+            boolean last = patience.isOver();
             try {
                 Submitted answer = box.submitManifest(manifest.bytes(), Pipeline.TYPE, Map.of("x-fetchbox-idempotency-key", key));
                 if (last || answer.status() < 500) return answer;
             } catch (NoAnswer e) {
                 if (last) throw e;
             }
-            LockSupport.parkNanos(PAUSE.toNanos());
         }
     }
 

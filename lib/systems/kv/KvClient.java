@@ -12,6 +12,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
+import kit.Patience;
 
 /**
  * A client of a key-value cluster (docs/contracts/key-value.md). It follows hints and tries other nodes where that can do no harm, for as long as its
@@ -107,12 +108,12 @@ public final class KvClient {
 
     /** @param dueNanos when it should have begun; from then on its time counts */
     Answer callDue(Request request, long dueNanos) {
-        long deadline = System.nanoTime() + limits.patience().toNanos();
+        var patience = Patience.of(limits.patience());
         Set<Integer> tried = new HashSet<>();
         int at = current;
         for (int hops = 0; ; hops++) {
             Answer a = attempt(at, request);
-            if (!follows || !maybeElsewhere(request, a) || System.nanoTime() > deadline) {
+            if (!follows || !maybeElsewhere(request, a) || patience.isOver()) {
                 if (a.acked()) current = at;
                 latencies.record(request, a, System.nanoTime() - dueNanos);
                 return a.after(hops);

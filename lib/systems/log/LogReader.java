@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
+import kit.Patience;
 import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -35,12 +36,12 @@ final class LogReader implements AutoCloseable {
         List<TopicPartition> partitions = topics.stream().flatMap(t -> t.numbers().stream().map(p -> new TopicPartition(t.name(), p))).toList();
         Map<String, List<Entry>> found = new TreeMap<>();
         if (partitions.isEmpty()) return found;
-        long deadline = System.nanoTime() + limit.toNanos();
+        var patience = Patience.of(limit);
         client.assign(partitions);
         client.seekToBeginning(partitions);
-        Map<TopicPartition, Long> ends = ends(partitions, deadline);
+        Map<TopicPartition, Long> ends = ends(partitions, patience);
         partitions.forEach(p -> found.put(p.toString(), new ArrayList<>()));
-        while (System.nanoTime() < deadline && partitions.stream().anyMatch(p -> !reached(p, ends)))
+        while (!patience.isOver() && partitions.stream().anyMatch(p -> !reached(p, ends)))
             for (ConsumerRecord<byte[], byte[]> r : client.poll(POLL)) found.get(r.topic() + "-" + r.partition()).add(entry(r));
         ends.forEach((p, end) -> history.saw(new Appends.Sight(name, p.toString(), end, List.copyOf(found.get(p.toString())))));
         return found;
@@ -63,12 +64,12 @@ final class LogReader implements AutoCloseable {
         }
     }
 
-    private Map<TopicPartition, Long> ends(List<TopicPartition> partitions, long deadline) {
+    private Map<TopicPartition, Long> ends(List<TopicPartition> partitions, Patience patience) {
         while (true) {
             try {
                 return client.endOffsets(partitions);
             } catch (TimeoutException e) {
-                if (System.nanoTime() > deadline) return Map.of();
+                if (patience.isOver()) return Map.of();
             }
         }
     }

@@ -14,6 +14,7 @@ import java.util.function.Function;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import kit.Patience;
 import kit.Skipped;
 import org.apache.kafka.clients.admin.NewTopic;
 import systems.quorum.Waiting;
@@ -125,7 +126,7 @@ final class Topics {
 
     /** Whether every node tells the same leader of each partition before a moment is over. */
     private boolean agreed(Topic topic) throws Exception {
-        for (long deadline = System.nanoTime() + AGREEMENT.toNanos(); System.nanoTime() < deadline; Thread.sleep(BETWEEN_LOOKS)) {
+        for (var patience = Patience.of(AGREEMENT); !patience.isOver(); Thread.sleep(BETWEEN_LOOKS)) {
             Set<List<Integer>> told = new HashSet<>();
             for (int id : config.ids()) {
                 Map<String, Integer> leaders = driver.listing(id).leaders();

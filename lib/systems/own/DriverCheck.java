@@ -166,8 +166,7 @@ final class DriverCheck {
         for (int id : ids) { // a follower may send clients on; whether it may be late is for the cases to judge
             String got = trial.read(id, request);
             if (id != leader && got.startsWith(Trial.NOT_TAKEN) && !got.contains("no connection")) continue;
-            got = Patience.lastWhile(it -> !it.equals("value a"), Patience.of(request)::isOver,
-                () -> trial.read(id, request));
+            got = Patience.lastWhile(it -> !it.equals("value a"), request, () -> trial.read(id, request));
             must(trial.reads() + " at node " + id + " of what was written at node " + leader, got, "value a");
         }
         trial.more(leader);
@@ -223,7 +222,7 @@ final class DriverCheck {
         Links links = trial.driver().links();
         var fault = links.impair(links.isolating(Set.of("" + cut)), new Impairment.Refusal());
         try {
-            String said = Patience.lastWhile(it -> !it.equals(Trial.DONE), Patience.of(bound)::isOver,
+            String said = Patience.lastWhile(it -> !it.equals(Trial.DONE), bound,
                 () -> trial.write(leader, "c", request)); // the node may have led a part of the data
             must(trial.writes() + " at node " + leader + " while node " + cut + " is cut off", said, Trial.DONE);
             return trial.read(cut, request).equals("value c") ? "a node that is cut off learns what is written:"

@@ -45,7 +45,9 @@ public final class OwnLog extends OwnNodes implements Driver {
     }
 
     /** By a driver that needs no check. */
-    public static OwnLog of(Case c, ClusterConfig config, ShelfDriver shelf) { return new OwnLog(c, config, OwnServer.of(shelf.file(c), LogServer.class, c.repository()), true); }
+    public static OwnLog of(Case c, ClusterConfig config, ShelfDriver shelf) {
+        return new OwnLog(c, config, OwnServer.of(shelf.file(c), LogServer.class, c.repository()), true);
+    }
 
     /** Prepares addresses, folders and command lines of all nodes; nothing is started. */
     OwnLog(Case c, ClusterConfig config, OwnServer<LogServer> own, boolean cuttable) {
