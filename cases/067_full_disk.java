@@ -7,7 +7,7 @@
 //SYSTEM rimio
 //NEEDS redis
 //TAGS native faults disk power
-//CLAUSES 1 full.* room.*
+//CLAUSES 1 full.* room.* half.*
 
 import static org.hamcrest.Matchers.*;
 
@@ -23,7 +23,8 @@ import systems.rimio.RimioNode;
 class FullDiskOfAnObjectStore {
     static void main(String[] args) { Case.run(args, FullDiskOfAnObjectStore::check); }
 
-    private static final int[] SIZES = {10, 5_000, 1_000_000};
+    private static final int LARGE = 1_000_000;
+    private static final int[] SIZES = {10, 5_000, LARGE};
     private final Case c;
     private final RimioCluster cluster;
     private final Map<String, byte[]> acknowledged = new TreeMap<>();
@@ -39,6 +40,7 @@ class FullDiskOfAnObjectStore {
             c.step("there is room", () -> run.puts("before"));
             c.step("nothing more fits on the disk of one node", run::full);
             c.step("there is room again", () -> run.puts("room"));
+            c.step("half of a body fits, and all that describes it", run::half);
         }
     }
 
@@ -47,6 +49,23 @@ class FullDiskOfAnObjectStore {
             puts("full");
         }
         read("room");
+    }
+
+    /** A disk that is quite full refuses the record of a body, too, and so hides a body that was cut short. */
+    void half() {
+        RimioNode node = cluster.node(1);
+        byte[] body = c.bytes(LARGE);
+        Reply put;
+        try (var nearlyFull = node.fillDisk(LARGE / 2)) {
+            put = node.blobs().put("disk/half", body);
+        }
+        String whole = Digests.sha256(body);
+        c.check("half.get-is-whole-or-was-refused", told(node.blobs().get("disk/half")),
+            put.status() == 201 ? is(whole) : oneOf(whole, "status 404"));
+    }
+
+    private static String told(Reply get) {
+        return get.status() == 200 ? Digests.sha256(get.body()) : "status " + get.status();
     }
 
     /** Through each node; only the one whose disk is full may refuse. */
@@ -68,8 +87,7 @@ class FullDiskOfAnObjectStore {
             for (RimioNode node : cluster.nodes()) {
                 Reply get = node.blobs().get(path);
                 if (when.equals("full") && node == cluster.node(1) && get.status() >= 500) continue; // it may say so
-                String told = get.status() == 200 ? Digests.sha256(get.body()) : "status " + get.status();
-                c.check(when + ".what-was-acknowledged-is-read", told, is(Digests.sha256(body)));
+                c.check(when + ".what-was-acknowledged-is-read", told(get), is(Digests.sha256(body)));
             }
         });
     }

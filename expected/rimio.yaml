@@ -1603,6 +1603,12 @@ rows:
     got: "was <[]>"
     since: 7a82d65
     reproduce: ./jbang cases/063_odd_registry.java --binary RIMIO
+  - check: 067/half.get-is-whole-or-was-refused
+    clause: "1"
+    seen: "A PUT is answered 201 though the disk took only a part of its body, and GET at that node answers 500 from then on."
+    got: 'was "status 500"'
+    since: 7a82d65
+    reproduce: ./jbang cases/067_full_disk.java --binary RIMIO
   - check: 603/read-back.is-right
     clause: "3"
     seen: "The node that was killed under load answers reads from its own disk when it is back: versions from before its death."

@@ -74,7 +74,10 @@ public class BreakableNode {
     }
 
     /** Nothing more fits on its disk, until that is undone, at the end of the block or the case. */
-    public Injected fillDisk() { return new FullDisk(lossyDisk()).in(c); }
+    public Injected fillDisk() { return fillDisk(0); }
+
+    /** As {@link #fillDisk()}, with room for so many bytes: small writes succeed, and a large one breaks off. */
+    public Injected fillDisk(int room) { return new FullDisk(lossyDisk(), room).in(c); }
 
     /** Each fsync on its disk takes so much longer. */
     public Injected slowDisk(Duration longer) { return new SlowDisk(lossyDisk(), longer).in(c); }

@@ -40,7 +40,7 @@ final class DiskFile {
     static Optional<IOException> triedIn(Path folder, int sizeBytes) {
         Path file = folder.resolve("tried");
         try (var channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
-            channel.write(ByteBuffer.allocate(sizeBytes));
+            for (var rest = ByteBuffer.allocate(sizeBytes); rest.hasRemaining(); ) channel.write(rest);
             channel.force(true);
             return Optional.empty();
         } catch (IOException e) {

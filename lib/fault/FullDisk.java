@@ -2,19 +2,23 @@ package fault;
 
 import cluster.LossyDisk;
 
-/** Nothing more fits on the disk of a node. Witnesses: what a small file of our own comes to there, before and after. */
-public record FullDisk(LossyDisk disk) implements Fault {
+/** So many more bytes fit on the disk of a node. Witness: a file of our own that is a byte longer, before and after. */
+public record FullDisk(LossyDisk disk, int room) implements Fault {
     private static final String WRITTEN = "written";
 
     @Override public String target() { return disk.name(); }
 
     @Override public Witness inject() {
-        disk.fill(0);
-        return new Witness("a file of one byte: " + Witness.of("it does not fit", DiskFile.LIMIT, this::tried, said -> !said.equals(WRITTEN)), () -> {
+        disk.fill(room);
+        String file = "a file of " + (room == 0 ? "one byte" : room + 1 + " bytes") + ": ";
+        String refusal = Witness.of("it does not fit", DiskFile.LIMIT, this::tried, said -> !said.equals(WRITTEN));
+        return new Witness(file + refusal, () -> {
             disk.makeRoom();
-            return "a file of one byte: " + Witness.of("it fits", DiskFile.LIMIT, this::tried, WRITTEN::equals);
+            return file + Witness.of("it fits", DiskFile.LIMIT, this::tried, WRITTEN::equals);
         });
     }
 
-    private String tried() { return DiskFile.triedIn(disk.folder(), 1).map(Throwable::getMessage).orElse(WRITTEN); }
+    private String tried() {
+        return DiskFile.triedIn(disk.folder(), room + 1).map(Throwable::getMessage).orElse(WRITTEN);
+    }
 }

@@ -75,7 +75,7 @@ class DiskFaultTest {
         var result = run(c -> {
             LossyDisks.under(c, List.of("n1"));
             LossyDisk disk = LossyDisks.of(c, "n1");
-            try (var full = new FullDisk(disk).in(c); var slow = new SlowDisk(disk, Duration.ofMillis(300)).in(c)) {
+            try (var full = new FullDisk(disk, 0).in(c); var slow = new SlowDisk(disk, Duration.ofMillis(300)).in(c)) {
                 c.check("disk.is-full", DiskFile.triedIn(disk.folder(), 1).isPresent(), is(true));
             }
             c.check("disk.has-room-again", DiskFile.triedIn(disk.folder(), 1).isPresent(), is(false));
