@@ -44,8 +44,7 @@ final class ServerProcess {
     static ServerProcess start(ProcessBuilder builder, List<Port> ports) throws IOException {
         String mark = Lifeline.get().tag() + "." + STARTS.incrementAndGet();
         builder.environment().put(Lifeline.TAG_VARIABLE, mark);
-        Process first = Lifeline.get().start(builder);
-        return new ServerProcess(first, Lifeline.TAG_VARIABLE + "=" + mark + "\0", ports);
+        return new ServerProcess(Lifeline.get().start(builder), Lifeline.TAG_VARIABLE + "=" + mark + "\0", ports);
     }
 
     boolean isAlive() {

@@ -34,8 +34,8 @@ public final class ChildCase implements AutoCloseable {
             Files.createDirectories(run);
             var builder = ChildProcess.of(line).directory(c.repository().root().toFile()).redirectErrorStream(true).redirectOutput(run.resolve("console.log").toFile());
             builder.environment().putAll(variables);
-            Process p = Lifeline.get().start(builder);
-            return c.closeAtEnd(new ChildCase(run.resolve(file.getFileName().toString().replace(".java", "")), temporary, p));
+            Path folder = run.resolve(file.getFileName().toString().replace(".java", ""));
+            return c.closeAtEnd(new ChildCase(folder, temporary, Lifeline.get().start(builder)));
         });
     }
 

@@ -13,7 +13,7 @@ record Conclusion(Header header, Ledger ledger, Recorder recorder) {
     /** @param ended how the case was cut short, or null when it ran to its end */
     Result of(Options options, long seed, Instant startedAt, long durationMs, long setUpMs, List<StepResult> steps, List<NodeResult> nodes,
               List<String> notes, Verdict ended, String endReason) {
-        List<CheckResult> checks = recorder.judged(ledger);
+        List<CheckResult> checks = recorder.judged(ledger, ended == null || ended == Verdict.FAIL);
         boolean hostLost = endReason != null && endReason.startsWith(HostLost.BEGINS);
         Verdict verdict = hostLost ? ended : verdict(checks, ended);
         String reason = hostLost ? endReason : reason(checks, verdict, ended, endReason);

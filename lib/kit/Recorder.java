@@ -77,19 +77,20 @@ final class Recorder {
     }
 
     /** The checks so far, judged against the ledger: a listed failure is XFAIL; a listed pass is a FAIL, and so is a failure that got something else than its row knows. */
-    synchronized List<CheckResult> judged(Ledger ledger) {
-        return entries.entrySet().stream().map(e -> judge(e.getKey(), e.getValue(), ledger)).toList();
+    synchronized List<CheckResult> judged(Ledger ledger, boolean ranItsCourse) {
+        boolean whole = ranItsCourse && !offCourse; // else the evaluation that a row is about may never have come
+        return entries.entrySet().stream().map(e -> judge(e.getKey(), e.getValue(), ledger, whole)).toList();
     }
 
-    private static CheckResult judge(String id, Entry e, Ledger ledger) {
+    private static CheckResult judge(String id, Entry e, Ledger ledger, boolean whole) {
         var row = ledger.find(id);
-        if (row.isPresent() && e.failed == 0 && !row.get().sometimes()) {
+        if (whole && row.isPresent() && e.failed == 0 && !row.get().sometimes()) {
             var stale = new Failure("", List.of(), "to fail as the ledger " + ledger.target() + ".yaml says: " + row.get().seen(), "it passed: the row is out of date");
             return new CheckResult(id, Verdict.FAIL, e.evaluations, 0, e.atMs, List.of(stale));
         }
         List<Failure> news = row.isEmpty() ? List.of() : news(id, e, ledger);
         if (!news.isEmpty()) return new CheckResult(id, e.isUndecided() ? Verdict.INCONCLUSIVE : Verdict.FAIL, e.evaluations, e.failed, e.atMs, news.stream().limit(FAILURES_KEPT).map(f -> unlike(row.get(), f, ledger)).toList());
-        if (row.isPresent() && !row.get().allows(e.evaluations, e.failed)) {
+        if (whole && row.isPresent() && !row.get().allows(e.evaluations, e.failed)) {
             String share = "to fail in about " + row.get().about() + " of its evaluations, as the ledger " + ledger.target() + ".yaml says";
             var often = new Failure("", List.of(), share, "it failed in " + e.failed + " of " + e.evaluations);
             return new CheckResult(id, Verdict.FAIL, e.evaluations, e.failed, e.atMs, List.of(often));

@@ -66,6 +66,16 @@ class ConclusionTest {
         assertThat(conclude(knowing("001/a.c"), null, "--driver", "MyStore.java").verdict(), is(Verdict.PASS));
     }
 
+    /** The row may be about a later evaluation, such as that of the second node. */
+    @Test void aCaseThatWasCutShortCallsNoRowOutOfDate() {
+        passes("a.b");
+        for (Verdict ended : List.of(Verdict.ERROR, Verdict.INCONCLUSIVE, Verdict.SKIP))
+            assertThat(verdict(knowing("001/a.b"), ended), is(ended));
+        recorder.record("a.c", new Result.Failure("step", List.of(), "acked", "no answer"), 1, Claim.UNDECIDED);
+        recorder.offCourse = true;
+        assertThat(verdict(knowing("001/a.b"), null), is(Verdict.INCONCLUSIVE));
+    }
+
     @Test void aKnownFailureIsExpectedAndAKnownPassFails() {
         fails("a.b");
         assertThat(verdict(knowing("001/a.b"), null), is(Verdict.XFAIL));
