@@ -9,6 +9,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.protocol.RaftPeer;
@@ -49,7 +50,8 @@ final class Members {
             if (belongs() && !defects.on(Defect.SECOND_INIT_RESETS)) throw new StoreFailure("Failed to initialize: the cluster is already initialized");
             if (node.division() != null) node.leave(true); // an empty group that no leader has filled
             node.found(List.of(peer(node.config().id(), node.address().toString(), node.url(), node.url(), RaftPeerRole.FOLLOWER)));
-            await("Failed to initialize: this node does not lead yet", () -> node.division().getInfo().isLeaderReady());
+            await("Failed to initialize: this node does not lead yet", RaftNode.FOUNDING_MS * 1_000_000,
+                () -> node.division().getInfo().isLeaderReady());
         } finally {
             changing.unlock();
         }
@@ -219,8 +221,10 @@ final class Members {
         for (long id : ids) await("node " + id + " has not caught up", () -> Progress.of(node.division()).getOrDefault(id, -1L) >= wanted);
     }
 
-    private void await(String missing, java.util.function.BooleanSupplier done) {
-        long deadline = System.nanoTime() + limitNanos();
+    private void await(String missing, BooleanSupplier done) { await(missing, limitNanos(), done); }
+
+    private void await(String missing, long limitNanos, BooleanSupplier done) {
+        long deadline = System.nanoTime() + limitNanos;
         while (!done.getAsBoolean()) {
             if (System.nanoTime() > deadline) {
                 if (defects.on(Defect.PROMOTION_STOPS_SERVICE)) node.stick();

@@ -29,6 +29,8 @@ import org.apache.ratis.util.LifeCycle;
 /** This node's part in the consensus: a server of Apache Ratis that serves one group, or none before it is initialized or asked to join. */
 final class RaftNode {
     static final RaftGroupId GROUP = RaftGroupId.valueOf(UUID.fromString("66657272-6975-4d00-8000-6b762d73746f"));
+    /** Making a group asks no peer, but loads most of Ratis: a busy machine needs longer than request_timeout. */
+    static final long FOUNDING_MS = 120_000;
     private static final String PORT_FILE = "raft_addr";
 
     private final Config config;
@@ -151,7 +153,7 @@ final class RaftNode {
     void leave(boolean delete) { manage(GroupManagementRequest.newRemove(self, server.getId(), nextCall(), GROUP, delete, false)); }
 
     private void manage(GroupManagementRequest request) {
-        var reply = await(server.groupManagementAsync(request), config.network().requestTimeoutMs());
+        var reply = await(server.groupManagementAsync(request), FOUNDING_MS);
         if (!reply.isSuccess()) throw new StoreFailure(String.valueOf(reply.getException()));
     }
 
