@@ -3,39 +3,13 @@
 //JAVA 25+
 //MAIN runner.Worker
 //JAVAC_OPTIONS -J-XX:TieredStopAtLevel=1 -XDignore.symbol.file
-//SOURCES kit/*.java
-//SOURCES http/*.java
-//SOURCES tls/*.java
-//SOURCES cluster/*.java
-//SOURCES compile/*.java
-//SOURCES driver/*.java
-//SOURCES wire/*.java
-//SOURCES toxiproxy/*.java
-//SOURCES links/*.java
-//SOURCES fault/*.java
-//SOURCES history/*.java
-//SOURCES history/linear/*.java
-//SOURCES history/models/*.java
-//SOURCES history/transactions/*.java
-//SOURCES load/*.java
-//SOURCES systems/**.java
-//SOURCES runner/*.java
-//SOURCES report/*.java
-//SOURCES shell/*.java
-//SOURCES install/*.java
+//SOURCES */**.java
 //FILES META-INF/jbang-integration.list=kit/jbang-integration.list
-//FILES cluster/clock-amd64.txt=cluster/clock-amd64.txt cluster/clock-aarch64.txt=cluster/clock-aarch64.txt
-//FILES history/TraceReplay.tla=history/TraceReplay.tla
-//FILES history/pictures.css=history/pictures.css
-//FILES report/report.css=report/report.css
-//FILES report/report.html=report/report.html
-//FILES report/report.js=report/report.js
+//FILES cluster/=cluster/*.txt
+//FILES history/TraceReplay.tla=history/TraceReplay.tla history/pictures.css=history/pictures.css
+//FILES report/=report/report.*
 //FILES systems/hosts/host.sh=systems/hosts/host.sh
-//FILES runner/Driver.txt=runner/Driver.txt
-//FILES runner/KeyValueServer.txt=runner/KeyValueServer.txt
-//FILES runner/LogServer.txt=runner/LogServer.txt
-//FILES runner/QueueServer.txt=runner/QueueServer.txt
-//FILES runner/CoordinationServer.txt=runner/CoordinationServer.txt
+//FILES runner/=runner/*.txt
 // Every version that cases share is pinned here; a case names a library by itself only where no other needs it.
 //DEPS io.netty:netty-bom:4.2.7.Final@pom
 //DEPS software.amazon.awssdk:bom:2.56.0@pom
