@@ -2,12 +2,10 @@ package install;
 
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import kit.ChildProcess;
 import kit.Leftovers;
 
@@ -20,18 +18,11 @@ record Collection(Path root) {
 
     void copyTo(Path folder) throws IOException {
         Files.createDirectories(folder);
-        for (String name : NEEDED) copy(root.resolve(name), folder.resolve(name));
-    }
-
-    private void copy(Path from, Path to) throws IOException {
-        try (Stream<Path> all = Files.walk(from)) {
-            for (Path file : all.filter(f -> !LEFT_OUT.matcher(root.relativize(f).toString()).find()).toList()) {
-                Path copy = to.resolve(from.relativize(file).toString());
-                if (Files.isDirectory(file, LinkOption.NOFOLLOW_LINKS)) Files.createDirectories(copy);
-                if (!Files.isRegularFile(file)) continue;
-                Files.copy(file, copy);
-                if (Files.isExecutable(file)) copy.toFile().setExecutable(true, false);
-            }
+        for (Path file : NEEDED.stream().map(root::resolve).flatMap(Leftovers::tree).toList()) {
+            String name = root.relativize(file).toString();
+            if (LEFT_OUT.matcher(name).find() || Files.isSymbolicLink(file) && !Files.isRegularFile(file)) continue;
+            Path copy = Files.copy(file, folder.resolve(name)); // of a folder, an empty one
+            if (Files.isExecutable(file)) copy.toFile().setExecutable(true, false);
         }
     }
 

@@ -7,6 +7,7 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /** Finds and removes what a case left behind. */
 public final class Leftovers {
@@ -27,13 +28,15 @@ public final class Leftovers {
         }
     }
 
+    /** A path and all below it, folders first. It follows no link, and goes on when a server removes a file meanwhile. */
+    public static Stream<Path> tree(Path path) {
+        List<Path> entries = Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS) ? entries(path) : List.of();
+        return Stream.concat(Stream.of(path), entries.stream().flatMap(Leftovers::tree));
+    }
+
     /** The paths of all files in a folder and below it, within it. */
     public static List<String> below(Path folder) {
-        return Unchecked.get(() -> {
-            try (var all = Files.walk(folder)) {
-                return all.filter(Files::isRegularFile).map(f -> folder.relativize(f).toString()).sorted().toList();
-            }
-        });
+        return tree(folder).filter(Files::isRegularFile).map(f -> folder.relativize(f).toString()).sorted().toList();
     }
 
     /** Deletes a folder and all in it, as far as possible. Returns whether it is gone. */

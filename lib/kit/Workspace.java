@@ -1,11 +1,8 @@
 package kit;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -101,14 +98,9 @@ public final class Workspace {
 
     /** Files are named after nodes, clusters and loads, as cases call them; stores of CI artifacts and Windows refuse some letters, and with one name the whole folder. */
     private void renameForStores() {
-        try (var all = Files.walk(caseFolder)) {
-            for (Path file : all.sorted(Comparator.reverseOrder()).toList()) {
-                String name = file.getFileName().toString();
-                String stored = name.replaceAll("[\\\\:*?\"<>|\r\n]", "_");
-                if (!stored.equals(name) && !Files.exists(file.resolveSibling(stored))) Files.move(file, file.resolveSibling(stored));
-            }
-        } catch (IOException | UncheckedIOException e) {
-            // a name of this kind does no harm here
+        for (Path file : Leftovers.tree(caseFolder).toList().reversed()) {
+            Path stored = file.resolveSibling(file.getFileName().toString().replaceAll("[\\\\:*?\"<>|\r\n]", "_"));
+            if (!Files.exists(stored)) Unchecked.quietly(() -> Files.move(file, stored)); // else it does no harm here
         }
     }
 
@@ -116,10 +108,7 @@ public final class Workspace {
     private void moveData() {
         Path kept = caseFolder.resolve("data");
         if (dataFolder.toFile().renameTo(kept.toFile())) return;
-        try (var all = Files.walk(dataFolder)) {
-            for (Path from : all.toList()) Files.copy(from, kept.resolve(dataFolder.relativize(from).toString()));
-        } catch (IOException | UncheckedIOException e) {
-            // a dying server removed a file meanwhile
-        }
+        for (Path from : Leftovers.tree(dataFolder).toList())
+            Unchecked.quietly(() -> Files.copy(from, kept.resolve(dataFolder.relativize(from).toString())));
     }
 }

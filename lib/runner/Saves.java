@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import kit.Leftovers;
 import kit.Unchecked;
 
 /** Tells which files below some folders were written, moved there or deleted. */
@@ -36,11 +37,8 @@ final class Saves {
 
     /** Watches a folder and all below it. */
     Saves below(Path folder) {
-        if (!Files.isDirectory(folder)) return this;
-        return Unchecked.get(() -> {
-            try (var all = Files.walk(folder)) { all.filter(Files::isDirectory).forEach(this::in); }
-            return this;
-        });
+        Leftovers.tree(folder).filter(Files::isDirectory).forEach(this::in);
+        return this;
     }
 
     /** Waits until files are saved and a moment passed without another one. */

@@ -4,7 +4,6 @@ import compile.CompileError;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -14,6 +13,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import kit.CommandEnd;
 import kit.Ink;
+import kit.Leftovers;
 import kit.Lifeline;
 import kit.OperatingSystem;
 import kit.Repository;
@@ -127,11 +127,7 @@ public final class WarmJvm {
 
     /** Whether the kit is another one than this JVM has. */
     private boolean edited() {
-        try (var files = Files.walk(lib)) {
-            return files.anyMatch(file -> file.toFile().lastModified() > startMs);
-        } catch (IOException | UncheckedIOException e) {
-            return true;
-        }
+        return !Files.exists(lib) || Leftovers.tree(lib).anyMatch(file -> file.toFile().lastModified() > startMs);
     }
 
     private static Map<String, String> lasting(Map<String, String> environment) {

@@ -1,14 +1,15 @@
 package systems.database;
 
+import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
+import static java.nio.file.StandardCopyOption.COPY_ATTRIBUTES;
+
 import cluster.KeptFolder;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.function.Consumer;
 import kit.Leftovers;
+import kit.SetupError;
 import kit.Unchecked;
 
 /** The files of a database in which nothing was written yet. To make them takes seconds, so that it is done once for each version, and each server gets a copy. */
@@ -31,21 +32,11 @@ public final class NewFiles {
 
     /** Copies a folder to a place where nothing is yet, and returns that. Files that go meanwhile are left out. */
     public static Path copy(Path from, Path to) {
-        Unchecked.run("cannot copy " + from + " to " + to, () -> copyTree(from, to));
-        return to;
-    }
-
-    private static void copyTree(Path from, Path to) throws IOException {
-        Files.copy(from, to, StandardCopyOption.COPY_ATTRIBUTES, LinkOption.NOFOLLOW_LINKS);
-        if (!Files.isDirectory(from, LinkOption.NOFOLLOW_LINKS)) return;
-        try (var files = Files.newDirectoryStream(from)) {
-            for (Path file : files) {
-                try {
-                    copyTree(file, to.resolve(file.getFileName()));
-                } catch (NoSuchFileException e) {
-                    if (Files.exists(file)) throw e;
-                }
-            }
+        for (Path file : Leftovers.tree(from).toList()) try {
+            Files.copy(file, to.resolve(from.relativize(file)), COPY_ATTRIBUTES, NOFOLLOW_LINKS);
+        } catch (IOException e) {
+            if (file.equals(from) || Files.exists(file)) throw new SetupError("cannot copy " + file + ": " + e, e);
         }
+        return to;
     }
 }

@@ -4,7 +4,6 @@ import cluster.Node;
 import cluster.Port;
 import compile.BoundedRun;
 import http.Http;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -16,6 +15,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import kit.Case;
 import kit.ChildProcess;
+import kit.Leftovers;
 import kit.SetupError;
 import kit.Skipped;
 import kit.TextFile;
@@ -150,10 +150,8 @@ public final class FerriumProgram {
             });
         }
 
-        private boolean leavesData() throws IOException {
-            try (var all = Files.list(folder)) {
-                return all.anyMatch(f -> !f.getFileName().toString().equals(CONFIGURATION));
-            }
+        private boolean leavesData() {
+            return Leftovers.entries(folder).stream().anyMatch(file -> !file.endsWith(CONFIGURATION));
         }
 
         /** Lets another one have its addresses. */

@@ -2,12 +2,10 @@ package systems.hosts;
 
 import driver.Certificate;
 import driver.Place;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import kit.Case;
 import kit.Skipped;
-import kit.Unchecked;
 
 /** The place of a node that the driver does not start. Addresses of {@code --at} go before the node's own. */
 class HostedPlace implements Place {
@@ -21,9 +19,7 @@ class HostedPlace implements Place {
 
     @Override public int id() { return node.number; }
 
-    @Override public Path folder() {
-        return Unchecked.get(() -> Files.createDirectories(c.workspace().dataFolder().resolve(node.id())));
-    }
+    @Override public Path folder() { return c.workspace().newDataFolder(node.id()); }
 
     @Override public String at(String port) {
         List<String> ports = node.plan.server().ports();

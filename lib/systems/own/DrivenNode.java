@@ -9,7 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
+import kit.Leftovers;
 import kit.SetupError;
 import kit.Unchecked;
 import links.Links;
@@ -49,13 +49,7 @@ public final class DrivenNode extends Machine {
         cluster.own.startsAnew(id());
     }
 
-    private List<Path> files() {
-        return Unchecked.get(() -> {
-            try (Stream<Path> all = Files.walk(cluster.own.place(id()).folder())) {
-                return all.toList();
-            }
-        });
-    }
+    private List<Path> files() { return Leftovers.tree(cluster.own.place(id()).folder()).toList(); }
 
     /** Cuts it off from the other nodes until the end of the block. Its clients still reach it. */
     public Injected cut(CutMode mode) {

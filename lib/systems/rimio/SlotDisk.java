@@ -116,25 +116,13 @@ public final class SlotDisk {
     /** A row of {@code file_entries} for generation 1, to complete and {@link #insert}; parts and contents are left out. */
     public static Map<String, Object> row(int slot, String blobPath, String fileName, String fileKind, String storageKind) {
         String now = Instant.now().toString();
-        Map<String, Object> row = new LinkedHashMap<>();
-        row.put("slot_id", slot);
-        row.put("blob_path", blobPath);
-        row.put("file_name", fileName);
-        row.put("file_kind", fileKind);
-        row.put("storage_kind", storageKind);
-        row.put("generation", 1);
-        row.put("created_at", now);
-        row.put("updated_at", now);
-        return row;
+        return new LinkedHashMap<>(Map.of("slot_id", slot, "blob_path", blobPath, "file_name", fileName,
+            "file_kind", fileKind, "storage_kind", storageKind, "generation", 1, "created_at", now, "updated_at", now));
     }
 
     /** Adds a row to {@code file_entries} in a short transaction of its own; columns that are not named are NULL. */
     public void insert(int slot, Map<String, Object> row) {
-        try (Connection c = connect(database(slot))) {
-            insert(c, row);
-        } catch (SQLException e) {
-            throw new IllegalStateException("cannot insert " + row + ": " + e.getMessage(), e);
-        }
+        Unchecked.run("cannot insert " + row, () -> { try (var c = connect(database(slot))) { insert(c, row); } });
     }
 
     public static void insert(Connection c, Map<String, Object> row) throws SQLException {
@@ -147,9 +135,7 @@ public final class SlotDisk {
     }
 
     /** All files below a folder, relative to it, sorted; empty when there is no such folder. */
-    public static List<String> filesBelow(Path folder) {
-        return Files.exists(folder) ? Leftovers.below(folder) : List.of();
-    }
+    public static List<String> filesBelow(Path folder) { return Leftovers.below(folder); }
 
     public static Connection connect(Path database) throws SQLException { return DriverManager.getConnection("jdbc:sqlite:" + database + "?busy_timeout=" + BUSY_MS); }
 }
