@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import kit.Processors;
+import kit.Unchecked;
 import kit.UsageError;
 import tls.ClientTls;
 
@@ -158,11 +159,7 @@ public final class Http implements AutoCloseable {
 
         /** As {@link #send}; empty in place of a {@link NoAnswer}. */
         public Optional<Reply> attempt() {
-            try {
-                return Optional.of(send());
-            } catch (NoAnswer e) {
-                return Optional.empty();
-            }
+            return Unchecked.orElse(Optional.empty(), NoAnswer.class, () -> Optional.of(send()));
         }
 
         /** As {@link #send}, whatever is answered. */

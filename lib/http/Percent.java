@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.StringJoiner;
 import java.util.stream.Collectors;
+import kit.Unchecked;
 
 /** Percent-encoding of object paths and query values. */
 public final class Percent {
@@ -18,11 +19,8 @@ public final class Percent {
 
     /** Without its escapes; a text that has broken ones stays as it is. */
     public static String plain(String text) {
-        try {
-            return URLDecoder.decode(text.replace("+", "%2B"), StandardCharsets.UTF_8);
-        } catch (IllegalArgumentException e) {
-            return text;
-        }
+        return Unchecked.orElse(text, IllegalArgumentException.class,
+            () -> URLDecoder.decode(text.replace("+", "%2B"), StandardCharsets.UTF_8));
     }
 
     /** Encodes a query value; a space becomes %20. */

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.concurrent.Executors;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import kit.Result.Failure;
@@ -150,6 +151,9 @@ public final class Case {
 
     /** Time spent to make servers ready; reported apart from the case's own. */
     public <T> T settingUp(Supplier<T> work) { return run.settingUp(work); }
+
+    /** As {@link #settingUp}, for work without a result. */
+    public void setUp(Runnable work) { run.settingUp(() -> Unchecked.get(Executors.callable(work)::call)); }
 
     /** A server under test has served: if the case cannot go on from now on, that is a failed check, unless machine or user are to blame. Clusters say so. */
     public void served() { run.served = true; }

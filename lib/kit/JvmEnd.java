@@ -10,10 +10,7 @@ public final class JvmEnd {
     public static void await() { Unchecked.await(() -> Thread.sleep(Duration.ofHours(1))); }
 
     public static void forget(Thread hook) {
-        try {
-            Runtime.getRuntime().removeShutdownHook(hook);
-        } catch (IllegalStateException e) {
-            // already shutting down
-        }
+        // the JVM refuses it while it shuts down
+        Unchecked.orElse(false, IllegalStateException.class, () -> Runtime.getRuntime().removeShutdownHook(hook));
     }
 }

@@ -15,13 +15,9 @@ public final class Typed {
     /** A script of the collection, such as {@code run_all.java}. */
     public static String script(String name) {
         if (INSTALLED != null && VERBS.containsKey(name)) return INSTALLED + VERBS.get(name);
-        Repository repository;
-        try {
-            repository = Repository.find();
-        } catch (UsageError e) {
-            return "./jbang " + name; // of whichever collection
-        }
-        return repository.isElsewhere() ? quoted(repository.jbang().toString()) + " " + quoted(repository.root().resolve(name).toString()) : "./jbang " + name;
+        Repository repository = Unchecked.orElse(null, UsageError.class, Repository::find);
+        if (repository == null || !repository.isElsewhere()) return "./jbang " + name;
+        return quoted(repository.jbang().toString()) + " " + quoted(repository.root().resolve(name).toString());
     }
 
     /** One case alone. */

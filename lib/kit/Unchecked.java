@@ -68,6 +68,16 @@ public final class Unchecked {
         }
     }
 
+    /** Returns the fallback if the call throws this unchecked exception, by which a library says no. */
+    public static <T> T orElse(T fallback, Class<? extends RuntimeException> no, Call<T> call) {
+        try {
+            return get(call);
+        } catch (RuntimeException e) {
+            if (no.isInstance(e)) return fallback;
+            throw e;
+        }
+    }
+
     /** For work that may be left undone: such a failure is ignored. */
     public static void quietly(Action action) { orElse(null, action::done); }
 }

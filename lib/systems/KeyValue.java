@@ -161,11 +161,8 @@ public final class KeyValue {
     /** Starts all nodes side by side, makes a cluster of them, and waits until it is ready. */
     public KvCluster start() {
         KvCluster cluster = launch();
-        c.settingUp(() -> {
-            cluster.members().found();
-            LossyDisks.settle(c);
-            return cluster;
-        });
+        c.setUp(cluster.members()::found);
+        c.setUp(() -> LossyDisks.settle(c));
         return cluster;
     }
 

@@ -5,13 +5,12 @@ import cluster.Wait.Seen;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import kit.SetupError;
+import kit.Unchecked;
 import org.apache.commons.lang3.function.FailableRunnable;
 
 /**
@@ -78,16 +77,8 @@ public final class Actor {
     }
 
     boolean isAnswered() {
-        try {
-            last.get(GLANCE.toMillis(), TimeUnit.MILLISECONDS);
-        } catch (TimeoutException e) {
-            return false;
-        } catch (ExecutionException e) {
-            // told when the wait is over
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
-        return true;
+        Unchecked.quietly(() -> last.get(GLANCE.toMillis(), TimeUnit.MILLISECONDS)); // rest() reports a failure
+        return last.isDone();
     }
 
     /** How it ended, once it has; "goes on" while it waits for another one, or was not told to end. */

@@ -22,6 +22,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import kit.Case;
+import kit.Unchecked;
 import links.ByteRecorder;
 import links.Link;
 import links.Question;
@@ -145,11 +146,8 @@ public final class FerriumDriver extends HttpDriver {
         Http http = raw(id);
         told.put("/leader", integer(http.get("/leader").send().json().path("leader")));
         told.put("/metrics", integer(http.get("/metrics").send().json().path("current_leader")));
-        try {
-            told.put("GetLeader", grpcs.get(id).leader(KvClient.ATTEMPT));
-        } catch (StatusRuntimeException e) {
-            told.put("GetLeader", OptionalInt.of(-1));
-        }
+        told.put("GetLeader", Unchecked.orElse(OptionalInt.of(-1), StatusRuntimeException.class,
+            () -> grpcs.get(id).leader(KvClient.ATTEMPT)));
         boolean claims = http.get("/is-leader").send().json().path("is_leader").asBoolean();
         OptionalInt leader = told.get("/leader");
         told.put("/is-leader", claims ? OptionalInt.of(id) : leader.equals(OptionalInt.of(id)) ? OptionalInt.of(-1) : leader);

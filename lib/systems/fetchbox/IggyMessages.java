@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import kit.SetupError;
+import kit.Unchecked;
 import org.apache.iggy.consumergroup.Consumer;
 import org.apache.iggy.exception.IggyResourceNotFoundException;
 import org.apache.iggy.exception.IggyServerException;
@@ -67,11 +68,8 @@ record IggyMessages(IggyAddress server, StreamId stream) implements MessageLog {
     }
 
     private Optional<TopicDetails> details(IggySession s, Topic topic) {
-        try {
-            return s.ask(c -> c.topics().getTopic(stream, id(topic)));
-        } catch (IggyResourceNotFoundException e) {
-            return Optional.empty();
-        }
+        return Unchecked.orElse(Optional.empty(), IggyResourceNotFoundException.class,
+            () -> s.ask(c -> c.topics().getTopic(stream, id(topic))));
     }
 
     private List<Partition> partitions(IggySession s, Topic topic) { return details(s, topic).map(TopicDetails::partitions).orElse(List.of()); }
@@ -83,11 +81,9 @@ record IggyMessages(IggyAddress server, StreamId stream) implements MessageLog {
 
     /** The last offset that the group is done with; -1 when there is none. */
     private long stored(IggySession s, Topic topic, String group, long partition) {
-        try {
-            return s.ask(c -> c.consumerOffsets().getConsumerOffset(stream, id(topic), Optional.of(partition), Consumer.group(ConsumerId.of(group)))).map(info -> info.storedOffset().longValueExact()).orElse(-1L);
-        } catch (IggyResourceNotFoundException e) {
-            return -1;
-        }
+        return Unchecked.orElse(-1L, IggyResourceNotFoundException.class, () -> s.ask(c -> c.consumerOffsets()
+            .getConsumerOffset(stream, id(topic), Optional.of(partition), Consumer.group(ConsumerId.of(group))))
+            .map(info -> info.storedOffset().longValueExact()).orElse(-1L));
     }
 
     @Override public int members(Topic topic, String group) {

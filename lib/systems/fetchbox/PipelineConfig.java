@@ -1,10 +1,10 @@
 package systems.fetchbox;
 
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import kit.Json;
 import systems.s3.S3Bucket;
 
 /** The configuration file of a pipeline (docs/contracts/pipeline.md#configuration). */
@@ -46,14 +46,9 @@ public final class PipelineConfig {
         return out.toString();
     }
 
+    /** TOML writes texts, numbers and lists as JSON does. */
     private static String literal(Object value) {
-        return switch (value) {
-            case Number n -> n.toString();
-            case List<?> list -> list.stream().map(PipelineConfig::literal).collect(Collectors.joining(", ", "[", "]"));
-            case Map<?, ?> map -> map.entrySet().stream().map(e -> quoted(e.getKey()) + " = " + literal(e.getValue())).collect(Collectors.joining(", ", "{", "}"));
-            default -> quoted(value);
-        };
+        return !(value instanceof Map<?, ?> map) ? Json.MAPPER.valueToTree(value).toString() : map.entrySet().stream()
+            .map(e -> literal(e.getKey()) + " = " + literal(e.getValue())).collect(Collectors.joining(", ", "{", "}"));
     }
-
-    private static String quoted(Object text) { return "\"" + text.toString().replace("\\", "\\\\").replace("\"", "\\\"") + "\""; }
 }

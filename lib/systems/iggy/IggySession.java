@@ -25,12 +25,10 @@ public final class IggySession implements AutoCloseable {
         try {
             answer(client.connect());
             answer(client.login());
-        } catch (IggyServerException e) {
+        } catch (IggyServerException | SetupError e) {
             client.close();
+            if (e instanceof SetupError) throw e;
             throw new SetupError(address + " refuses user " + address.user() + ": " + e.getMessage(), e);
-        } catch (SetupError e) {
-            client.close();
-            throw e;
         }
     }
 

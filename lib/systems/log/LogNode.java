@@ -76,10 +76,7 @@ public final class LogNode extends Machine {
     }
 
     @Override protected void awaitAnswer() {
-        c.settingUp(() -> {
-            driver.settle(List.of(id()));
-            return this;
-        });
+        c.setUp(() -> driver.settle(List.of(id())));
         awaitAnswer(bounds.restartAgrees());
     }
 }

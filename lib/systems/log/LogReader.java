@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 import kit.Patience;
+import kit.Unchecked;
 import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -75,11 +76,8 @@ final class LogReader implements AutoCloseable {
     }
 
     private boolean reached(TopicPartition p, Map<TopicPartition, Long> ends) {
-        try {
-            return client.position(p, POLL) >= ends.getOrDefault(p, 0L);
-        } catch (TimeoutException e) {
-            return false;
-        }
+        return Unchecked.orElse(-1L, TimeoutException.class, () -> client.position(p, POLL))
+            >= ends.getOrDefault(p, 0L);
     }
 
     static Entry entry(ConsumerRecord<byte[], byte[]> r) { return Payload.entry(r.offset(), r.key(), r.value(), r.headers(), r.leaderEpoch().orElse(-1)); }

@@ -145,10 +145,7 @@ public abstract class DrivenCluster<T extends SessionServer, S extends Session<?
         List<DrivenNode> down = nodes.stream().filter(node -> !node.runs()).toList();
         processes.requireAlive();
         down.forEach(node -> node.process().start());
-        c.settingUp(() -> {
-            down.forEach(DrivenNode::awaitAnswer);
-            return down;
-        });
+        c.setUp(() -> down.forEach(DrivenNode::awaitAnswer));
     }
 
     public List<DrivenNode> nodes() { return nodes; }

@@ -14,6 +14,7 @@ import kit.CaseLeftovers;
 import kit.Lifeline;
 import kit.Removal;
 import kit.SetupError;
+import kit.Unchecked;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.JedisPooled;
 import redis.clients.jedis.exceptions.JedisConnectionException;
@@ -140,11 +141,8 @@ public record RedisStore(String url, String origin) {
     }
 
     private List<String> taken(String pattern) {
-        try {
-            return deleted(pattern);
-        } catch (JedisConnectionException e) {
-            return List.of(); // a Redis of the case's own, which is gone with its keys
-        }
+        // a Redis of the case's own is gone with its keys
+        return Unchecked.orElse(List.of(), JedisConnectionException.class, () -> deleted(pattern));
     }
 
     private static synchronized RedisStore embedded(Case c, String origin) {

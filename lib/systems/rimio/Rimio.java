@@ -151,11 +151,8 @@ public final class Rimio {
     /** Starts all nodes side by side and waits until every node sees every node healthy and resolves a slot. */
     public RimioCluster start() {
         RimioCluster cluster = prepare();
-        c.settingUp(() -> {
-            cluster.startAll();
-            LossyDisks.settle(c);
-            return cluster;
-        });
+        c.setUp(cluster::startAll);
+        c.setUp(() -> LossyDisks.settle(c));
         return cluster;
     }
 

@@ -181,12 +181,9 @@ public final class RimioCluster extends JudgedCluster implements Breakable {
 
     /** Waits until every living node sees exactly the living nodes as healthy members and resolves a slot. */
     public void awaitReady() {
-        c.settingUp(() -> {
-            processes.requireAlive(); // one that ended before anybody asked would else be taken for one that should not run
-            List<RimioNode> living = nodes.stream().filter(RimioNode::isAlive).toList();
-            Together.each(living, node -> awaitReady(node, living));
-            return this;
-        });
+        processes.requireAlive(); // a node that has ended already would else be taken for one that should not run
+        List<RimioNode> living = nodes.stream().filter(RimioNode::isAlive).toList();
+        c.setUp(() -> Together.each(living, node -> awaitReady(node, living)));
     }
 
     /** Lets the time pass in which a joiner of an embedded registry becomes a voter; nothing tells when it is one (docs/contracts/object-store.md#times-and-limits). */

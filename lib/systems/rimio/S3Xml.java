@@ -19,11 +19,8 @@ public final class S3Xml {
         Unchecked.run(() -> factory.setFeature("http://apache.org/xml/features/disallow-doctype-decl", true));
         var builder = Unchecked.get(factory::newDocumentBuilder);
         builder.setErrorHandler(null);
-        try {
-            return new S3Xml(builder.parse(new ByteArrayInputStream(reply.body())).getDocumentElement());
-        } catch (org.xml.sax.SAXException | java.io.IOException e) {
-            return new S3Xml(null);
-        }
+        var text = new ByteArrayInputStream(reply.body());
+        return new S3Xml(Unchecked.orElse(null, () -> builder.parse(text).getDocumentElement()));
     }
 
     /** The Code of an error answer, or empty. */

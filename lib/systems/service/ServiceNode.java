@@ -14,6 +14,7 @@ import java.util.concurrent.Callable;
 import java.util.function.UnaryOperator;
 import kit.Case;
 import kit.SetupError;
+import kit.Unchecked;
 import systems.quorum.Machine;
 
 /** One process of a service: it answers requests, and can be killed, stopped, paused, cut off and started again. */
@@ -47,11 +48,7 @@ public class ServiceNode extends Machine {
     }
 
     @Override protected boolean answers() {
-        try {
-            return ready.is(this);
-        } catch (Exception e) {
-            return false;
-        }
+        return Unchecked.orElse(false, RuntimeException.class, () -> ready.is(this));
     }
 
     /** As logs and reports call it, such as {@code node1}. */
@@ -100,11 +97,8 @@ public class ServiceNode extends Machine {
 
     /** Starts the process again, with the same addresses, data and command line, and waits until it serves. */
     public void start() {
-        c.settingUp(() -> {
-            process.start();
-            awaitAnswer();
-            return this;
-        });
+        c.setUp(process::start);
+        c.setUp(this::awaitAnswer);
     }
 
     @Override protected void awaitAnswer() {
