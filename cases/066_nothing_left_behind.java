@@ -12,17 +12,11 @@
 
 import static org.hamcrest.Matchers.*;
 
-import cluster.Node;
-import java.io.IOException;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import kit.Case;
-import kit.OperatingSystem;
+import systems.redis.RedisStore;
 import systems.rimio.InternalApi;
 import systems.rimio.Rimio;
 import systems.rimio.RimioCluster;
@@ -33,78 +27,65 @@ class NothingLeftBehind {
     static void main(String[] args) { Case.run(args, NothingLeftBehind::check); }
 
     private static final String BUCKET = "left";
-    private static final int TURNS = 10;
-    private static final int ROUNDS = 4;
-    private static final int MOST_MIB = 1;
     private static final Pattern TEMPORARY = Pattern.compile("(?i).*[./_-](tmp|temp|partial)([./_-].*)?");
     private final Case c;
     private final RimioCluster cluster;
     private final byte[] body;
     private final int slot;
-    private final Map<String, List<Long>> sizes = new LinkedHashMap<>();
     private int turns;
 
     NothingLeftBehind(Case c, RimioCluster cluster) {
         this.c = c;
         this.cluster = cluster;
-        body = c.bytes(5000);
+        body = c.bytes(150_000);
         slot = cluster.slotOf(BUCKET + "/kept");
         for (String key : List.of("kept", "gone")) cluster.node(1).s3().put(BUCKET, key, body);
         cluster.node(1).s3().delete(BUCKET, "gone");
     }
 
     static void check(Case c) {
-        try (var cluster = Rimio.cluster(c).nodes(3).minWriteReplicas(2).start()) {
+        var wanted = Rimio.cluster(c).nodes(3).minWriteReplicas(2).totalSlots(4).relayed();
+        try (var cluster = wanted.archive("cb-066-" + RedisStore.uniqueNumber()).start()) {
             var run = new NothingLeftBehind(c, cluster);
-            c.step("five rounds of the same requests", run::rounds);
+            c.step("the same requests, again and again", () -> cluster.judgeLeaks(run::turn));
+            c.step("the same while the peers fail, and then the archive", run::besideFailures);
             c.step("their temporary files are gone", run::files);
         }
     }
 
-    /**
-     * A server takes what it needs in the first round. It leaks if each further one adds as much as one for two of its
-     * turns; once in a while any number goes up.
-     */
-    void rounds() throws IOException {
-        for (int round = 0; round <= ROUNDS; round++) {
-            for (int i = 0; i < TURNS; i++) turn();
-            for (RimioNode node : cluster.nodes()) measure(node.process());
-        }
-        c.trail().note("after each round: " + sizes);
-        c.check("equal-work.leaves-no-open-files", leaks("open-files", TURNS / 2), empty());
-        c.check("equal-work.leaves-no-threads", leaks("threads", TURNS / 2), empty());
-        c.check("equal-work.leaves-no-memory", leaks("memory", MOST_MIB), empty());
-    }
-
-    /** The heap of a Java program grows until it is full, whatever it is asked. */
-    private void measure(Node node) throws IOException {
-        OperatingSystem system = OperatingSystem.here();
-        add("open-files", node, system.openFiles(node.pid()));
-        add("threads", node, system.threads(node.pid()).size());
-        String program = ProcessHandle.of(node.pid()).flatMap(p -> p.info().command()).orElse("");
-        if (!program.endsWith("java")) add("memory", node, system.residentMib(node.pid()));
-    }
-
-    private void add(String kind, Node node, long size) {
-        sizes.computeIfAbsent(kind + " of " + node.id(), k -> new ArrayList<>()).add(size);
-    }
-
-    private List<String> leaks(String kind, int least) {
-        return sizes.entrySet().stream().filter(e -> e.getKey().startsWith(kind) && IntStream.range(1, ROUNDS)
-            .allMatch(i -> e.getValue().get(i + 1) - e.getValue().get(i) >= least)).map(String::valueOf).toList();
-    }
-
-    /** What is read, written and refused, by each interface; each node is asked all of it. */
+    /** What is read, written and refused, by each interface. A kept body must be large enough to show. */
     private void turn() {
-        String key = "k" + turns++ % 3;
-        for (RimioNode node : cluster.nodes()) {
-            reads(node);
-            refused(node, node.internal());
+        RimioNode node = cluster.node(1);
+        reads(node);
+        refused(node, node.internal());
+        writes(node);
+        node.internal().repair(slot, cluster.node(2).id(), List.of(BUCKET + "/kept"), false);
+        node.healing(slot).heads();
+        node.disk().removeFiles(slot, BUCKET + "/kept"); // the next turn fetches it
+    }
+
+    private void writes(RimioNode node) {
+        node.blobs().put(BUCKET + "/changed", new byte[9], "w" + ++turns);
+        node.blobs().put(BUCKET + "/changed", body, "w" + turns);
+        node.s3().put(BUCKET, "changed", body);
+        node.blobs().delete(BUCKET + "/changed");
+    }
+
+    void besideFailures() throws Exception {
+        RimioNode node = cluster.node(1);
+        Case.Work turn = () -> {
+            writes(node);
+            for (String key : List.of("kept", "unknown")) node.blobs().get(BUCKET + "/" + key);
+            node.internal().repair(slot, cluster.node(2).id(), List.of(BUCKET + "/kept"), false);
+        };
+        cluster.node(3).kill();
+        cluster.archive().remove(BUCKET + "/kept", 1);
+        try (var _ = cluster.node(2).answersErrors(500)) {
+            cluster.judgeLeaks(turn);
+            cluster.archive().shut();
+            cluster.judgeLeaks(turn);
+            cluster.archive().open();
         }
-        RimioNode node = cluster.node(1 + turns % 3);
-        node.blobs().put(BUCKET + "/" + key, body);
-        node.s3().put(BUCKET, key, body);
-        node.blobs().delete(BUCKET + "/" + key);
     }
 
     private void reads(RimioNode node) {
@@ -120,7 +101,7 @@ class NothingLeftBehind {
     }
 
     private void refused(RimioNode node, InternalApi internal) {
-        node.blobs().getRange(BUCKET + "/kept", "bytes=6000-7000");
+        node.blobs().getRange(BUCKET + "/kept", "bytes=200000-200009");
         node.blobs().get("../up");
         node.s3().get(BUCKET, "kept", "if-match", "\"0\"");
         node.s3().put(BUCKET, "kept", body, "if-none-match", "*");

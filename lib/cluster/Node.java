@@ -75,6 +75,8 @@ public class Node implements AutoCloseable, Running, Wait.Server {
         return this;
     }
 
+    boolean isJudged() { return judged; }
+
     public String id() { return id; }
 
     /** {@code host:port} of its first port. */

@@ -70,6 +70,14 @@ final class Linux extends OperatingSystem {
 
     @Override public int openFiles(long pid) throws IOException { return entries(pid, "fd"); }
 
+    @Override public Map<String, Long> descriptors(long pid) {
+        Map<String, Long> counts = new HashMap<>();
+        for (String file : sockets.targets(pid)) if (file.startsWith("/") && !file.startsWith("/memfd:"))
+            counts.merge(file.endsWith(" (deleted)") ? "deleted files open" : "descriptors of " + file, 1L, Long::sum);
+        counts.put("connections that the other side has closed", Unchecked.orElse(0L, () -> sockets.halfClosed(pid)));
+        return counts;
+    }
+
     @Override public Map<String, long[]> threads(long pid) {
         Map<String, long[]> all = new HashMap<>();
         for (Path task : Unchecked.orElse(List.<Path>of(), () -> Leftovers.entries(proc.resolve(pid + "/task"))))

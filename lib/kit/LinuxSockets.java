@@ -5,23 +5,29 @@ import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** What processes listen on and are connected to, as Linux tells it below /proc. */
 record LinuxSockets(Path proc) {
     private static final String ESTABLISHED = "01";
+    private static final String CLOSE_WAIT = "08";
     private static final String LISTEN = "0A";
 
     Set<Integer> listening(long pid) throws IOException {
-        Path process = proc.resolve(Long.toString(pid));
-        Set<Integer> ports = new TreeSet<>();
-        Set<String> own = inodes(process.resolve("fd"));
-        for (String[] columns : rows(process.resolve("net"), LISTEN, ""))
-            if (own.contains(columns[9])) ports.add(Integer.parseInt(columns[1].substring(columns[1].lastIndexOf(':') + 1), 16));
-        return ports;
+        return own(pid, LISTEN).map(row -> Integer.parseInt(row[1].substring(row[1].lastIndexOf(':') + 1), 16))
+            .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    long halfClosed(long pid) throws IOException { return own(pid, CLOSE_WAIT).count(); }
+
+    private Stream<String[]> own(long pid, String state) throws IOException {
+        if (!Files.isReadable(proc.resolve(pid + "/fd"))) throw new IOException("its descriptors cannot be read");
+        Set<String> open = Set.copyOf(targets(pid));
+        return rows(proc.resolve(pid + "/net"), state, "").stream().filter(r -> open.contains("socket:[" + r[9] + "]"));
     }
 
     int established(String address) throws IOException {
@@ -47,14 +53,9 @@ record LinuxSockets(Path proc) {
         return rows;
     }
 
-    private static Set<String> inodes(Path descriptors) throws IOException {
-        Set<String> inodes = new HashSet<>();
-        try (var all = Files.newDirectoryStream(descriptors)) {
-            for (Path descriptor : all) {
-                String target = Files.isSymbolicLink(descriptor) ? Files.readSymbolicLink(descriptor).toString() : "";
-                if (target.startsWith("socket:[")) inodes.add(target.substring("socket:[".length(), target.length() - 1));
-            }
-        }
-        return inodes;
+    /** The file or socket behind each descriptor; an empty name for one that was closed meanwhile. */
+    List<String> targets(long pid) {
+        return Leftovers.entries(proc.resolve(pid + "/fd")).stream()
+            .map(descriptor -> Unchecked.orElse("", () -> Files.readSymbolicLink(descriptor).toString())).toList();
     }
 }

@@ -53,6 +53,9 @@ public abstract class OperatingSystem {
     /** Descriptors that a process holds open. */
     public abstract int openFiles(long pid) throws IOException;
 
+    /** How many descriptors of a process lead to each file, to deleted files, and to closed connections. */
+    public Map<String, Long> descriptors(long pid) { return Map.of(); }
+
     /** The folder whose files tell all of a process. */
     public Path folder(long pid) { throw new Skipped("this system has no files that tell of a process"); }
 

@@ -45,8 +45,8 @@ public record Contract(Path file, String system, Map<Integer, Clause> clauses) {
     }
 
     /**
-     * The clauses that a check judges, each as "K4: promise". The header of the case names them, or the id begins with
-     * one, as {@code 201/k4.history-is-linearizable}; else they are the clauses that the case judges as a whole.
+     * The clauses that a check judges, each as "K4: promise". The header of the case names them, they name the check,
+     * or its id begins with one, as {@code 201/k4.history-is-linearizable}; else the case judges them as a whole.
      */
     public static List<String> promises(List<Contract> all, CaseFile file, String checkId) {
         Header header = file.header().filter(h -> Files.exists(h.file())).orElse(null);
@@ -58,7 +58,7 @@ public record Contract(Path file, String system, Map<Integer, Clause> clauses) {
         all.stream().filter(k -> k.system.equals(header.system())).forEach(k -> k.clauses.forEach((number, clause) -> {
             List<String> patterns = judged.getOrDefault(number, List.of());
             String text = clause.name + ": " + clause.promise;
-            if (check.startsWith(clause.name.toLowerCase(Locale.ROOT) + ".")
+            if (check.startsWith(clause.name.toLowerCase(Locale.ROOT) + ".") || text.contains("`" + check + "`")
                 || patterns.stream().anyMatch(p -> ClauseScore.matches(p, check))) named.add(text);
             else if (patterns.isEmpty() && judged.containsKey(number)) whole.add(text);
         }));

@@ -31,7 +31,7 @@ class ContractTest {
             clauses.put(k.system(), k.clauses().size());
             assertThat(k.system(), k.clauses().keySet(), is(IntStream.rangeClosed(1, k.clauses().size()).boxed().collect(Collectors.toSet())));
         }
-        assertThat(clauses, allOf(hasEntry("rimio", 62), hasEntry("kafka", 40), hasEntry("ferrium", 44), hasEntry("fetchbox", 46)));
+        assertThat(clauses, allOf(hasEntry("rimio", 62), hasEntry("kafka", 41), hasEntry("ferrium", 45), hasEntry("fetchbox", 47)));
     }
 
     @Test void eachClauseHasACheckOrAReasonWhyNot() {

@@ -23,16 +23,14 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import kit.Case;
 import kit.ChildCase;
-import kit.Running;
 import kit.SetupError;
 import kit.Skipped;
+import kit.Unchecked;
+import systems.quorum.JudgedCluster;
 
 /** A database for one case, in a schema of its own (docs/contracts/transactions.md): servers that take writes, and replicas that can only be read. */
-public final class DatabaseCluster implements AutoCloseable, Running {
-    private final Case c;
+public final class DatabaseCluster extends JudgedCluster {
     final List<Server> servers;
-    /** Those that are ours. */
-    private final Cluster processes;
     private final UnaryOperator<Connection> between;
     private final Bounds bounds;
     private final AtomicInteger clients = new AtomicInteger();
@@ -44,15 +42,14 @@ public final class DatabaseCluster implements AutoCloseable, Running {
     private Schema schema;
     private Story story;
     private Injected down;
-    private boolean closed;
 
     /** @param servers in any order; at least one takes writes; @param between what stands between the clients and their connections */
     public DatabaseCluster(Case c, List<Server> servers, UnaryOperator<Connection> between) {
-        this.c = c;
+        super(c);
         Optional<String> parameters = c.options().environment(Address.PARAMETERS);
         this.servers = servers.stream().map(server -> server.process().isPresent() ? server
             : parameters.map(server.address()::with).map(Server::standing).orElse(server)).toList();
-        processes = new Cluster(servers.stream().map(Server::process).flatMap(Optional::stream).toList());
+        consistsOf(new Cluster(servers.stream().map(Server::process).flatMap(Optional::stream).toList()));
         this.between = between;
         bounds = new Bounds(c.options().timeScale());
     }
@@ -156,12 +153,9 @@ public final class DatabaseCluster implements AutoCloseable, Running {
     /** Nothing while the server takes no clients, such as one that a case killed. */
     Optional<Session> sessionIfServed() {
         int client = clients.getAndIncrement();
-        try {
-            return Optional.of(opened(writable.get(client % writable.size()), client));
-        } catch (SQLException e) {
-            processes.requireAlive();
-            return Optional.empty();
-        }
+        Session session = Unchecked.orElse(null, () -> opened(writable.get(client % writable.size()), client));
+        if (session == null) processes.requireAlive();
+        return Optional.ofNullable(session);
     }
 
     /** A client that reads a replica. The case is skipped where there is none. */
@@ -204,11 +198,9 @@ public final class DatabaseCluster implements AutoCloseable, Running {
 
     @Override public List<String> whereabouts() { return servers.stream().flatMap(server -> server.whereabouts().stream()).toList(); }
 
-    @Override public List<String> lastWords(boolean all) { return processes.lastWords(all); }
+    @Override protected void judgeAtEnd() { if (schema != null) super.judgeAtEnd(); }
 
-    @Override public void close() {
-        if (closed || c.keepsServers()) return;
-        closed = true;
+    @Override protected void end() {
         if (story != null) story.close();
         if (schema != null && processes.nodes().isEmpty()) schema.remove(between);
         servers.reversed().forEach(Server::end);

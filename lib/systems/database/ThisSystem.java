@@ -22,7 +22,7 @@ public final class ThisSystem implements TestedSystem {
 
     @Override public String kind() { return "database"; }
 
-    @Override public NumberRange numbers() { return new NumberRange(501, 520); }
+    @Override public NumberRange numbers() { return new NumberRange(500, 520); }
 
     @Override public List<String> products() { return PRODUCTS; }
 

@@ -251,7 +251,8 @@ public class LogCluster extends ElectingCluster<LogNode> {
         clients.close();
         if (startFailed) return;
         network.release(); // a case that was broken off left its faults
-        boolean lasted = c.check("cluster.no-node-ends-by-itself", processes.endedByThemselves(), empty());
+        super.judgeAtEnd();
+        boolean lasted = processes.endedByThemselves().isEmpty();
         if (living().size() < config.quorum()) throw lasted ? new SetupError("the case ended without a quorum, so that its history cannot be judged") : SetupError.ofServer("cluster.keeps-a-quorum", "only " + living() + " run", "");
         new FinalChecks(c, driver, this, topics.all(), appends, sampler).judge(waiting.missed() ? Duration.ofSeconds(5) : bounds().restartInSync());
     }

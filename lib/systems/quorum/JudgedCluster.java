@@ -3,6 +3,7 @@ package systems.quorum;
 import static org.hamcrest.Matchers.empty;
 
 import cluster.Cluster;
+import cluster.Leaks;
 import java.time.Duration;
 import java.util.List;
 import kit.Case;
@@ -27,7 +28,13 @@ public abstract class JudgedCluster implements AutoCloseable, Running {
     /** For the message of a missed bound. */
     protected String state() { return String.join("\n", lastWords(true)); }
 
-    protected void judgeAtEnd() { c.check("cluster.no-node-ends-by-itself", processes.endedByThemselves(), empty()); }
+    protected void judgeAtEnd() {
+        c.check("cluster.no-node-ends-by-itself", processes.endedByThemselves(), empty());
+        Leaks.atEnd(c, processes.nodes());
+    }
+
+    /** Repeats the turn, and checks that no node keeps files, threads or memory for it. */
+    public void judgeLeaks(Case.Work turn) throws Exception { Leaks.afterEqualWork(c, processes.nodes(), turn); }
 
     protected abstract void end();
 

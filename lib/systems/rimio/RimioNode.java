@@ -182,11 +182,13 @@ public final class RimioNode extends BreakableNode {
     /** As {@link #upgrade}, back to the release before. */
     public void downgrade() { downgrade(Node.STOP_LIMIT, () -> OlderRelease.programOf(process)); }
 
+    /** The relay by which the other nodes reach this one. */
+    public Relay relay() { return relay.orElseThrow(() -> new SetupError("only Rimio.relayed() gives nodes a relay")); }
+
     /** Answers the other nodes with this status, until that is undone, and serves everybody else. Of a cluster {@link Rimio#relayed}. */
     public Injected answersErrors(int status) {
-        Relay between = relay.orElseThrow(() -> new SetupError("this cluster has no relays: Rimio.relayed() gives it some"));
-        return new ServerOutage(id() + " for the other nodes", () -> between.refuse(status), between::passOn, () -> {
-            try (var other = new Http(id(), between.url(), REQUEST_LIMIT, Listener.NONE)) {
+        return new ServerOutage(id() + " for the other nodes", () -> relay().refuse(status), relay()::passOn, () -> {
+            try (var other = new Http(id(), relay().url(), REQUEST_LIMIT, Listener.NONE)) {
                 int health = other.get("/health").send().status();
                 return health == 200 ? "PONG" : "status " + health;
             }

@@ -1,5 +1,7 @@
 package systems.s3;
 
+import cluster.Leaks;
+import cluster.Node;
 import http.Listener;
 import http.NoAnswer;
 import http.NoHandshake;
@@ -49,7 +51,8 @@ record JudgedServer(S3Bucket reached, Optional<ServedS3> served) {
 
     /** By way of what {@code --defect} plants, if anything. */
     private static JudgedServer judged(Case c, ServedS3 served) {
-        served.node().judged();
+        List<Node> node = List.of(served.node().judged());
+        c.closeAtEnd(() -> Leaks.atEnd(c, node));
         List<String> planted = c.options().defects();
         S3Bucket reached = planted.isEmpty() ? served.bucket()
             : served.bucket().by(c.closeAtEnd(Defect.in(new Relay(served.bucket().endpoint()), planted)).url());

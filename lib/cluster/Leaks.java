@@ -1,0 +1,110 @@
+package cluster;
+
+import static org.hamcrest.Matchers.empty;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.function.ToLongBiFunction;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import kit.Case;
+import kit.Leftovers;
+import kit.OperatingSystem;
+import kit.Skipped;
+import kit.Unchecked;
+import org.apache.commons.lang3.function.FailableToLongFunction;
+
+/** Finds what requests leave behind in the processes of a node and in its folder (docs/testing.md#leaks). */
+public final class Leaks {
+    /** Each round has twice the turns of the one before: a leak keeps pace, while pools and heaps fill up. */
+    private static final List<Integer> TURNS = List.of(10, 20, 40, 80, 160);
+    /** More than the pools of the known servers hold, and than the 32 spare redo logs of MySQL. */
+    private static final int PILE = 50;
+    private static final Duration TIDYING = Duration.ofSeconds(10);
+    /** A trash folder is emptied later on purpose. */
+    private static final Predicate<String> TEMPORARY =
+        Pattern.compile("(?i)(?!.*trash)(.*[./_-])?(tmp|temp|temporary|partial)([./_-].*)?").asMatchPredicate();
+
+    /** @param least the growth for each turn that counts as a leak */
+    private record Kind(String name, String unit, double least, ToLongBiFunction<Case, Node> size) {}
+
+    private static final List<Kind> KINDS = List.of(
+        new Kind("open-files", "", 0.25, (_, node) -> sum(node, pid -> OperatingSystem.here().openFiles(pid))),
+        new Kind("threads", "", 0.25, (_, node) -> sum(node, pid -> OperatingSystem.here().threads(pid).size())),
+        new Kind("memory", " MiB", 0.1, (_, node) -> sum(node, Leaks::residentMib)),
+        new Kind("temporary-files", "", 0.25, (c, node) -> temporary(c, node).count()));
+
+    /** One figure of one node: after the warm-up, and after each round. */
+    private record Series(Kind kind, Node node, List<Long> sizes) {
+        boolean grewIn(int round) { return sizes.get(round + 1) - sizes.get(round) >= kind.least * TURNS.get(round); }
+
+        @Override public String toString() {
+            return "%s of %s: %s%s after a warm-up and %s more turns"
+                .formatted(kind.name, node, sizes, kind.unit, TURNS.subList(0, sizes.size() - 1));
+        }
+    }
+
+    private Leaks() {}
+
+    /** Repeats the turn, and checks that no node grows with it. Skipped for nodes that run elsewhere. */
+    public static void afterEqualWork(Case c, List<Node> nodes, Case.Work turn) throws Exception {
+        List<Series> all = nodes.stream().filter(node -> !node.processes().isEmpty())
+            .flatMap(node -> KINDS.stream().map(kind -> new Series(kind, node, new ArrayList<>()))).toList();
+        if (all.isEmpty()) throw new Skipped("a look for leaks needs local processes");
+        measureAfter(c, all, turn, TURNS.getFirst());
+        int round = 0;
+        while (round < 2 || round < TURNS.size() && !growing(all, round - 1).isEmpty())
+            measureAfter(c, all, turn, TURNS.get(round++));
+        all.forEach(series -> c.trail().note(series.toString()));
+        List<Series> leaking = growing(growing(all, round - 1), round - 2);
+        for (Kind kind : KINDS) c.check("equal-work.leaves-no-" + kind.name,
+            leaking.stream().filter(series -> series.kind.equals(kind)).toList(), empty());
+    }
+
+    private static List<Series> growing(List<Series> all, int round) {
+        return all.stream().filter(series -> series.grewIn(round)).toList();
+    }
+
+    private static void measureAfter(Case c, List<Series> all, Case.Work turn, int turns) throws Exception {
+        for (int i = 0; i < turns; i++) turn.run();
+        for (Series series : all) series.sizes.add(series.kind.size.applyAsLong(c, series.node));
+    }
+
+    /** A process that has just ended counts as nothing. */
+    private static long sum(Node node, FailableToLongFunction<Long, IOException> size) {
+        return node.processes().stream().mapToLong(p -> Unchecked.orElse(0L, () -> size.applyAsLong(p.pid()))).sum();
+    }
+
+    /** The heap of a Java program grows until it is full, whatever it is asked. */
+    private static long residentMib(long pid) throws IOException {
+        boolean java = ProcessHandle.of(pid).flatMap(p -> p.info().command()).orElse("").endsWith("java");
+        return java ? 0 : OperatingSystem.here().residentMib(pid);
+    }
+
+    /** Checks for what is of no use to a node, whatever the case has asked: it needs no work of its own. */
+    public static void atEnd(Case c, List<Node> nodes) {
+        List<Node> running = nodes.stream().filter(node -> node.isJudged() && node.isAlive()).toList();
+        if (!running.isEmpty()) c.checkWithin(TIDYING, "cluster.nothing-piles-up",
+            () -> running.stream().flatMap(node -> piles(c, node)).toList(), empty());
+    }
+
+    private static Stream<String> piles(Case c, Node node) {
+        Map<String, Long> counts = new LinkedHashMap<>(OperatingSystem.here().descriptors(node.pid()));
+        List<String> files = temporary(c, node).filter(f -> TEMPORARY.test(f.replaceFirst(".*/", ""))).toList();
+        if (!files.isEmpty()) counts.put("temporary files, such as " + files.getFirst(), (long) files.size());
+        return counts.entrySet().stream().filter(count -> count.getValue() >= PILE)
+            .map(count -> node + " has " + count.getValue() + " " + count.getKey());
+    }
+
+    /** The folders of a node are named after it: n1, n1-tmp. */
+    private static Stream<String> temporary(Case c, Node node) {
+        return Leftovers.entries(c.workspace().dataFolder()).stream()
+            .filter(top -> (top.getFileName() + "-").startsWith(node.id() + "-"))
+            .flatMap(top -> Leftovers.below(top).stream().map(f -> top.getFileName() + "/" + f)).filter(TEMPORARY);
+    }
+}
