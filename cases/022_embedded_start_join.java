@@ -15,6 +15,7 @@ import static org.hamcrest.Matchers.*;
 import cluster.Node;
 import cluster.Port;
 import com.fasterxml.jackson.databind.JsonNode;
+import http.Relay;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
@@ -70,8 +71,15 @@ class EmbeddedStartJoin {
     }
 
     void byJoin() {
-        String url = "cluster://" + deadSeed + ", ," + first.address();
+        String url = "cluster://" + deadSeed + ", ," + failing(503) + "," + failing(404) + "," + first.address();
         c.require("by-join.serves", second.startByJoin(url, "--listen", second.address(), "--advertise-addr", second.address()), is("serves"));
+    }
+
+    /** The address of a seed that runs, and answers each request with this status. */
+    private String failing(int status) {
+        var seed = c.closeAtEnd(new Relay("http://" + deadSeed));
+        seed.refuse(status);
+        return URI.create(seed.url()).getAuthority();
     }
 
     void byJoinToo() { c.require("by-join.serves", third.startByJoin("cluster://" + second.address()), is("serves")); }

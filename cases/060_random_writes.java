@@ -7,12 +7,15 @@
 //SYSTEM rimio
 //NEEDS redis
 //TAGS native s3 random
-//CLAUSES 1 put.is-read-everywhere delete.is-read-everywhere 7 repeat.* 39 refused.*
+//CLAUSES 1 put.is-read-everywhere delete.is-read-everywhere 7 repeat.* 39 refused.* damaged.*
 //TIMEOUT 240
 
 import static org.hamcrest.Matchers.*;
 
 import http.Reply;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,10 +37,11 @@ class RandomWrites {
     private static final String BUCKET = "random";
     private static final String WRONG = "0".repeat(64);
     private static final Vocabulary WORDS = new Vocabulary(3)
-        .writes("small", "put", "size=0,1,4096,65537", "by=native,write-id,s3,s3-if")
-        .writes("large", "put", "size=1048576,2097152", "by=native,write-id,s3,s3-if")
+        .writes("small", "put", "size=0,1,4096,65537", "by=native,write-id,s3,s3-if,s3-md5,s3-if-md5")
+        .writes("large", "put", "size=1048576,2097152", "by=native,write-id,s3,s3-if-md5")
         .deletes("delete", "by=native,s3")
-        .reads("refused", "by=s3-match,s3-none-match")
+        .reads("refused", "by=s3-match,s3-none-match", "digest=none,right")
+        .reads("damaged", "by=s3,s3-if", "size=0,20,1048576")
         .reads("repeat");
 
     /** A PUT that had a write id. */
@@ -74,6 +78,7 @@ class RandomWrites {
             case "put" -> put(ask, key, node);
             case "delete" -> delete(ask, key, node);
             case "refused" -> refused(ask, key, node);
+            case "damaged" -> damaged(ask, key, node);
             default -> repeat(key);
         }
         everywhere(ask.operation(), key);
@@ -107,15 +112,34 @@ class RandomWrites {
         Reply put = switch (ask.option("by")) {
             case "native" -> node.blobs().put(path(key), body);
             case "write-id" -> node.blobs().put(path(key), body, id);
-            case "s3" -> node.s3().put(BUCKET, key, body);
-            default -> owed.containsKey(key)
-                ? node.s3().put(BUCKET, key, body, "if-match", '"' + Digests.sha256(owed.get(key)) + '"')
-                : node.s3().put(BUCKET, key, body, "if-none-match", "*");
+            default -> byS3(node, key, body, holding(ask, key), ask.option("by").endsWith("md5") ? body : null);
         };
         c.check("put.is-acknowledged", put.status(), is(oneOf(200, 201)));
         owed.put(key, body);
         var first = new Named(ask.number("node"), body, id, put.number("generation"));
         if (ask.option("by").equals("write-id")) named.put(key, first);
+    }
+
+    /** A condition that holds, where the request is to have one. */
+    private List<String> holding(Ask ask, String key) {
+        if (!ask.option("by").contains("-if")) return List.of();
+        return owed.containsKey(key) ? List.of("if-match", '"' + Digests.sha256(owed.get(key)) + '"')
+            : List.of("if-none-match", "*");
+    }
+
+    /** @param digested the bytes whose Content-MD5 is sent; null for none */
+    private static Reply byS3(RimioNode node, String key, byte[] body, List<String> condition, byte[] digested) {
+        List<String> headers = new ArrayList<>(condition);
+        if (digested != null)
+            headers.addAll(List.of("content-md5", Base64.getEncoder().encodeToString(Digests.md5(digested))));
+        return node.s3().put(BUCKET, key, body, headers.toArray(String[]::new));
+    }
+
+    /** Its digest is that of a body which is one byte longer. It is sent twice, as a client would. */
+    private void damaged(Ask ask, String key, RimioNode node) {
+        byte[] body = c.bytes(ask.number("size"));
+        for (int time = 0; time < 2; time++) c.check("damaged.is-400",
+            byS3(node, key, body, holding(ask, key), Arrays.copyOf(body, body.length + 1)).status(), is(400));
     }
 
     private void delete(Ask ask, String key, RimioNode node) {
@@ -128,9 +152,12 @@ class RandomWrites {
     /** Its condition does not hold. */
     private void refused(Ask ask, String key, RimioNode node) {
         boolean match = ask.option("by").equals("s3-match") || !owed.containsKey(key);
-        String[] condition = match ? new String[] {"if-match", '"' + WRONG + '"'} : new String[] {"if-none-match", "*"};
+        List<String> condition = match ? List.of("if-match", '"' + WRONG + '"') : List.of("if-none-match", "*");
         List<Integer> good = owed.containsKey(key) ? List.of(412) : List.of(404, 412);
-        c.check("refused.is-412", node.s3().put(BUCKET, key, c.bytes(20), condition).status(), is(in(good)));
+        byte[] body = c.bytes(20);
+        byte[] digested = "right".equals(ask.option("digest")) ? body : null;
+        for (int time = 0; time < 2; time++)
+            c.check("refused.is-412", byS3(node, key, body, condition, digested).status(), is(in(good)));
     }
 
     /** By the node that it went through at first, whatever was written since; 045 judges others. */

@@ -13,6 +13,7 @@ import static kit.SameBytes.sameBytes;
 import static org.hamcrest.Matchers.*;
 
 import http.Reply;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -32,6 +33,7 @@ class OddRegistry {
         "list", "[]",
         "without-address", "{\"node_id\": \"odd\", \"group_id\": \"g\", \"status\": \"Healthy\", \"slots\": []}",
         "unknown-status", "{\"node_id\": \"odd\", \"group_id\": \"g\", \"address\": \"1:1\", \"status\": \"Odd\"}"));
+    private static final int ASKED_EARLY = 2;
     private final Case c;
     private final RimioCluster cluster;
     private final Map<String, byte[]> written = new TreeMap<>();
@@ -48,6 +50,7 @@ class OddRegistry {
             c.step("the third comes late, and has all", run::late);
             RECORDS.forEach((kind, record) ->
                 c.step("a record is " + kind.replace('-', ' '), () -> run.odd(kind, record)));
+            c.step("a cluster with a longer name has a node in the same registry", run::neighbours);
             c.step("beside it, one node of three refuses to write", run::oneLeft);
         }
     }
@@ -68,7 +71,8 @@ class OddRegistry {
     }
 
     void early() {
-        cluster.node(1).launch();
+        cluster.node(1).start();
+        for (int i = 0; i < ASKED_EARLY; i++) cluster.node(1).blobs().get("asked/" + i);
         cluster.node(2).launch();
         cluster.awaitReady();
         puts("early");
@@ -85,14 +89,35 @@ class OddRegistry {
         written.forEach((path, body) -> c.check("late.get-is-right", third.blobs().get(path).body(), sameBytes(body)));
         c.check("late.get-deleted-is-410", third.blobs().get("odd/deleted").status(), is(oneOf(404, 410)));
         puts("late");
+        for (int i = 0; i < ASKED_EARLY; i++) askedBefore("asked/" + i);
+    }
+
+    /** Node 1 was asked for it while it was alone, and must not go on by the members of that time. */
+    private void askedBefore(String path) {
+        for (RimioNode node : cluster.nodes()) {
+            c.check("late.is-a-replica", node.blobs().resolve(path).json().path("replicas").size(), is(3));
+            byte[] body = c.bytes(50);
+            node.blobs().put(path, body);
+            for (RimioNode other : living())
+                c.check("asked-before.put-is-read-everywhere", other.blobs().get(path).body(), sameBytes(body));
+        }
     }
 
     private void odd(String kind, String record) {
-        cluster.writeNodeRecord("odd", record);
+        for (String id : List.of("a-odd", "odd")) cluster.writeNodeRecord(id, record); // before and behind the others
         puts(kind);
         Set<String> ids = cluster.nodes().stream().map(RimioNode::id).collect(Collectors.toSet());
         for (RimioNode node : cluster.nodes())
             c.check(kind + ".all-are-listed", cluster.healthyAsSeenBy(node).containsAll(ids), is(true));
+    }
+
+    void neighbours() {
+        String own = cluster.profile().keyPrefix() + ":" + cluster.config().namespace();
+        byte[] record = cluster.redis().get(own + ":nodes:" + cluster.node(1).id());
+        String stranger = new String(record, StandardCharsets.UTF_8).replace(cluster.node(1).id(), "stranger");
+        cluster.redis().set(own + "-2:nodes:stranger", stranger.getBytes(StandardCharsets.UTF_8));
+        for (RimioNode node : cluster.nodes())
+            c.check("neighbour.is-no-member", cluster.healthyAsSeenBy(node), not(hasItem("stranger")));
     }
 
     void oneLeft() {

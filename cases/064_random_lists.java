@@ -7,12 +7,14 @@
 //SYSTEM rimio
 //NEEDS redis
 //TAGS quick native s3 list random
-//CLAUSES 14 list.is-complete 41 s3-list.is-complete
+//CLAUSES 14 list.is-complete list.*-deleted 41 s3-list.is-complete
 
 import static org.hamcrest.Matchers.*;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import http.Reply;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import kit.Case;
@@ -35,16 +37,19 @@ class RandomLists {
         .writes("written", "put", "by=native,s3", "folder=none,one,two")
         .deletes("delete", "by=native,s3", "folder=none,one,two")
         .overall("list", "prefix=all,k,one", "after=nothing,key,gap", "limit=1,3,1000", "deleted=true,false")
-        .overall("s3-list", "prefix=all,k,one", "after=nothing,key,gap", "limit=1,3,1000", "delimiter=none,slash");
+        .overall("s3-list", "prefix=all,k,one", "after=nothing,key,gap", "limit=1,3,1000", "delimiter=none,slash",
+            "encoding=none,url");
     private final Case c;
     private final RimioCluster cluster;
     private final String folder;
     private final Owed owed = new Owed();
+    /** The keys that ever had a value: whether a delete of another one leaves a tombstone is open. */
+    private final Owed everWritten = new Owed();
 
     RandomLists(Case c, RimioCluster cluster, RandomRun run) {
         this.c = c;
         this.cluster = cluster;
-        folder = run.name() + "/";
+        folder = run.name() + " é/"; // a name that encoding-type=url changes
     }
 
     static void check(Case c) {
@@ -77,6 +82,7 @@ class RandomLists {
             : s3 ? node.s3().delete(BUCKET, key) : node.blobs().delete(path);
         c.check(ask.operation() + ".is-acknowledged", reply.status(), is(oneOf(200, put ? 201 : 204)));
         owed.has(key, put ? "something" : Owed.NOTHING);
+        if (put) everWritten.has(key, "something");
     }
 
     private String prefix(Ask ask) { return folder + ask.option("prefix").replace("all", ""); }
@@ -91,27 +97,34 @@ class RandomLists {
     /** Page by page, each from another node. */
     private void list(Ask ask) {
         List<String> seen = new ArrayList<>();
+        List<String> deleted = new ArrayList<>();
         String cursor = after(ask).isEmpty() ? "" : BUCKET + "/" + after(ask);
         for (int page = 0; page == 0 || !cursor.isEmpty() && page < MOST_PAGES; page++) {
             List<String> query = new ArrayList<>(List.of("prefix", BUCKET + "/" + prefix(ask)));
             query.addAll(List.of("limit", ask.option("limit"), "include_deleted", ask.option("deleted")));
             if (!cursor.isEmpty()) query.addAll(List.of("cursor", cursor));
             JsonNode told = node(ask, page).blobs().list(query.toArray(String[]::new)).json();
-            told.path("items").valueStream().filter(item -> !item.path("deleted").asBoolean())
-                .forEach(item -> seen.add(item.path("path").asText().substring(BUCKET.length() + 1)));
+            told.path("items").forEach(item -> (item.path("deleted").asBoolean() ? deleted : seen)
+                .add(item.path("path").asText().substring(BUCKET.length() + 1)));
             cursor = told.path("items").isEmpty() ? "" : told.path("next_cursor").asText("");
         }
         c.check("list.is-complete", seen, is(owed.listed(prefix(ask), after(ask), "")));
+        List<String> once = everWritten.listed(prefix(ask), after(ask), "");
+        List<String> gone = once.stream().filter(key -> owed.of(key).contains(Owed.NOTHING)).toList();
+        if (ask.option("deleted").equals("false")) c.check("list.hides-deleted", deleted, empty());
+        else c.check("list.shows-deleted", deleted.stream().filter(once::contains).toList(), is(gone));
     }
 
     private void s3List(Ask ask) {
         List<String> seen = new ArrayList<>();
         String delimiter = ask.option("delimiter").equals("slash") ? "/" : "";
+        boolean encoded = "url".equals(ask.option("encoding"));
         String token = "";
         for (int page = 0; page == 0 || !token.isEmpty() && page < MOST_PAGES; page++) {
             List<String> query = new ArrayList<>(List.of("prefix", prefix(ask), "max-keys", ask.option("limit")));
             if (!delimiter.isEmpty()) query.addAll(List.of("delimiter", delimiter));
             if (!after(ask).isEmpty()) query.addAll(List.of("start-after", after(ask)));
+            if (encoded) query.addAll(List.of("encoding-type", "url"));
             if (!token.isEmpty()) query.addAll(List.of("continuation-token", token));
             S3Xml told = S3Xml.of(node(ask, page).s3().list(BUCKET, query.toArray(String[]::new)));
             seen.addAll(told.keys());
@@ -119,6 +132,8 @@ class RandomLists {
             token = told.text("NextContinuationToken");
         }
         List<String> all = owed.listed(prefix(ask), after(ask), delimiter);
+        if (encoded) c.check("s3-list.is-encoded", seen, everyItem(containsString("%C3%A9")));
+        if (encoded) seen.replaceAll(key -> URLDecoder.decode(key, StandardCharsets.UTF_8));
         c.check("s3-list.is-complete", seen.stream().sorted().toList(), is(all));
     }
 }

@@ -1609,6 +1609,30 @@ rows:
     got: 'was "status 500"'
     since: 7a82d65
     reproduce: ./jbang cases/067_full_disk.java --binary RIMIO
+  - check: 069/repaired.tie-is-read
+    clause: "17"
+    seen: "Repair between two values of one generation takes the head of the source and keeps its own bytes, which are served under the other etag."
+    since: 7a82d65
+    reproduce: ./jbang cases/069_replicas_at_odds.java --binary RIMIO
+    got: ['was "one"', 'was "other"']
+  - check: 074/all-damaged.read-again-is-right
+    clause: "28"
+    seen: "Repair does not check a part that it fetches: damaged bytes of the source are stored, counted as repaired, and served from then on."
+    since: 7a82d65
+    reproduce: ./jbang cases/074_every_read_in_trouble.java --binary RIMIO
+    got: ['was "wrong bytes"', 'was "5xx"']
+  - check: 074/all-damaged.repair-counts-nothing
+    clause: "20"
+    seen: "Repair does not check a part that it fetches: damaged bytes of the source are stored, counted as repaired, and served from then on."
+    since: 7a82d65
+    reproduce: ./jbang cases/074_every_read_in_trouble.java --binary RIMIO
+    got: "<1L> was greater than <0L>"
+  - check: 074/all-damaged.repair-stores-nothing
+    clause: "19"
+    seen: "Repair does not check a part that it fetches: damaged bytes of the source are stored, counted as repaired, and served from then on."
+    since: 7a82d65
+    reproduce: ./jbang cases/074_every_read_in_trouble.java --binary RIMIO
+    got: "<[part.00000000.{hex}]>"
   - check: 603/read-back.is-right
     clause: "3"
     seen: "The node that was killed under load answers reads from its own disk when it is back: versions from before its death."

@@ -1,0 +1,137 @@
+///usr/bin/env jbang "$0" "$@" ; exit $?
+//DESCRIPTION Data that is a year old outlives restarts and the work that nodes do in the background, also after that work failed.
+//JAVA 25+
+//RUNTIME_OPTIONS -XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED
+//MAIN AsTimePasses
+//DEPS ../lib/Casebook.java
+//SYSTEM rimio
+//NEEDS redis
+//TAGS archive lifecycle faults
+//CLAUSES 29 failed.* 56 old.* 57 record.*
+//TIMEOUT 240
+
+import static kit.SameBytes.sameBytes;
+import static org.hamcrest.Matchers.*;
+
+import fault.Injected;
+import http.Reply;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import kit.Case;
+import kit.Digests;
+import kit.Leftovers;
+import systems.redis.RedisStore;
+import systems.rimio.HeadOffer;
+import systems.rimio.PartsImport;
+import systems.rimio.Rimio;
+import systems.rimio.RimioCluster;
+import systems.rimio.RimioNode;
+
+/** It waits for the first rounds of the archive loop (10 s) and of the registry's heartbeat (20 s), and does little. */
+class AsTimePasses {
+    static void main(String[] args) { Case.run(args, AsTimePasses::check); }
+
+    private static final Duration YEAR = Duration.ofDays(365);
+    private static final Duration ROUND = Duration.ofSeconds(11);
+    private static final Duration BOUND = Duration.ofSeconds(30);
+    private static final long HEARTBEAT_MS = 21_000;
+    private static final int LARGE = 1_100_000;
+    private static final int PART = 1000;
+    private static final int GENERATIONS = 11;
+    private final Case c;
+    private final RimioCluster cluster;
+    private final RimioNode first;
+    /** By path: the generation and the digest of the value, or "deleted". */
+    private final Map<String, String> owed = new TreeMap<>();
+    private long startedMs;
+
+    AsTimePasses(Case c, RimioCluster cluster) {
+        this.c = c;
+        this.cluster = cluster;
+        first = cluster.node(1);
+    }
+
+    static void check(Case c) {
+        var wanted = Rimio.archivingLate(c).nodes(2).minWriteReplicas(2).totalSlots(2);
+        try (var cluster = wanted.archive("cb-073-" + RedisStore.uniqueNumber()).start()) {
+            var run = new AsTimePasses(c, cluster);
+            c.step("values and tombstones are written, and become a year old", run::old);
+            c.step("the archive is away for a round", run::failedRound);
+            c.step("the records of the nodes are renewed, and still have an end", run::records);
+            c.step("nothing old has gone", run::kept);
+        }
+    }
+
+    private void written(String path, int times, boolean deleted) {
+        for (int generation = 1; generation <= times; generation++) {
+            byte[] body = c.bytes(100);
+            c.require("put.is-201", first.blobs().put(path, body).status(), is(201));
+            owed.put(path, "g" + generation + " " + Digests.sha256(body));
+        }
+        if (deleted && first.blobs().delete(path).status() < 300) owed.put(path, "g" + (times + 1) + " deleted");
+    }
+
+    void old() {
+        List<Injected> clocks = cluster.nodes().stream().map(node -> node.clock(YEAR.negated())).toList();
+        written("old/once", 1, false);
+        written("old/often", GENERATIONS, false);
+        written("old/deleted", 1, true);
+        written("old/deleted-as-tenth", 9, true);
+        clocks.forEach(Injected::undo);
+        cluster.nodes().forEach(RimioNode::kill);
+        long then = Instant.now().minus(YEAR).toEpochMilli();
+        for (RimioNode node : cluster.nodes())
+            Leftovers.tree(node.disk().folder()).forEach(file -> file.toFile().setLastModified(then));
+        cluster.nodes().forEach(RimioNode::launch);
+        cluster.awaitReady();
+        startedMs = c.elapsedMs();
+    }
+
+    /** A large value for each node that leads a slot, and one of twelve parts. */
+    void failedRound() {
+        cluster.archive().shut();
+        List<HeadOffer> late = IntStream.range(0, 2).mapToObj(slot ->
+            HeadOffer.meta(slot, cluster.pathsInSlot(slot, "late/", 1).getFirst(), 1, c.bytes(LARGE))).toList();
+        late.forEach(offer -> cluster.nodes().forEach(offer::withPartTo));
+        String inParts = cluster.pathsInSlot(0, "parts/", 1).getFirst();
+        byte[] whole = c.bytes(GENERATIONS * PART + 1);
+        PartsImport.of(cluster, inParts, whole, PART);
+        cluster.pass(ROUND);
+        cluster.archive().open();
+        for (HeadOffer offer : late) for (RimioNode node : cluster.nodes())
+            c.checkWithin(BOUND, "failed.is-archived-later",
+                () -> node.internal().head(offer.slot(), offer.path()).json().at("/meta/archive_url").asText(),
+                cluster.archive().leadingTo(offer.path(), 1));
+        for (HeadOffer offer : late)
+            c.check("failed.copy-is-whole", cluster.archive().value(offer.path(), 1), sameBytes(offer.body()));
+        c.checkWithin(BOUND, "failed.copy-is-whole", () -> cluster.archive().value(inParts, 1), sameBytes(whole));
+    }
+
+    /** 040 waits until the record of a dead node is gone; here its time to live tells. */
+    void records() {
+        cluster.pass(Duration.ofMillis(Math.max(0, startedMs + HEARTBEAT_MS - c.elapsedMs())));
+        try (var redis = cluster.redis().connect()) {
+            for (RimioNode node : cluster.nodes()) {
+                String key = cluster.profile().keyPrefix() + ":" + cluster.config().namespace() + ":nodes:" + node.id();
+                c.checkWithin(BOUND, "record.is-renewed", () -> redis.ttl(key), either(greaterThan(41L)).or(is(-1L)));
+                c.check("record.has-an-end", redis.ttl(key), both(greaterThan(0L)).and(lessThanOrEqualTo(65L)));
+            }
+        }
+    }
+
+    /** The disks are looked at first: a read would fetch a lost part from the archive. */
+    void kept() {
+        for (RimioNode node : cluster.nodes()) owed.forEach((path, state) -> {
+            String held = node.disk().holding(cluster.slotOf(path), path).replaceFirst("^meta ", "g");
+            c.check("old.is-on-the-disk", held.replaceFirst("^tombstone (.*)", "g$1 deleted"), is(state));
+            Reply get = node.blobs().get(path);
+            c.check("old.is-read", state, endsWith(get.status() == 410 ? "deleted" : Digests.sha256(get.body())));
+        });
+        owed.forEach((path, state) -> c.check("old.goes-on-counting",
+            first.blobs().put(path, c.bytes(9)).number("generation"), is(Long.parseLong(state.split("[g ]")[1]) + 1)));
+    }
+}
