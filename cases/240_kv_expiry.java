@@ -1,5 +1,5 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
-//DESCRIPTION Keys that were set for a time stay until it is over and go then, though all clocks jump hours ahead or back meanwhile.
+//DESCRIPTION Keys that were set for a time stay until it is over and go then, also when they are set again, or all clocks jump by hours.
 //JAVA 25+
 //RUNTIME_OPTIONS -XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow
 //MAIN KvExpiry
@@ -41,9 +41,21 @@ class KvExpiry {
     static void check(Case c) {
         try (var cluster = KeyValue.cluster(c).nodes(3).needing(Capability.EXPIRY).start()) {
             var run = new KvExpiry(c, cluster);
+            c.step("the same value is set again, for another time", run::again);
             c.step("all clocks jump two hours ahead", () -> run.jump("ahead", FAR));
             c.step("all clocks jump two hours back", () -> run.jump("behind", FAR.negated()));
         }
+    }
+
+    /** The two writes differ in their time alone. */
+    private void again() {
+        KvNode node = cluster.node(1);
+        String longer = cluster.key("longer");
+        String shorter = cluster.key("shorter");
+        for (Duration time : List.of(SHORT, LONG)) node.setFor(longer, "held", time);
+        for (Duration time : List.of(LONG, SHORT)) node.setFor(shorter, "held", time);
+        c.checkWithin(GONE, "again.gone-when-its-time-is-over", () -> node.local(shorter).said(), is(Answer.ABSENT));
+        c.check("again.there-until-then", node.local(longer).said(), is(Answer.value("held")));
     }
 
     private void jump(String where, Duration ahead) {

@@ -89,12 +89,15 @@ public final class Members {
     }
 
     /** Starts a later node, by way of a member that makes it a learner, and waits until the leader lists it. */
-    public void bringIn(int id) {
+    public void bringIn(int id) { bringIn(id, () -> {}); }
+
+    /** As {@link #bringIn(int)}, with a step between the node's announcement and its start. */
+    public void bringIn(int id, Runnable meanwhile) {
         int leader = cluster.waitForLeader(cluster.bounds().failover());
         Status before = cluster.node(leader).status();
         waiting.setUp("member-added-in-time", Duration.ofSeconds(30), () -> driver.announce(id, leader).seen());
-        cluster.node(id).process().start();
-        cluster.node(id).awaitAnswer();
+        meanwhile.run();
+        cluster.node(id).restart();
         if (!driver.foundsItself() && !cluster.has(Capability.AUTO_JOIN)) cluster.client().addLearner(id);
         Set<Integer> learners = new TreeSet<>(before.learners());
         learners.add(id);

@@ -1,0 +1,44 @@
+///usr/bin/env jbang "$0" "$@" ; exit $?
+//DESCRIPTION A new member joins and gets the data, whichever of the three old ones is dead.
+//JAVA 25+
+//RUNTIME_OPTIONS -XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow
+//MAIN KvJoinBesideADeadMember
+//DEPS ../lib/Casebook.java
+//SYSTEM ferrium
+//TAGS faults membership
+//CLAUSES 7 before.acked 19 joined.*
+//TIMEOUT 420
+//MEMORY_MIB 900
+
+import static org.hamcrest.Matchers.*;
+import static systems.kv.Answer.ACKED;
+import static systems.kv.Answer.value;
+
+import kit.Case;
+import systems.KeyValue;
+import systems.kv.Capability;
+import systems.kv.KvCluster;
+
+class KvJoinBesideADeadMember {
+    static void main(String[] args) { Case.run(args, KvJoinBesideADeadMember::check); }
+
+    private static final int LATE = 4;
+
+    static void check(Case c) {
+        for (int dead = 1; dead <= 3; dead++) {
+            int victim = dead;
+            var wanted = KeyValue.cluster(c).named("without" + victim).nodes(3).later(LATE).needing(Capability.LEARNER);
+            try (var cluster = wanted.start()) {
+                c.step("node " + victim + " dies before the new one starts", () -> join(c, cluster, victim));
+            }
+        }
+    }
+
+    private static void join(Case c, KvCluster cluster, int victim) {
+        String key = cluster.key("old");
+        c.require("before.acked", cluster.client().set(key, "kept").said(), is(ACKED));
+        cluster.members().bringIn(LATE, () -> cluster.kill(victim));
+        cluster.waitForCaughtUp(cluster.bounds().caughtUp(), LATE);
+        c.check("joined.has-the-data", cluster.node(LATE).held(key).said(), is(value("kept")));
+    }
+}
