@@ -15,6 +15,7 @@ import static org.hamcrest.Matchers.*;
 import cluster.Node;
 import cluster.Port;
 import com.fasterxml.jackson.databind.JsonNode;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -89,6 +90,9 @@ class JoinByRedis {
             refused("other-listen", "--listen", other.address());
             refused("other-advertise-addr", "--advertise-addr", other.address());
             refused("other-advertise-addr-beside-good-listen", "--listen", cluster.node(3).address(), "--advertise-addr", other.address());
+            String own = cluster.node(3).address();
+            for (String flag : List.of("listen", "advertise-addr"))
+                refused("other-host-of-" + flag, "--" + flag, own.replace("127.0.0.1", "127.0.0.2"));
             refused("other-listen-forced", "--listen", other.address(), "--force-takeover");
         }
     }

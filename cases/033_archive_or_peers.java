@@ -7,7 +7,7 @@
 //SYSTEM rimio
 //NEEDS redis
 //TAGS archive healing
-//CLAUSES 28 archive-down.same-bytes lost-here.archive-is-asked-before-peers
+//CLAUSES 28 archive-*.same-bytes lost-here.archive-is-asked-before-peers
 
 import static kit.SameBytes.sameBytes;
 import static org.hamcrest.Matchers.*;
@@ -36,6 +36,7 @@ class ArchiveOrPeers {
             var run = new ArchiveOrPeers(c, cluster);
             c.step("lost parts come from the archive", run::fromArchive);
             c.step("without the archive they come from a peer", run::fromPeers);
+            c.step("where the archive has other bytes or none, too", run::pastADamagedArchive);
             c.step("with neither there is no answer", run::fromNowhere);
         }
     }
@@ -78,6 +79,17 @@ class ArchiveOrPeers {
         c.check("archive-down.answers-200", get.status(), is(200));
         c.check("archive-down.same-bytes", get.body(), sameBytes(body));
         cluster.archive().open();
+    }
+
+    void pastADamagedArchive() {
+        for (int size : new int[] {-1, 0, 6999, 7000, 7001}) {
+            String path = cluster.path("damaged/" + size);
+            byte[] body = put(path, 7000);
+            loseFiles(path, Stream.of(cluster.node(1)));
+            if (size < 0) cluster.archive().remove(path, 1);
+            else cluster.archive().put(path, 1, c.bytes(size));
+            c.check("archive-damaged.same-bytes", cluster.node(1).blobs().get(path).body(), sameBytes(body));
+        }
     }
 
     void fromNowhere() {

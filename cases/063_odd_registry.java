@@ -7,8 +7,9 @@
 //SYSTEM rimio
 //NEEDS redis
 //TAGS native quorum registry
-//CLAUSES 1 *.put-is-read-everywhere 3 late.get-is-right 4 one-left.put-is-refused 5 *.put-has-its-quorum 15 late.list-is-complete
+//CLAUSES 1 *.put-is-read-everywhere 3 late.get-is-right 4 one-left.put-is-refused 5 *.put-has-its-quorum 15 late.list-is-complete 43 odd-state.*
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static kit.SameBytes.sameBytes;
 import static org.hamcrest.Matchers.*;
 
@@ -52,6 +53,7 @@ class OddRegistry {
                 c.step("a record is " + kind.replace('-', ' '), () -> run.odd(kind, record)));
             c.step("a cluster with a longer name has a node in the same registry", run::neighbours);
             c.step("beside it, one node of three refuses to write", run::oneLeft);
+            c.step("a state of the cluster that cannot be read is not replaced by a file", run::oddState);
         }
     }
 
@@ -111,18 +113,33 @@ class OddRegistry {
             c.check(kind + ".all-are-listed", cluster.healthyAsSeenBy(node).containsAll(ids), is(true));
     }
 
+    private String key(String end) { return cluster.profile().keyPrefix() + ":" + cluster.config().namespace() + end; }
+
+    private String record(RimioNode node) { return new String(cluster.redis().get(key(":nodes:" + node.id())), UTF_8); }
+
     void neighbours() {
-        String own = cluster.profile().keyPrefix() + ":" + cluster.config().namespace();
-        byte[] record = cluster.redis().get(own + ":nodes:" + cluster.node(1).id());
-        String stranger = new String(record, StandardCharsets.UTF_8).replace(cluster.node(1).id(), "stranger");
-        cluster.redis().set(own + "-2:nodes:stranger", stranger.getBytes(StandardCharsets.UTF_8));
+        String stranger = record(cluster.node(1)).replace(cluster.node(1).id(), "stranger");
+        cluster.redis().set(key("-2:nodes:stranger"), stranger.getBytes(UTF_8));
         for (RimioNode node : cluster.nodes())
             c.check("neighbour.is-no-member", cluster.healthyAsSeenBy(node), not(hasItem("stranger")));
     }
 
     void oneLeft() {
-        cluster.node(2).kill();
-        cluster.node(3).kill();
-        c.check("one-left.put-is-refused", cluster.node(1).blobs().put("odd/refused", c.bytes(10)).status(), is(503));
+        List<RimioNode> dead = cluster.nodes().subList(1, 3);
+        dead.forEach(RimioNode::kill);
+        for (String status : List.of("Healthy", "Degraded", "Unhealthy")) {
+            for (RimioNode node : dead) cluster.writeNodeRecord(node.id(),
+                record(node).replaceFirst("(\"status\": ?\")\\w+", "$1" + status));
+            Reply put = cluster.node(1).blobs().put("odd/refused", c.bytes(10));
+            c.check("one-left.put-is-refused", put.status(), is(503));
+        }
+    }
+
+    void oddState() {
+        for (String state : List.of("{\"initialized_at\": \"20", "{}")) {
+            cluster.redis().set(key(":bootstrap:state"), state.getBytes(UTF_8));
+            c.check("odd-state.start-exits-1", cluster.node(2).refusedStart(), is("exit 1"));
+            c.check("odd-state.stays", new String(cluster.redis().get(key(":bootstrap:state")), UTF_8), is(state));
+        }
     }
 }

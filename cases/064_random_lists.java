@@ -36,9 +36,9 @@ class RandomLists {
     private static final Vocabulary WORDS = new Vocabulary(3)
         .writes("written", "put", "by=native,s3", "folder=none,one,two")
         .deletes("delete", "by=native,s3", "folder=none,one,two")
-        .overall("list", "prefix=all,k,one", "after=nothing,key,gap", "limit=1,3,1000", "deleted=true,false")
-        .overall("s3-list", "prefix=all,k,one", "after=nothing,key,gap", "limit=1,3,1000", "delimiter=none,slash",
-            "encoding=none,url");
+        .overall("list", "prefix=all,k,one", "after=nothing,key,gap,far", "limit=1,3,1000", "deleted=true,false")
+        .overall("s3-list", "prefix=all,k,one", "after=nothing,key,gap,far", "limit=1,3,1000",
+            "delimiter=none,slash", "encoding=none,url");
     private final Case c;
     private final RimioCluster cluster;
     private final String folder;
@@ -89,6 +89,7 @@ class RandomLists {
 
     /** A key that is in no folder, or a place where none is: a list that began within a folder might show it or not. */
     private String after(Ask ask) {
+        if (ask.option("after").equals("far")) return folder + "a"; // before other keys than those of the prefix, too
         List<String> all = owed.listed(prefix(ask), "", "/").stream().filter(key -> !key.endsWith("/")).toList();
         if (ask.option("after").equals("nothing") || all.isEmpty()) return "";
         return all.get(all.size() / 2) + (ask.option("after").equals("gap") ? "!" : "");

@@ -44,8 +44,8 @@ class NothingLeftBehind {
     }
 
     static void check(Case c) {
-        var wanted = Rimio.cluster(c).nodes(3).minWriteReplicas(2).totalSlots(4).relayed();
-        try (var cluster = wanted.archive("cb-066-" + RedisStore.uniqueNumber()).start()) {
+        var wanted = Rimio.cluster(c).nodes(3).minWriteReplicas(2).totalSlots(4).relayed().registry(RedisStore.own(c));
+        try (var cluster = wanted.archive("archive").start()) {
             var run = new NothingLeftBehind(c, cluster);
             c.step("the same requests, again and again", () -> cluster.judgeLeaks(run::turn));
             c.step("the same while the peers fail, and then the archive", run::besideFailures);
@@ -58,30 +58,33 @@ class NothingLeftBehind {
         RimioNode node = cluster.node(1);
         reads(node);
         refused(node, node.internal());
-        writes(node);
+        writes(node, body);
         node.internal().repair(slot, cluster.node(2).id(), List.of(BUCKET + "/kept"), false);
         node.healing(slot).heads();
         node.disk().removeFiles(slot, BUCKET + "/kept"); // the next turn fetches it
     }
 
-    private void writes(RimioNode node) {
+    private void writes(RimioNode node, byte[] value) {
         node.blobs().put(BUCKET + "/changed", new byte[9], "w" + ++turns);
-        node.blobs().put(BUCKET + "/changed", body, "w" + turns);
-        node.s3().put(BUCKET, "changed", body);
+        node.blobs().put(BUCKET + "/changed", value, "w" + turns);
+        node.s3().put(BUCKET, "changed", value);
         node.blobs().delete(BUCKET + "/changed");
     }
 
     void besideFailures() throws Exception {
         RimioNode node = cluster.node(1);
         Case.Work turn = () -> {
-            writes(node);
+            writes(node, new byte[9]);
             for (String key : List.of("kept", "unknown")) node.blobs().get(BUCKET + "/" + key);
             node.internal().repair(slot, cluster.node(2).id(), List.of(BUCKET + "/kept"), false);
         };
         cluster.node(3).kill();
         cluster.archive().remove(BUCKET + "/kept", 1);
-        try (var _ = cluster.node(2).answersErrors(500)) {
+        try (var _ = cluster.node(2).answersErrors(500); var redis = cluster.redis().connect()) {
             cluster.judgeLeaks(turn);
+            redis.configSet("min-replicas-to-write", "1"); // so it refuses each write
+            cluster.judgeLeaks(turn);
+            redis.configSet("min-replicas-to-write", "0");
             cluster.archive().shut();
             cluster.judgeLeaks(turn);
             cluster.archive().open();

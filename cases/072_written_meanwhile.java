@@ -22,10 +22,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import kit.Case;
+import kit.Digests;
 import kit.Patience;
 import kit.Together;
 import kit.Unchecked;
 import systems.rimio.HeadOffer;
+import systems.rimio.PartsImport;
 import systems.rimio.Rimio;
 import systems.rimio.RimioCluster;
 import systems.rimio.RimioNode;
@@ -63,7 +65,9 @@ class WrittenMeanwhile {
         }
         var s3 = WatchedBucket.embedded(c);
         try (var cluster = Rimio.archivingLate(c).totalSlots(1).archive(s3.bucket()).start()) {
-            c.step("values are copied to the archive", () -> new WrittenMeanwhile(c, cluster).archiving(s3.relay()));
+            var run = new WrittenMeanwhile(c, cluster);
+            c.step("a read fetches an imported value from the archive", () -> run.importing(s3.relay()));
+            c.step("values are copied to the archive", () -> run.archiving(s3.relay()));
         }
     }
 
@@ -110,6 +114,18 @@ class WrittenMeanwhile {
         else node.blobs().get(paths.getFirst());
         await(written);
         c.check(work + ".newer-stays", undone(paths), empty());
+    }
+
+    void importing(Relay s3) {
+        node.blobs().put("origin", older);
+        String url = node.internal().head(0, "origin").json().at("/meta/archive_url").asText();
+        for (String path : List.of("imported/0", "imported/1")) {
+            PartsImport.archived(cluster, path, older.length, Digests.sha256(older), older.length / 4, url);
+            var written = meanwhile(s3, asked -> asked.method().equals("GET"), List.of(path));
+            node.blobs().get(path);
+            await(written);
+            c.check("import.newer-stays", undone(List.of(path)), empty());
+        }
     }
 
     void archiving(Relay s3) {

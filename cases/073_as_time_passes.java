@@ -7,7 +7,7 @@
 //SYSTEM rimio
 //NEEDS redis
 //TAGS archive lifecycle faults
-//CLAUSES 29 failed.* 56 old.* 57 record.*
+//CLAUSES 29 failed.* idle.* 56 old.* 57 record.*
 //TIMEOUT 240
 
 import static kit.SameBytes.sameBytes;
@@ -31,14 +31,14 @@ import systems.rimio.Rimio;
 import systems.rimio.RimioCluster;
 import systems.rimio.RimioNode;
 
-/** It waits for the first rounds of the archive loop (10 s) and of the registry's heartbeat (20 s), and does little. */
+/** It waits for rounds of the archive loop (10 s) and of the registry's heartbeat (20 s), and computes little. */
 class AsTimePasses {
     static void main(String[] args) { Case.run(args, AsTimePasses::check); }
 
     private static final Duration YEAR = Duration.ofDays(365);
     private static final Duration ROUND = Duration.ofSeconds(11);
     private static final Duration BOUND = Duration.ofSeconds(30);
-    private static final long HEARTBEAT_MS = 21_000;
+    private static final Duration IDLE = Duration.ofSeconds(32);
     private static final int LARGE = 1_100_000;
     private static final int PART = 1000;
     private static final int GENERATIONS = 11;
@@ -47,7 +47,7 @@ class AsTimePasses {
     private final RimioNode first;
     /** By path: the generation and the digest of the value, or "deleted". */
     private final Map<String, String> owed = new TreeMap<>();
-    private long startedMs;
+    private long idleUntilMs;
 
     AsTimePasses(Case c, RimioCluster cluster) {
         this.c = c;
@@ -56,14 +56,26 @@ class AsTimePasses {
     }
 
     static void check(Case c) {
-        var wanted = Rimio.archivingLate(c).nodes(2).minWriteReplicas(2).totalSlots(2);
-        try (var cluster = wanted.archive("cb-073-" + RedisStore.uniqueNumber()).start()) {
+        try (var idle = wanted(c).registry(RedisStore.own(c)).namespace("default").prepare();
+             var cluster = wanted(c).start()) {
             var run = new AsTimePasses(c, cluster);
+            c.step("of a second cluster one node starts and one joins; it is left alone", () -> run.begin(idle));
             c.step("values and tombstones are written, and become a year old", run::old);
             c.step("the archive is away for a round", run::failedRound);
-            c.step("the records of the nodes are renewed, and still have an end", run::records);
+            c.step("the idle nodes have renewed their records, and still archive", () -> run.afterIdling(idle));
             c.step("nothing old has gone", run::kept);
         }
+    }
+
+    private static Rimio wanted(Case c) {
+        return Rimio.archivingLate(c).nodes(2).minWriteReplicas(2).totalSlots(2)
+            .archive("cb-073-" + RedisStore.uniqueNumber());
+    }
+
+    void begin(RimioCluster idle) {
+        idle.node(1).start();
+        c.require("join.serves", idle.node(2).startByJoin(idle.config().registryUrl()), is("serves"));
+        idleUntilMs = c.elapsedMs() + IDLE.toMillis();
     }
 
     private void written(String path, int times, boolean deleted) {
@@ -88,39 +100,47 @@ class AsTimePasses {
             Leftovers.tree(node.disk().folder()).forEach(file -> file.toFile().setLastModified(then));
         cluster.nodes().forEach(RimioNode::launch);
         cluster.awaitReady();
-        startedMs = c.elapsedMs();
     }
 
-    /** A large value for each node that leads a slot, and one of twelve parts. */
+    /** A large value without a copy for each node that leads a slot. */
+    private List<HeadOffer> late(RimioCluster of) {
+        List<HeadOffer> late = IntStream.range(0, 2).mapToObj(slot ->
+            HeadOffer.meta(slot, of.pathsInSlot(slot, "late/", 1).getFirst(), 1, c.bytes(LARGE))).toList();
+        late.forEach(offer -> of.nodes().forEach(offer::withPartTo));
+        return late;
+    }
+
+    private void archived(String id, RimioCluster of, List<HeadOffer> late) {
+        for (HeadOffer offer : late) {
+            for (RimioNode node : of.nodes()) c.requireWithin(BOUND, id + ".is-archived-in-time",
+                () -> node.internal().head(offer.slot(), offer.path()).json().at("/meta/archive_url").asText(),
+                of.archive().leadingTo(offer.path(), 1));
+            c.check(id + ".copy-is-whole", of.archive().value(offer.path(), 1), sameBytes(offer.body()));
+        }
+    }
+
     void failedRound() {
         cluster.archive().shut();
-        List<HeadOffer> late = IntStream.range(0, 2).mapToObj(slot ->
-            HeadOffer.meta(slot, cluster.pathsInSlot(slot, "late/", 1).getFirst(), 1, c.bytes(LARGE))).toList();
-        late.forEach(offer -> cluster.nodes().forEach(offer::withPartTo));
+        List<HeadOffer> late = late(cluster);
         String inParts = cluster.pathsInSlot(0, "parts/", 1).getFirst();
         byte[] whole = c.bytes(GENERATIONS * PART + 1);
         PartsImport.of(cluster, inParts, whole, PART);
         cluster.pass(ROUND);
         cluster.archive().open();
-        for (HeadOffer offer : late) for (RimioNode node : cluster.nodes())
-            c.checkWithin(BOUND, "failed.is-archived-later",
-                () -> node.internal().head(offer.slot(), offer.path()).json().at("/meta/archive_url").asText(),
-                cluster.archive().leadingTo(offer.path(), 1));
-        for (HeadOffer offer : late)
-            c.check("failed.copy-is-whole", cluster.archive().value(offer.path(), 1), sameBytes(offer.body()));
+        archived("failed", cluster, late);
         c.checkWithin(BOUND, "failed.copy-is-whole", () -> cluster.archive().value(inParts, 1), sameBytes(whole));
     }
 
     /** 040 waits until the record of a dead node is gone; here its time to live tells. */
-    void records() {
-        cluster.pass(Duration.ofMillis(Math.max(0, startedMs + HEARTBEAT_MS - c.elapsedMs())));
-        try (var redis = cluster.redis().connect()) {
-            for (RimioNode node : cluster.nodes()) {
-                String key = cluster.profile().keyPrefix() + ":" + cluster.config().namespace() + ":nodes:" + node.id();
-                c.checkWithin(BOUND, "record.is-renewed", () -> redis.ttl(key), either(greaterThan(41L)).or(is(-1L)));
-                c.check("record.has-an-end", redis.ttl(key), both(greaterThan(0L)).and(lessThanOrEqualTo(65L)));
-            }
+    void afterIdling(RimioCluster idle) {
+        idle.pass(Duration.ofMillis(Math.max(0, idleUntilMs - c.elapsedMs())));
+        List<HeadOffer> late = late(idle);
+        try (var redis = idle.redis().connect()) {
+            for (RimioNode node : idle.nodes()) c.checkWithin(ROUND, "record.is-renewed-and-has-an-end",
+                () -> redis.ttl(idle.profile().keyPrefix() + ":default:nodes:" + node.id()),
+                both(greaterThan(35L)).and(lessThanOrEqualTo(65L)));
         }
+        archived("idle", idle, late);
     }
 
     /** The disks are looked at first: a read would fetch a lost part from the archive. */

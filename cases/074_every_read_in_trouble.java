@@ -7,9 +7,10 @@
 //SYSTEM rimio
 //NEEDS redis
 //TAGS native s3 healing disk faults
-//CLAUSES 11 elsewhere.* 19 *.repair-stores-nothing 20 *.repair-counts-nothing 23 *.read-is-5xx 28 *.read-is-right *.read-again-is-right
+//CLAUSES 11 elsewhere.read-* 19 *.repair-stores-nothing *.repair-again-* 20 *.repair-counts-nothing 23 *.read-is-5xx 28 *.read-is-right *.read-again-is-right 39 elsewhere.condition-sees-it
 //TIMEOUT 240
 
+import static kit.SameBytes.sameBytes;
 import static org.hamcrest.Matchers.*;
 
 import fault.DiskFileCorrupted;
@@ -115,6 +116,8 @@ class EveryReadInTrouble {
             c.check(id + ".repair-counts-nothing", repair.number("repaired_objects"), lessThanOrEqualTo(0L));
             c.check(id + ".repair-stores-nothing", SlotDisk.filesBelow(own(trouble)), empty());
         }
+        asked.internal().repair(0, cluster.node(3).id(), List.of(path(trouble)), false);
+        c.check(id + ".repair-again-brings-the-bytes", asked.disk().read(0, path(trouble), 1), sameBytes(body));
         for (String way : READS) c.check(id + ".read-again-is-right", read(way, trouble), is("right"));
     }
 
@@ -124,6 +127,8 @@ class EveryReadInTrouble {
             cluster.nodes().subList(1, 3).forEach(HeadOffer.meta(0, path(key), 1, body)::withPartTo);
             try (var _ = cluster.node(2).answersErrors(status); var _ = cluster.node(3).answersErrors(status)) {
                 c.check("elsewhere.read-is-right-or-5xx", read(way, key), is(oneOf("5xx", "right")));
+                Reply put = asked.s3().put(BUCKET, key, c.bytes(9), "if-none-match", "*");
+                c.check("elsewhere.condition-sees-it", put.status(), either(is(412)).or(greaterThanOrEqualTo(500)));
             }
             c.check("elsewhere.read-again-is-right", read(way, key), is("right"));
         }

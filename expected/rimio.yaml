@@ -1621,6 +1621,12 @@ rows:
     since: 7a82d65
     reproduce: ./jbang cases/074_every_read_in_trouble.java --binary RIMIO
     got: ['was "wrong bytes"', 'was "5xx"']
+  - check: 074/all-damaged.repair-again-brings-the-bytes
+    clause: "19"
+    seen: "Repair trusts a part file of any content and fetches only a missing one."
+    since: 7a82d65
+    reproduce: ./jbang cases/074_every_read_in_trouble.java --binary RIMIO
+    got: "was {number} bytes{text}"
   - check: 074/all-damaged.repair-counts-nothing
     clause: "20"
     seen: "Repair does not check a part that it fetches: damaged bytes of the source are stored, counted as repaired, and served from then on."
