@@ -40,7 +40,7 @@ class RandomWrites {
         .writes("small", "put", "size=0,1,4096,65537", "by=native,write-id,s3,s3-if,s3-md5,s3-if-md5")
         .writes("large", "put", "size=1048576,2097152", "by=native,write-id,s3,s3-if-md5")
         .deletes("delete", "by=native,s3")
-        .reads("refused", "by=s3-match,s3-none-match", "digest=none,right")
+        .reads("refused", "by=s3-match,s3-none-match,s3-if-and-none-match", "digest=none,right")
         .reads("damaged", "by=s3,s3-if", "size=0,20,1048576")
         .reads("repeat");
 
@@ -149,10 +149,11 @@ class RandomWrites {
         c.check("delete.is-acknowledged", delete.status(), is(in(good)));
     }
 
-    /** Its condition does not hold. */
+    /** A condition of it does not hold. */
     private void refused(Ask ask, String key, RimioNode node) {
         boolean match = ask.option("by").equals("s3-match") || !owed.containsKey(key);
-        List<String> condition = match ? List.of("if-match", '"' + WRONG + '"') : List.of("if-none-match", "*");
+        List<String> condition = new ArrayList<>(holding(ask, key));
+        condition.addAll(match ? List.of("if-match", '"' + WRONG + '"') : List.of("if-none-match", "*"));
         List<Integer> good = owed.containsKey(key) ? List.of(412) : List.of(404, 412);
         byte[] body = c.bytes(20);
         byte[] digested = "right".equals(ask.option("digest")) ? body : null;

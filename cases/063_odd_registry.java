@@ -7,7 +7,7 @@
 //SYSTEM rimio
 //NEEDS redis
 //TAGS native quorum registry
-//CLAUSES 1 *.put-is-read-everywhere 3 late.get-is-right 4 one-left.put-is-refused 5 *.put-has-its-quorum 15 late.list-is-complete 43 odd-state.*
+//CLAUSES 1 *.put-is-read-everywhere 3 late.get-is-right 4 one-left.put-is-refused 5 *.put-has-its-quorum 15 late.list-is-complete 43 odd-state.* 60 new-field.*
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static kit.SameBytes.sameBytes;
@@ -51,6 +51,7 @@ class OddRegistry {
             c.step("the third comes late, and has all", run::late);
             RECORDS.forEach((kind, record) ->
                 c.step("a record is " + kind.replace('-', ' '), () -> run.odd(kind, record)));
+            c.step("a record has a field that a later release may add", run::newField);
             c.step("a cluster with a longer name has a node in the same registry", run::neighbours);
             c.step("beside it, one node of three refuses to write", run::oneLeft);
             c.step("a state of the cluster that cannot be read is not replaced by a file", run::oddState);
@@ -116,6 +117,12 @@ class OddRegistry {
     private String key(String end) { return cluster.profile().keyPrefix() + ":" + cluster.config().namespace() + end; }
 
     private String record(RimioNode node) { return new String(cluster.redis().get(key(":nodes:" + node.id())), UTF_8); }
+
+    void newField() {
+        RimioNode second = cluster.node(2);
+        cluster.writeNodeRecord(second.id(), record(second).replaceFirst("\\{", "{\"zone\": \"a\", "));
+        c.check("new-field.is-still-listed", cluster.healthyAsSeenBy(cluster.node(1)), hasItem(second.id()));
+    }
 
     void neighbours() {
         String stranger = record(cluster.node(1)).replace(cluster.node(1).id(), "stranger");

@@ -58,7 +58,15 @@ class RandomLists {
                 var judge = new RandomLists(c, cluster, run);
                 run.follow(cluster, (ask, now) -> judge.asked(ask));
             });
+            c.step("two neighbours differ in their letter case alone", () -> twins(c, cluster.node(1)));
         }
+    }
+
+    private static void twins(Case c, RimioNode node) {
+        for (String key : List.of("A", "a")) node.s3().put("twins", key, c.bytes(9));
+        List<String> paths = node.blobs().list("prefix", "twins/").json().findValuesAsText("path");
+        c.check("list.is-complete", paths, contains("twins/A", "twins/a"));
+        c.check("s3-list.is-complete", S3Xml.of(node.s3().list("twins")).keys(), contains("A", "a"));
     }
 
     private void asked(Ask ask) {

@@ -7,12 +7,13 @@
 //SYSTEM rimio
 //NEEDS redis
 //TAGS native s3 healing disk random
-//CLAUSES 19 repair.brings-the-bytes 28 get.is-right 33 get.is-right
+//CLAUSES 19 repair.brings-the-bytes 28 get.is-right 33 get.is-right 36 get.is-right
 
 import static org.hamcrest.Matchers.*;
 
 import fault.DiskFileCorrupted;
 import fault.DiskFileRemoved;
+import http.Http;
 import http.Reply;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -43,7 +44,7 @@ class RandomReads {
         .writes("large", "put", "size=1048576,2097152")
         .deletes("delete")
         .reads("get", "by=native,s3,s3-match,s3-none-match", "etag=same,other", "part=all,first,last,half",
-            "disks=whole,lost,lost-and-damaged")
+            "disks=whole,lost,lost-and-damaged", "override=none,cache-control,content-disposition")
         .reads("repair", "disks=lost,damaged-elsewhere");
     private final Case c;
     private final RimioCluster cluster;
@@ -136,7 +137,12 @@ class RandomReads {
         if (by.equals("native")) return word(node.blobs().getRange(path(key), headers.get(1)));
         String etag = ask.option("etag").equals("same") ? Digests.sha256(body) : WRONG;
         if (by.endsWith("match")) headers.addAll(List.of(by.replace("s3", "if"), '"' + etag + '"'));
-        return word(node.s3().get(BUCKET, key, headers.toArray(String[]::new)));
+        String override = ask.options().getOrDefault("override", "none");
+        if (override.equals("none")) return word(node.s3().get(BUCKET, key, headers.toArray(String[]::new)));
+        Http.Request request = node.http().get("/" + path(key) + "?response-" + override + "=asked");
+        for (int i = 0; i < headers.size(); i += 2) request.header(headers.get(i), headers.get(i + 1));
+        Reply get = request.send();
+        return word(get) + (get.status() >= 300 || get.header(override).equals("asked") ? "" : " without " + override);
     }
 
     private String wanted(Ask ask, String key) {

@@ -44,7 +44,7 @@ class NothingLeftBehind {
     }
 
     static void check(Case c) {
-        var wanted = Rimio.cluster(c).nodes(3).minWriteReplicas(2).totalSlots(4).relayed().registry(RedisStore.own(c));
+        var wanted = Rimio.cluster(c).nodes(3).minWriteReplicas(2).totalSlots(1).relayed().registry(RedisStore.own(c));
         try (var cluster = wanted.archive("archive").start()) {
             var run = new NothingLeftBehind(c, cluster);
             c.step("the same requests, again and again", () -> cluster.judgeLeaks(run::turn));
@@ -100,7 +100,9 @@ class NothingLeftBehind {
         }
         node.blobs().getRange(BUCKET + "/kept", "bytes=0-9");
         node.blobs().list("prefix", BUCKET);
+        node.blobs().list("limit", "1", "include_deleted", "true");
         node.s3().list(BUCKET, "delimiter", "/");
+        node.s3().list(BUCKET, "max-keys", "1");
     }
 
     private void refused(RimioNode node, InternalApi internal) {

@@ -7,12 +7,13 @@
 //SYSTEM rimio
 //NEEDS redis
 //TAGS archive healing disk
-//CLAUSES 19 repair.* 22 *.ranges-are-right 27 *archive.* 28 peer.*
+//CLAUSES 19 repair.* 22 *.ranges-are-right 27 *archive.* 28 peer.* 36 s3.*
 //TIMEOUT 240
 
 import static kit.SameBytes.sameBytes;
 import static org.hamcrest.Matchers.*;
 
+import http.Reply;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -97,6 +98,9 @@ class SizesOfCopies {
             for (String way : List.of("read/", "repaired/")) PartsImport.of(cluster, way + size, body, PART);
             read("disk", cluster.node(1), "read/" + size, body);
             read("peer", cluster.node(2), "read/" + size, body);
+            int last = Math.ceilDiv(size, PART);
+            Reply part = cluster.node(1).s3().withQuery("GET", "read", "" + size, "partNumber=" + last);
+            c.check("s3.last-part-is-right", part.body(), sameBytes(Arrays.copyOfRange(body, (last - 1) * PART, size)));
             repair("repaired/" + size);
             var files = SlotDisk.filesBelow(cluster.node(2).disk().generationFolder(0, "repaired/" + size, 1));
             c.check("repair.brings-each-part", files, hasSize(Math.ceilDiv(size, PART)));

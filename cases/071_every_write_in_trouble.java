@@ -31,7 +31,8 @@ class EveryWriteInTrouble {
 
     private static final Duration COPIED = Duration.ofSeconds(3);
     private static final String IN_FULL = "done in full";
-    private static final List<String> WAYS = List.of("native", "write-id", "s3");
+    /** The last way is native, too, and sends other bytes of the same length after the trouble. */
+    private static final List<String> WAYS = List.of("native", "write-id", "s3", "changed");
     private static final List<String> WRITES = List.of("create", "overwrite", "delete");
 
     private record Trouble(String name, Runnable begin, Runnable end) {}
@@ -40,6 +41,8 @@ class EveryWriteInTrouble {
     private record Write(String bucket, String kind, String way, byte[] body) {
         String key() { return kind + "-by-" + way; }
 
+        Write with(byte[] other) { return new Write(bucket, kind, way, other); }
+
         String value() { return body == null ? "deleted" : Digests.sha256(body); }
 
         String path() { return bucket + "/" + key(); }
@@ -47,7 +50,7 @@ class EveryWriteInTrouble {
         Reply to(RimioNode node) {
             if (way.equals("s3")) return body == null ? node.s3().delete(bucket, key())
                 : node.s3().put(bucket, key(), body);
-            if (way.equals("native")) return body == null ? node.blobs().delete(path())
+            if (!way.equals("write-id")) return body == null ? node.blobs().delete(path())
                 : node.blobs().put(path(), body);
             return body == null ? node.blobs().delete(path(), "w1") : node.blobs().put(path(), body, "w1");
         }
@@ -95,17 +98,17 @@ class EveryWriteInTrouble {
         trouble.begin.run();
         for (Write write : all) for (int time = 0; time < 2; time++) {
             boolean refused = write.to(asked).status() >= 500;
-            c.checkWithin(COPIED, id + ".is-refused-or-done-in-full", () -> refused ? "refused" : stored(write),
+            c.requireWithin(COPIED, id + ".is-refused-or-done-in-full", () -> refused ? "refused" : stored(write),
                 is(oneOf("refused", IN_FULL)));
         }
         trouble.end.run();
-        for (Write write : all) again(id, write);
+        for (Write write : all) again(id, write.way.equals("changed") ? write.with(c.bytes(300)) : write);
     }
 
     private void again(String id, Write write) {
-        c.checkWithin(Duration.ofSeconds(10), id + ".again-is-done", () -> write.to(asked).status(),
+        c.requireWithin(Duration.ofSeconds(10), id + ".again-is-done", () -> write.to(asked).status(),
             is(oneOf(200, 201, 204)));
-        c.checkWithin(COPIED, id + ".again-is-done-in-full", () -> stored(write), is(IN_FULL));
+        c.requireWithin(COPIED, id + ".again-is-done-in-full", () -> stored(write), is(IN_FULL));
         for (RimioNode node : cluster.nodes()) {
             Reply get = node.blobs().get(write.path());
             String read = get.status() == 410 ? "deleted" : Digests.sha256(get.body());

@@ -7,7 +7,7 @@
 //SYSTEM rimio
 //NEEDS redis
 //TAGS archive healing concurrency
-//CLAUSES 1 *.newer-stays 29 archiving.newer-has-its-own-copy
+//CLAUSES 1 *.newer-stays import.read-* 29 archiving.newer-has-its-own-copy
 //TIMEOUT 240
 
 import static org.hamcrest.Matchers.*;
@@ -122,8 +122,10 @@ class WrittenMeanwhile {
         for (String path : List.of("imported/0", "imported/1")) {
             PartsImport.archived(cluster, path, older.length, Digests.sha256(older), older.length / 4, url);
             var written = meanwhile(s3, asked -> asked.method().equals("GET"), List.of(path));
-            node.blobs().get(path);
+            Reply get = node.blobs().get(path);
             await(written);
+            boolean whole = Arrays.equals(get.body(), older) || Arrays.equals(get.body(), newer);
+            c.check("import.read-gives-one-of-both", whole ? "a value" : "" + get.status(), oneOf("a value", "410"));
             c.check("import.newer-stays", undone(List.of(path)), empty());
         }
     }

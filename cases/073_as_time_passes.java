@@ -7,7 +7,7 @@
 //SYSTEM rimio
 //NEEDS redis
 //TAGS archive lifecycle faults
-//CLAUSES 29 failed.* idle.* 56 old.* 57 record.*
+//CLAUSES 7 repeat.* 29 failed.* idle.* 54 record.* 56 old.* 57 record.*
 //TIMEOUT 240
 
 import static kit.SameBytes.sameBytes;
@@ -48,6 +48,7 @@ class AsTimePasses {
     /** By path: the generation and the digest of the value, or "deleted". */
     private final Map<String, String> owed = new TreeMap<>();
     private long idleUntilMs;
+    private HeadOffer untold;
 
     AsTimePasses(Case c, RimioCluster cluster) {
         this.c = c;
@@ -57,12 +58,14 @@ class AsTimePasses {
 
     static void check(Case c) {
         try (var idle = wanted(c).registry(RedisStore.own(c)).namespace("default").prepare();
-             var cluster = wanted(c).start()) {
+             var cluster = wanted(c).relayed().start()) {
             var run = new AsTimePasses(c, cluster);
-            c.step("of a second cluster one node starts and one joins; it is left alone", () -> run.begin(idle));
+            c.step("a second cluster idles, on a registry that refuses writes", () -> run.begin(idle));
             c.step("values and tombstones are written, and become a year old", run::old);
             c.step("the archive is away for a round", run::failedRound);
-            c.step("the idle nodes have renewed their records, and still archive", () -> run.afterIdling(idle));
+            c.step("a replica fails for a round", run::failedReplica);
+            c.step("the idle nodes renew their records, and still archive", () -> run.afterIdling(idle));
+            c.step("the replica that failed is told", () -> run.archived("failed", cluster, List.of(run.untold)));
             c.step("nothing old has gone", run::kept);
         }
     }
@@ -72,10 +75,18 @@ class AsTimePasses {
             .archive("cb-073-" + RedisStore.uniqueNumber());
     }
 
+    /** One node starts and one joins. The registry also has a record of a slot that makes no sense. */
     void begin(RimioCluster idle) {
         idle.node(1).start();
         c.require("join.serves", idle.node(2).startByJoin(idle.config().registryUrl()), is("serves"));
+        idle.node(1).blobs().put("named", new byte[9], "w");
+        idle.redis().set(idle.profile().keyPrefix() + ":default:slots:9999", new byte[] {'{'});
+        refuseWrites(idle, true);
         idleUntilMs = c.elapsedMs() + IDLE.toMillis();
+    }
+
+    private static void refuseWrites(RimioCluster of, boolean on) {
+        try (var redis = of.redis().connect()) { redis.configSet("min-replicas-to-write", on ? "1" : "0"); }
     }
 
     private void written(String path, int times, boolean deleted) {
@@ -131,16 +142,26 @@ class AsTimePasses {
         c.checkWithin(BOUND, "failed.copy-is-whole", () -> cluster.archive().value(inParts, 1), sameBytes(whole));
     }
 
+    void failedReplica() {
+        String path = cluster.pathsInSlot(0, "told-later/", 1).getFirst();
+        untold = HeadOffer.meta(0, path, 1, c.bytes(100));
+        try (var _ = cluster.node(2).answersErrors(500)) {
+            cluster.nodes().forEach(untold::withPartTo);
+            cluster.pass(ROUND);
+        }
+    }
+
     /** 040 waits until the record of a dead node is gone; here its time to live tells. */
     void afterIdling(RimioCluster idle) {
         idle.pass(Duration.ofMillis(Math.max(0, idleUntilMs - c.elapsedMs())));
-        List<HeadOffer> late = late(idle);
+        refuseWrites(idle, false);
+        c.check("repeat.is-still-known", idle.node(1).blobs().put("named", new byte[9], "w").status(), is(200));
+        archived("idle", idle, late(idle));
         try (var redis = idle.redis().connect()) {
-            for (RimioNode node : idle.nodes()) c.checkWithin(ROUND, "record.is-renewed-and-has-an-end",
+            for (RimioNode node : idle.nodes()) c.checkWithin(BOUND, "record.is-renewed-and-has-an-end",
                 () -> redis.ttl(idle.profile().keyPrefix() + ":default:nodes:" + node.id()),
                 both(greaterThan(35L)).and(lessThanOrEqualTo(65L)));
         }
-        archived("idle", idle, late);
     }
 
     /** The disks are looked at first: a read would fetch a lost part from the archive. */

@@ -7,7 +7,7 @@
 //SYSTEM rimio
 //NEEDS redis
 //TAGS archive list
-//CLAUSES 7 repeat.* 14 list.* 25 import.* 41 s3-list.*
+//CLAUSES 7 repeat.* 14 list.* 16 digests.* 25 import.* 41 s3-list.*
 //TIMEOUT 240
 
 import static kit.SameBytes.sameBytes;
@@ -16,6 +16,7 @@ import static org.hamcrest.Matchers.*;
 import com.fasterxml.jackson.databind.JsonNode;
 import http.Reply;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -37,7 +38,7 @@ class MoreThanAThousand {
     private final Case c;
     private final RimioCluster cluster;
     private final RimioNode node;
-    private final List<String> keys = IntStream.range(0, COUNT).mapToObj(i -> "k" + i).sorted().toList();
+    private final List<String> keys = IntStream.range(0, COUNT).mapToObj(i -> "k/" + i).sorted().toList();
 
     MoreThanAThousand(Case c, RimioCluster cluster) {
         this.c = c;
@@ -50,6 +51,7 @@ class MoreThanAThousand {
             var run = new MoreThanAThousand(c, cluster);
             c.step("the init scan takes them over, page by page", run::imported);
             c.step("both lists show them, page by page", run::listed);
+            c.step("what sorts behind them is listed, and counts for the digests", run::behind);
             c.step("a write is repeated after as many others", run::repeated);
         }
     }
@@ -61,12 +63,14 @@ class MoreThanAThousand {
         byte[] body = c.bytes(10);
         redis.set(list + "/object", body);
         redis.push(list, keys.stream().map(key -> InternalApi.object().put("path", "many/" + key)
-            .put("size_bytes", body.length).put("etag", Digests.sha256(body))
+            .put("size_bytes", body.length).put("part_size", body.length / 2).put("etag", Digests.sha256(body))
             .put("archive_url", redis.url() + "/" + list + "/object").toString()).toArray(String[]::new));
         node.configure(cluster.config().withInitScan(new RimioConfig.InitScan(true, redis.url(), list, 100)));
         c.require("import.exits-0", node.init(), is(0));
         node.start();
-        c.check("import.has-the-last-one", node.blobs().get("many/" + keys.getLast()).body(), sameBytes(body));
+        String last = "many/" + keys.getLast();
+        c.check("import.has-the-last-one", node.blobs().get(last).body(), sameBytes(body));
+        c.check("import.counts-its-parts", node.internal().head(0, last).json().at("/meta/part_count").asInt(), is(2));
     }
 
     void listed() {
@@ -79,6 +83,14 @@ class MoreThanAThousand {
         c.check("s3-list.has-a-thousand-first", page.keys().size(), is(1000));
         S3Xml next = S3Xml.of(node.s3().list("many", "continuation-token", page.text("NextContinuationToken")));
         c.check("s3-list.goes-on", next.keys(), is(keys.subList(1000, COUNT)));
+    }
+
+    void behind() {
+        Map<String, String> before = node.healing(0).digests(1);
+        node.blobs().put("many/z", c.bytes(10));
+        c.check("digests.tell-the-last-path", node.healing(0).digests(1), is(not(before)));
+        S3Xml page = S3Xml.of(node.s3().list("many", "delimiter", "/", "max-keys", "2"));
+        c.check("s3-list.goes-on-behind-a-large-folder", page.keys(), contains("z"));
     }
 
     void repeated() {

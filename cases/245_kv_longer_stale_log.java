@@ -14,6 +14,7 @@ import static org.hamcrest.Matchers.*;
 import static systems.kv.Answer.ACKED;
 import static systems.kv.Answer.value;
 
+import fault.Injected;
 import java.time.Duration;
 import java.util.Set;
 import kit.Case;
@@ -25,7 +26,7 @@ import systems.kv.KvCluster;
 class KvLongerStaleLog {
     static void main(String[] args) { Case.run(args, KvLongerStaleLog::check); }
 
-    private static final int ROUNDS = 4;
+    private static final int ROUNDS = 5;
     private static final int UNCONFIRMED = 30;
 
     static void check(Case c) {
@@ -40,17 +41,20 @@ class KvLongerStaleLog {
     private static void round(Case c, KvCluster cluster, String key) {
         int old = cluster.waitForLeader(cluster.bounds().failover(), cluster.ids());
         Set<Integer> majority = cluster.others(old);
-        cluster.network().isolate(old);
+        Injected isolation = cluster.network().isolate(old);
         Duration brief = Duration.ofSeconds(1);
         Burst.of(UNCONFIRMED, i -> cluster.node(old).client().within(brief).set(key + "-" + i, "stale"));
         int elected = cluster.waitForLeader(cluster.bounds().failover(), majority);
         c.requireWithin(cluster.bounds().failover(), "majority.acks",
             () -> cluster.clientAmong(majority).set(key, "confirmed").said(), is(ACKED));
+        cluster.network().cut(old, elected);
+        isolation.undo(); // the former leader reaches the follower already when that loses its leader
+        cluster.pass(brief);
         cluster.kill(elected);
-        cluster.network().release();
         cluster.waitForWrite(cluster.bounds().quorumBack());
         for (int node : cluster.living())
             c.check("confirmed.is-there", cluster.clientFrom(node).get(key).said(), is(value("confirmed")));
+        cluster.network().release();
         cluster.restart(elected);
         cluster.waitForReady(cluster.ids());
     }

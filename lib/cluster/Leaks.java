@@ -86,9 +86,9 @@ public final class Leaks {
         return java ? 0 : OperatingSystem.here().residentMib(pid);
     }
 
-    /** Checks for what is of no use to a node, whatever the case has asked: it needs no work of its own. */
+    /** Checks for piles that no work explains. A node that is paused cannot tidy up, and is left out. */
     public static void atEnd(Case c, List<Node> nodes) {
-        List<Node> running = nodes.stream().filter(node -> node.isJudged() && node.isAlive()).toList();
+        List<Node> running = nodes.stream().filter(Node::isJudgedAndAwake).toList();
         if (!running.isEmpty()) c.checkWithin(TIDYING, "cluster.nothing-piles-up",
             () -> running.stream().flatMap(node -> piles(c, node)).toList(), empty());
     }

@@ -75,7 +75,7 @@ public class Node implements AutoCloseable, Running, Wait.Server {
         return this;
     }
 
-    boolean isJudged() { return judged; }
+    synchronized boolean isJudgedAndAwake() { return judged && isAlive() && !paused; }
 
     public String id() { return id; }
 

@@ -99,8 +99,8 @@ public final class Workspace {
     /** Files are named after nodes, clusters and loads, as cases call them; stores of CI artifacts and Windows refuse some letters, and with one name the whole folder. */
     private void renameForStores() {
         for (Path file : Leftovers.tree(caseFolder).toList().reversed()) {
-            Path stored = file.resolveSibling(file.getFileName().toString().replaceAll("[\\\\:*?\"<>|\r\n]", "_"));
-            if (!Files.exists(stored)) Unchecked.quietly(() -> Files.move(file, stored)); // else it does no harm here
+            String name = file.getFileName().toString(), stored = name.replaceAll("[\\\\:*?\"<>|\r\n]", "_");
+            if (!stored.equals(name)) Unchecked.quietly(() -> Files.move(file, file.resolveSibling(stored)));
         }
     }
 

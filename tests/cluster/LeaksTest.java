@@ -11,6 +11,7 @@ import kit.Result.CheckResult;
 import kit.TestCase;
 import kit.Verdict;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
@@ -87,6 +88,16 @@ class LeaksTest {
         """)
     void aPileFailsAnyCase(String got, String leak) {
         failsOnly(after(50, leak), "cluster.nothing-piles-up", "node has " + got);
+    }
+
+    @Test void aPausedNodeIsLeftOut() {
+        Result result = TestCase.run(temp, c -> {
+            try (var cluster = server(c, "kept.append(client.dup())")) {
+                for (int i = 0; i < 50; i++) cluster.node(1).get("/");
+                cluster.node(1).pause();
+            }
+        });
+        assertThat(result.reason(), result.verdict(), is(Verdict.PASS));
     }
 
     @ParameterizedTest @ValueSource(strings = {"if n < 49: kept.append(open('log', 'a'))",

@@ -35,6 +35,7 @@ class FailedRunTest {
             | X2 | Writes last. | must | here |
             | X3 | Terms grow. | must | here |
             | X4 | The server answers. | must | here |
+            | X5 | `a.b` holds. | must | here |
             <!-- clauses of none: by hand -->
             """);
     }
@@ -56,9 +57,10 @@ class FailedRunTest {
 
     @Test void aCheckLeadsToItsClauses() {
         var checkout = new Repository(repository.root);
-        var promises = Stream.of("001/put.ok", "001/x3.terms", "001/other.check")
+        var promises = Stream.of("001/put.ok", "001/x3.terms", "001/other.check", "001/a.b")
             .map(id -> Contract.promises(Contract.all(checkout), CaseFile.all(checkout).getFirst(), id)).toList();
-        assertThat(promises.toString(), is("[[X2: Writes last.], [X3: Terms grow.], [X4: The server answers.]]"));
+        assertThat(promises.toString(),
+            is("[[X2: Writes last.], [X3: Terms grow.], [X4: The server answers.], [X5: `a.b` holds.]]"));
     }
 
     @Test void wrongUseIsRefused() throws Exception {
