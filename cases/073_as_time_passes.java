@@ -79,7 +79,6 @@ class AsTimePasses {
     void begin(RimioCluster idle) {
         idle.node(1).start();
         c.require("join.serves", idle.node(2).startByJoin(idle.config().registryUrl()), is("serves"));
-        idle.node(1).blobs().put("named", new byte[9], "w");
         idle.redis().set(idle.profile().keyPrefix() + ":default:slots:9999", new byte[] {'{'});
         refuseWrites(idle, true);
         idleUntilMs = c.elapsedMs() + IDLE.toMillis();
@@ -111,6 +110,7 @@ class AsTimePasses {
             Leftovers.tree(node.disk().folder()).forEach(file -> file.toFile().setLastModified(then));
         cluster.nodes().forEach(RimioNode::launch);
         cluster.awaitReady();
+        first.blobs().put("named", new byte[9], "w");
     }
 
     /** A large value without a copy for each node that leads a slot. */
@@ -155,7 +155,6 @@ class AsTimePasses {
     void afterIdling(RimioCluster idle) {
         idle.pass(Duration.ofMillis(Math.max(0, idleUntilMs - c.elapsedMs())));
         refuseWrites(idle, false);
-        c.check("repeat.is-still-known", idle.node(1).blobs().put("named", new byte[9], "w").status(), is(200));
         archived("idle", idle, late(idle));
         try (var redis = idle.redis().connect()) {
             for (RimioNode node : idle.nodes()) c.checkWithin(BOUND, "record.is-renewed-and-has-an-end",
@@ -166,6 +165,7 @@ class AsTimePasses {
 
     /** The disks are looked at first: a read would fetch a lost part from the archive. */
     void kept() {
+        c.check("repeat.is-still-known", first.blobs().put("named", new byte[9], "w").status(), is(200));
         for (RimioNode node : cluster.nodes()) owed.forEach((path, state) -> {
             String held = node.disk().holding(cluster.slotOf(path), path).replaceFirst("^meta ", "g");
             c.check("old.is-on-the-disk", held.replaceFirst("^tombstone (.*)", "g$1 deleted"), is(state));
