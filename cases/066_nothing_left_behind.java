@@ -37,7 +37,7 @@ class NothingLeftBehind {
     NothingLeftBehind(Case c, RimioCluster cluster) {
         this.c = c;
         this.cluster = cluster;
-        body = c.bytes(150_000);
+        body = c.bytes(300_000);
         slot = cluster.slotOf(BUCKET + "/kept");
         for (String key : List.of("kept", "gone")) cluster.node(1).s3().put(BUCKET, key, body);
         cluster.node(1).s3().delete(BUCKET, "gone");
@@ -106,7 +106,7 @@ class NothingLeftBehind {
     }
 
     private void refused(RimioNode node, InternalApi internal) {
-        node.blobs().getRange(BUCKET + "/kept", "bytes=200000-200009");
+        node.blobs().getRange(BUCKET + "/kept", "bytes=400000-400009");
         node.blobs().get("../up");
         node.s3().get(BUCKET, "kept", "if-match", "\"0\"");
         node.s3().put(BUCKET, "kept", body, "if-none-match", "*");

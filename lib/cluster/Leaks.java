@@ -5,9 +5,8 @@ import static org.hamcrest.Matchers.empty;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.ToLongBiFunction;
 import java.util.regex.Pattern;
@@ -30,18 +29,21 @@ public final class Leaks {
     private static final Predicate<String> TEMPORARY =
         Pattern.compile("(?i)(?!.*trash)(.*[./_-])?(tmp|temp|temporary|partial)([./_-].*)?").asMatchPredicate();
 
-    /** @param least the growth for each turn that counts as a leak */
-    private record Kind(String name, String unit, double least, ToLongBiFunction<Case, Node> size) {}
+    /** A leak adds {@code least} in each turn, and a {@code share} of the first size: collected heaps may double. */
+    private record Kind(String name, String unit, double least, double share, ToLongBiFunction<Case, Node> size) {}
 
     private static final List<Kind> KINDS = List.of(
-        new Kind("open-files", "", 0.25, (_, node) -> sum(node, pid -> OperatingSystem.here().openFiles(pid))),
-        new Kind("threads", "", 0.25, (_, node) -> sum(node, pid -> OperatingSystem.here().threads(pid).size())),
-        new Kind("memory", " MiB", 0.1, (_, node) -> sum(node, Leaks::residentMib)),
-        new Kind("temporary-files", "", 0.25, (c, node) -> temporary(c, node).count()));
+        new Kind("open-files", "", 0.25, 0, (_, node) -> sum(node, pid -> OperatingSystem.here().openFiles(pid))),
+        new Kind("threads", "", 0.25, 0, (_, node) -> sum(node, pid -> OperatingSystem.here().threads(pid).size())),
+        new Kind("memory", " MiB", 0.1, 0.005, (_, node) -> sum(node, Leaks::residentMib)),
+        new Kind("temporary-files", "", 0.25, 0, (c, node) -> temporary(c, node).count()));
 
     /** One figure of one node: after the warm-up, and after each round. */
     private record Series(Kind kind, Node node, List<Long> sizes) {
-        boolean grewIn(int round) { return sizes.get(round + 1) - sizes.get(round) >= kind.least * TURNS.get(round); }
+        boolean grewIn(int round) {
+            double least = Math.max(kind.least, kind.share * sizes.getFirst());
+            return sizes.get(round + 1) - sizes.get(round) >= least * TURNS.get(round);
+        }
 
         @Override public String toString() {
             return "%s of %s: %s%s after a warm-up and %s more turns"
@@ -56,10 +58,11 @@ public final class Leaks {
         List<Series> all = nodes.stream().filter(node -> !node.processes().isEmpty())
             .flatMap(node -> KINDS.stream().map(kind -> new Series(kind, node, new ArrayList<>()))).toList();
         if (all.isEmpty()) throw new Skipped("a look for leaks needs local processes");
-        measureAfter(c, all, turn, TURNS.getFirst());
-        int round = 0;
-        while (round < 2 || round < TURNS.size() && !growing(all, round - 1).isEmpty())
-            measureAfter(c, all, turn, TURNS.get(round++));
+        int round = -1; // the warm-up
+        for (; round < 2 || round < TURNS.size() && !growing(all, round - 1).isEmpty(); round++) {
+            for (int i = 0; i < TURNS.get(Math.max(0, round)); i++) turn.run();
+            for (Series series : all) series.sizes.add(series.kind.size.applyAsLong(c, series.node));
+        }
         all.forEach(series -> c.trail().note(series.toString()));
         List<Series> leaking = growing(growing(all, round - 1), round - 2);
         for (Kind kind : KINDS) c.check("equal-work.leaves-no-" + kind.name,
@@ -68,11 +71,6 @@ public final class Leaks {
 
     private static List<Series> growing(List<Series> all, int round) {
         return all.stream().filter(series -> series.grewIn(round)).toList();
-    }
-
-    private static void measureAfter(Case c, List<Series> all, Case.Work turn, int turns) throws Exception {
-        for (int i = 0; i < turns; i++) turn.run();
-        for (Series series : all) series.sizes.add(series.kind.size.applyAsLong(c, series.node));
     }
 
     /** A process that has just ended counts as nothing. */
@@ -94,7 +92,7 @@ public final class Leaks {
     }
 
     private static Stream<String> piles(Case c, Node node) {
-        Map<String, Long> counts = new LinkedHashMap<>(OperatingSystem.here().descriptors(node.pid()));
+        var counts = new TreeMap<>(OperatingSystem.here().descriptors(node.pid()));
         List<String> files = temporary(c, node).filter(f -> TEMPORARY.test(f.replaceFirst(".*/", ""))).toList();
         if (!files.isEmpty()) counts.put("temporary files, such as " + files.getFirst(), (long) files.size());
         return counts.entrySet().stream().filter(count -> count.getValue() >= PILE)
