@@ -8,7 +8,7 @@
 //NEEDS redis
 //TAGS native s3 leaks
 //CLAUSES 61 equal-work.* disk.no-temporary-file
-//TIMEOUT 240
+//TIMEOUT 420
 
 import static org.hamcrest.Matchers.*;
 

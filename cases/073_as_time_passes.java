@@ -88,21 +88,26 @@ class AsTimePasses {
         try (var redis = of.redis().connect()) { redis.configSet("min-replicas-to-write", on ? "1" : "0"); }
     }
 
-    private void written(String path, int times, boolean deleted) {
+    private void written(String path, int times) {
         for (int generation = 1; generation <= times; generation++) {
             byte[] body = c.bytes(100);
             c.require("put.is-201", first.blobs().put(path, body).status(), is(201));
             owed.put(path, "g" + generation + " " + Digests.sha256(body));
         }
-        if (deleted && first.blobs().delete(path).status() < 300) owed.put(path, "g" + (times + 1) + " deleted");
+    }
+
+    private void deleted(String path, int writes) {
+        written(path, writes);
+        c.require("delete.is-204", first.blobs().delete(path).status(), is(oneOf(200, 204)));
+        owed.put(path, "g" + (writes + 1) + " deleted");
     }
 
     void old() {
         List<Injected> clocks = cluster.nodes().stream().map(node -> node.clock(YEAR.negated())).toList();
-        written("old/once", 1, false);
-        written("old/often", GENERATIONS, false);
-        written("old/deleted", 1, true);
-        written("old/deleted-as-tenth", 9, true);
+        written("old/once", 1);
+        written("old/often", GENERATIONS);
+        deleted("old/deleted", 1);
+        deleted("old/deleted-as-tenth", 9);
         clocks.forEach(Injected::undo);
         cluster.nodes().forEach(RimioNode::kill);
         long then = Instant.now().minus(YEAR).toEpochMilli();
