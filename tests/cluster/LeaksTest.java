@@ -74,7 +74,7 @@ class LeaksTest {
     }
 
     @ParameterizedTest @ValueSource(strings = {"if n < 160: kept.append(socket.socket())",
-        "kept.append(b'x' * (200_000 if n else 100_000_000))",
+        "kept.append(b'x' * (200_000 if kept else 100_000_000))",
         "if n == 35: kept.append(b'x' * 50_000_000)", "open('data-%d' % n, 'w').close()"})
     void aPoolOrAHeapOrOneJumpOrDataIsNoLeak(String use) {
         Result result = inRounds(use);
