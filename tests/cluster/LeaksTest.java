@@ -101,7 +101,7 @@ class LeaksTest {
         assertThat(result.reason(), result.verdict(), is(Verdict.PASS));
     }
 
-    @ParameterizedTest @ValueSource(strings = {"if n < 49: kept.append(open('log', 'a'))",
+    @ParameterizedTest @ValueSource(strings = {"if len(kept) < 49: kept.append(open('log', 'a'))",
         "kept.append(open('segment-%d' % n, 'a'))", "os.makedirs('temp', exist_ok=True); open('temp/%d' % n, 'w')",
         "threading.Timer(1, client.dup().close).start()"})
     void filesInUseAndALateCloseAreNoPile(String use) {
