@@ -14,7 +14,6 @@ import static kit.SameBytes.sameBytes;
 import static org.hamcrest.Matchers.*;
 
 import http.Reply;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

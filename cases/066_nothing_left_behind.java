@@ -53,7 +53,7 @@ class NothingLeftBehind {
         }
     }
 
-    /** What is read, written and refused, by each interface. A kept body must be large enough to show. */
+    /** One turn reads, writes and is refused by each interface. A leaked body must be large enough to show. */
     private void turn() {
         RimioNode node = cluster.node(1);
         reads(node);

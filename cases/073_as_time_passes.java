@@ -45,7 +45,7 @@ class AsTimePasses {
     private final Case c;
     private final RimioCluster cluster;
     private final RimioNode first;
-    /** By path: the generation and the digest of the value, or "deleted". */
+    /** The state of each path: its generation, and the digest of its value or "deleted". */
     private final Map<String, String> owed = new TreeMap<>();
     private long idleUntilMs;
     private HeadOffer untold;

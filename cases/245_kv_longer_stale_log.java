@@ -22,7 +22,7 @@ import systems.KeyValue;
 import systems.kv.Burst;
 import systems.kv.KvCluster;
 
-/** Of two logs, the one with the later term is newer (Raft 5.4.1). Chance decides which node asks for votes first. */
+/** The log with the later term is the newer one (Raft 5.4.1). Chance decides which node asks for votes first. */
 class KvLongerStaleLog {
     static void main(String[] args) { Case.run(args, KvLongerStaleLog::check); }
 
