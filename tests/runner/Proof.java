@@ -26,6 +26,7 @@ public final class Proof {
     private static final int USUAL_JOBS = 2;
     private static final int VAIN_WAYS = 4;
     private final Repository repository = Repository.find();
+    private final NoticedBy noticedBy = new NoticedBy(repository.root().resolve("tests/noticed-by.txt"));
     private final PrintStream out;
     private final KillTable table;
     private final List<CaseFile> cases;
@@ -72,7 +73,7 @@ public final class Proof {
         return table.good() ? 0 : 1;
     }
 
-    /** Only which defects are noticed, each until the first case does; the quickest cases first. */
+    /** Only which defects are noticed, each until the first check does: the case that did last, then the quickest. */
     private int kills() {
         asTheyAre();
         List<SeededDefect> owned = owned(defects());
@@ -105,10 +106,11 @@ public final class Proof {
 
     private void firstToNotice(TrialLanes.Lane lane, SeededDefect defect, List<CaseFile> inOrder) {
         Trial.Outcome last = null;
-        for (CaseFile f : inOrder) {
+        for (CaseFile f : noticedBy.order(defect, inOrder)) {
             if (!brokenIn(defect, f) || last != null && last.noticed()) continue;
-            last = lane.judge(Trial.defect(f, defect));
+            last = lane.judgeUntilRed(Trial.defect(f, defect));
         }
+        noticedBy.add(defect, last);
         table.defect(defect, last);
         out.println("  " + table.line(defect));
     }

@@ -34,7 +34,8 @@ record Trial(CaseFile file, List<String> flags) {
             return new Outcome(trial, result.verdict(), result.checks().stream().map(Result.CheckResult::id).toList(), red, result.checksWith(Verdict.XFAIL).stream().map(Result.CheckResult::id).toList(), result.reason());
         }
 
-        boolean noticed() { return !red.isEmpty() || !verdict.good() && !refused(); }
+        /** A busy machine leaves a case undecided without any defect. */
+        boolean noticed() { return !red.isEmpty() || !verdict.good() && verdict != Verdict.INCONCLUSIVE && !refused(); }
 
         /** A defect that its target does not know was not planted. */
         private boolean refused() { return reason != null && reason.startsWith("--defect "); }

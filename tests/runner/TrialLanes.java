@@ -1,5 +1,6 @@
 package runner;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,7 +20,7 @@ final class TrialLanes {
     private final CaseCompiler compiler;
     private final int lanes;
 
-    /** @param folder where trials leave their results; those that noticed something are deleted */
+    /** @param folder where trials leave their results; those with a red check are deleted */
     TrialLanes(Repository repository, Path folder, int lanes) {
         this.folder = folder;
         this.lanes = lanes;
@@ -63,18 +64,40 @@ final class TrialLanes {
     final class Lane implements AutoCloseable {
         private final Workers workers = new Workers();
         private WorkerProcess worker;
+        private volatile boolean stopped;
 
-        Trial.Outcome judge(Trial trial) {
+        Trial.Outcome judge(Trial trial) { return judge(trial, false); }
+
+        /** Ends soon after the first failure. If the ledger excuses that one, the case runs again to its end. */
+        Trial.Outcome judgeUntilRed(Trial trial) {
+            Trial.Outcome outcome = judge(trial, true);
+            return stopped && outcome.red().isEmpty() ? judge(trial, false) : outcome;
+        }
+
+        private Trial.Outcome judge(Trial trial, boolean stopsEarly) {
             Path own = folder.resolve(trial.name());
             List<String> arguments = new ArrayList<>(List.of("--run-folder", own.toString(), "--timeout", "" + limitSeconds(trial)));
             arguments.addAll(trial.arguments());
             Path caseFolder = own.resolve(trial.file().name());
+            Leftovers.deleteTree(own);
             caseFolder.toFile().mkdirs();
             var order = new Wire.Order(Wire.Order.Kind.CASE, trial.file().file().toString(), compiled(trial.file()).stream().map(Path::toString).toList(), arguments, caseFolder.resolve("output.log").toString());
             if (worker == null) worker = workers.next();
-            Trial.Outcome outcome = run(trial, order, caseFolder);
-            if (outcome.noticed()) Leftovers.deleteTree(own);
+            stopped = false;
+            Trial.Outcome outcome;
+            try (var _ = stopsEarly ? earlyStop(worker, caseFolder) : null) {
+                outcome = run(trial, order, caseFolder);
+            }
+            if (stopped) close();
+            if (!outcome.red().isEmpty()) Leftovers.deleteTree(own);
             return outcome;
+        }
+
+        private EarlyStop earlyStop(WorkerProcess running, Path caseFolder) {
+            return new EarlyStop(caseFolder.resolve("case.log"), EarlyStop.GRACE, () -> {
+                stopped = true;
+                running.stop();
+            });
         }
 
         private static int limitSeconds(Trial trial) { return Math.max(LIMIT_SECONDS, trial.file().header().orElseThrow().timeoutSeconds().orElse(0)); }
@@ -87,6 +110,8 @@ final class TrialLanes {
                 return Trial.Outcome.of(trial, Result.read(caseFolder.resolve("result.json")));
             } catch (WorkerLost e) {
                 worker = null;
+                Path soFar = caseFolder.resolve("result.json");
+                if (stopped && Files.exists(soFar)) return Trial.Outcome.of(trial, Result.read(soFar));
                 return new Trial.Outcome(trial, Verdict.ERROR, List.of(), List.of(), List.of(), e.getMessage());
             }
         }
