@@ -21,6 +21,7 @@ public final class TinyStore {
     private static final int LEADER = 1;
     private static final int PATIENCE_MS = 300;
     private final Map<String, String> values = new ConcurrentHashMap<>();
+    private final Map<String, String> before = new ConcurrentHashMap<>();
     private final Map<Integer, String> peers = new TreeMap<>();
     private final int id;
     private final String flaw;
@@ -71,7 +72,7 @@ public final class TinyStore {
             case "COPY" -> flaw.equals("loses") ? "OK" : apply(words[1], words[2]);
             case "ALL" -> String.join(",", values.entrySet().stream().map(e -> e.getKey() + " " + e.getValue()).toList());
             case "FORM" -> "OK";
-            case "GET" -> values.getOrDefault(words[1], "-");
+            case "GET" -> (flaw.equals("reads-lag") ? before : values).getOrDefault(words[1], "-");
             default -> id == LEADER ? lead(words) : ask(LEADER, line);
         };
     }
@@ -79,6 +80,7 @@ public final class TinyStore {
     /** A value of one dash is none. */
     private synchronized String apply(String key, String value) {
         applied++;
+        before.put(key, values.getOrDefault(key, "-"));
         if (value.equals("-")) return values.remove(key) == null ? "NONE" : "OK";
         values.put(key, value);
         return "OK";
