@@ -3,11 +3,11 @@ package systems.own;
 import driver.KeyValueServer.Client;
 import java.time.Duration;
 import java.util.Collection;
-import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import kit.Case;
+import kit.Patience;
 import kit.Unchecked;
 
 /**
@@ -34,8 +34,8 @@ record Keys(Case c, String prefix, Set<String> written, Collection<Clients<Clien
     }
 
     @Override public void close() {
-        long deadline = System.nanoTime() + ALL.toNanos();
-        for (String key : List.copyOf(written)) if (System.nanoTime() < deadline && clients.stream().anyMatch(at -> deletes(at, key))) written.remove(key);
+        var patience = Patience.of(ALL);
+        written.removeIf(key -> !patience.isOver() && clients.stream().anyMatch(at -> deletes(at, key)));
         if (!written.isEmpty()) c.note(written.size() + " keys that begin with " + prefix + " are left in the server: it did not take their deletion");
     }
 

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +19,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.stream.IntStream;
 import kit.Case;
+import kit.Processors;
 import kit.Unchecked;
 import links.Link;
 import org.apache.kafka.clients.consumer.Consumer;
@@ -76,13 +78,13 @@ public final class OwnLog extends OwnNodes implements Driver {
 
     /** Of the first of these nodes that answers. @throws IOException when none does in time */
     <A> A askAny(List<Integer> ids, Clients.Question<Client, A> question, Duration limit) throws IOException {
-        long deadline = System.nanoTime() + limit.toNanos();
+        long deadline = System.nanoTime() + Processors.stretched(limit).toNanos();
         String last = "no node was asked";
         for (int id : ids) {
             Duration left = Duration.ofNanos(deadline - System.nanoTime());
             if (!left.isPositive()) break;
             try {
-                return ask(id, question, left.compareTo(LIMIT) < 0 ? left : LIMIT);
+                return ask(id, question, Collections.min(List.of(left, limit, LIMIT)));
             } catch (NotTaken | IOException e) {
                 last = "node " + id + ": " + e.getMessage();
             }
