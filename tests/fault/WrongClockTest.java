@@ -19,6 +19,7 @@ import java.util.Map;
 import kit.Case;
 import kit.Result;
 import kit.TestCase;
+import kit.Unchecked;
 import kit.Verdict;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -72,7 +73,8 @@ class WrongClockTest {
                 }
                 breakable.kill();
                 node.start();
-                c.check("clock.after-a-start", next(node), is(both(greaterThan(HOUR - 5)).and(lessThan(HOUR + 5))));
+                c.checkWithin(Node.STOP_LIMIT, "clock.after-a-start", () -> Unchecked.get(() -> next(node)),
+                    is(both(greaterThan(HOUR - 5)).and(lessThan(HOUR + 5))));
             }
             c.check("clock.afterwards", next(node), is(both(greaterThan(-5L)).and(lessThan(5L))));
         });
