@@ -38,7 +38,7 @@ class RandomWrites {
     private static final String WRONG = "0".repeat(64);
     private static final Vocabulary WORDS = new Vocabulary(3)
         .writes("small", "put", "size=0,1,4096,65537", "by=native,write-id,s3,s3-if,s3-md5,s3-if-md5")
-        .writes("large", "put", "size=1048576,2097152", "by=native,write-id,s3,s3-if-md5")
+        .writes("large", "put", "size=1048576,2097152", "by=native,write-id,s3,s3-if,s3-if-md5")
         .deletes("delete", "by=native,s3")
         .reads("refused", "by=s3-match,s3-none-match,s3-if-and-none-match", "digest=none,right")
         .reads("damaged", "by=s3,s3-if", "size=0,20,1048576")

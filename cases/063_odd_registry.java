@@ -7,7 +7,8 @@
 //SYSTEM rimio
 //NEEDS redis
 //TAGS native quorum registry
-//CLAUSES 1 *.put-is-read-everywhere 3 late.get-is-right 4 one-left.put-is-refused 5 *.put-has-its-quorum 15 late.list-is-complete 43 odd-state.* 60 new-field.*
+//CLAUSES 1 *.put-is-read-everywhere 3 late.get-is-right 4 one-left.put-is-refused 5 *.put-has-its-quorum
+//CLAUSES 15 late.list-is-complete 43 odd-state.* 60 new-field.*
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static kit.SameBytes.sameBytes;

@@ -31,7 +31,7 @@ class EveryWriteInTrouble {
 
     private static final Duration COPIED = Duration.ofSeconds(3);
     private static final String IN_FULL = "done in full";
-    /** The last way is native, too, and sends other bytes of the same length after the trouble. */
+    /** The last way is native, too. After the trouble it puts other bytes of the same length, also for a delete. */
     private static final List<String> WAYS = List.of("native", "write-id", "s3", "changed");
     private static final List<String> WRITES = List.of("create", "overwrite", "delete");
 

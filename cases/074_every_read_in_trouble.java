@@ -7,7 +7,8 @@
 //SYSTEM rimio
 //NEEDS redis
 //TAGS native s3 healing disk faults
-//CLAUSES 11 elsewhere.read-* 19 *.repair-stores-nothing *.repair-again-* 20 *.repair-counts-nothing 23 *.read-is-5xx 28 *.read-is-right *.read-again-is-right 39 elsewhere.condition-sees-it
+//CLAUSES 11 elsewhere.read-* 19 *.repair-stores-nothing *.repair-again-* 20 *.repair-counts-nothing
+//CLAUSES 23 *.read-is-5xx 28 *.read-is-right *.read-again-is-right 39 elsewhere.condition-sees-it
 //TIMEOUT 240
 
 import static kit.SameBytes.sameBytes;
