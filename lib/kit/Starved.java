@@ -6,8 +6,8 @@ import java.util.regex.Pattern;
  * Failed checks that a starved machine explains as well as a fault of the server: those of times and elections, and
  * answers that did not come. A wrong answer is wrong at any speed, unless it follows from one of these.
  */
-final class Starved {
-    static final String WORDS = "a starved machine explains that as well as a fault of the server: "
+public final class Starved {
+    public static final String WORDS = "a starved machine explains that as well as a fault of the server: "
         + "try again when less runs beside it";
     /** Slower than servers ever are by themselves, and more than enough for a lost heartbeat. */
     private static final double FROM = 4;

@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 import kit.Leftovers;
 import kit.Result;
 import kit.Result.CheckResult;
+import kit.Starved;
 import kit.Typed;
 import kit.Verdict;
 
@@ -16,7 +17,7 @@ import kit.Verdict;
  *
  * @param folder  {@code runs/<time>/<case>/}
  * @param again   the command that runs just this case again, secrets masked
- * @param earlier attempts before this one, all bad, the first first; there are some only with {@code --retries}
+ * @param earlier attempts before this one, all bad, the first first
  * @param failedBefore ids of the checks that failed when this target last ran them; null if it never ran the case
  */
 public record CaseOutcome(Turn turn, Result result, Path folder, String again, List<CaseOutcome> earlier,
@@ -32,6 +33,8 @@ public record CaseOutcome(Turn turn, Result result, Path folder, String again, L
     public Verdict verdict() { return earlier.isEmpty() || !result.verdict().good() ? result.verdict() : Verdict.FLAKY; }
 
     public boolean good() { return verdict().good(); }
+
+    boolean wasStarved() { return verdict() == Verdict.INCONCLUSIVE && ("" + result.reason()).contains(Starved.WORDS); }
 
     public CaseOutcome after(List<CaseOutcome> attempts) {
         return new CaseOutcome(turn, result, folder, again, List.copyOf(attempts), failedBefore);

@@ -31,7 +31,9 @@ record ConsoleReport(PrintStream out, Ink ink, StatusLine status, Repository rep
         print(Stream.concat(Stream.of("=== Running " + turn.label() + " ==="), turn.file().header().flatMap(Header::warning).stream()));
     }
 
-    @Override public void attemptFailed(CaseOutcome attempt) { print(Stream.of(verdict(attempt) + "; it is run again")); }
+    @Override public void attemptFailed(CaseOutcome attempt) {
+        print(Stream.of(verdict(attempt) + "; it is run again" + (attempt.wasStarved() ? ", alone" : "")));
+    }
 
     @Override public void caseHolds(CaseOutcome soFar, List<String> running) {
         print(Stream.of(Stream.of(verdict(soFar)), known(soFar), FailureText.of(soFar.result(), soFar.again(), ink).stream(),

@@ -70,21 +70,25 @@ final class Lane {
     private CaseOutcome attempts(Turn t) {
         run.tell(l -> l.caseBegins(t));
         List<CaseOutcome> earlier = new ArrayList<>();
-        CaseOutcome attempt = attempt(t, 0);
+        CaseOutcome attempt = attempt(t, 0, false);
         while (run.triesAgain(attempt, earlier.size())) {
             earlier.add(attempt);
-            attempt = attempt(t, earlier.size());
+            attempt = attempt(t, earlier.size(), attempt.wasStarved());
         }
         return attempt.after(earlier);
     }
 
-    private CaseOutcome attempt(Turn t, int retry) {
+    private CaseOutcome attempt(Turn t, int retry, boolean alone) {
+        var share = alone ? run.machine.writeLock() : run.machine.readLock();
+        share.lock();
         try {
             return judge(t, retry, t.file().header().orElseThrow());
         } catch (CompileError | SetupError e) {
             return run.unrun(t, retry, Verdict.ERROR, e.getMessage());
         } catch (RuntimeException e) {
             return run.unrun(t, retry, Verdict.ERROR, "the runner itself broke: " + e);
+        } finally {
+            share.unlock();
         }
     }
 

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -30,6 +31,8 @@ final class Run {
     private static final long STOP_LIMIT_MS = 12_000;
 
     final Options options;
+    /** Attempts share the read lock. One that follows a starved attempt takes the write lock, and so runs alone. */
+    final ReentrantReadWriteLock machine = new ReentrantReadWriteLock(true);
     private final RunResult nothingYet;
     private final List<CaseFile> selected;
     private final PastRuns past;
@@ -68,9 +71,6 @@ final class Run {
         List<CaseFile> runnable = selected.stream().filter(f -> notRunnable(new Turn(f, 1)).isEmpty()).toList();
         openLanes((int) Math.min(asked.lanes() + asked.furtherLanes(), (long) runnable.size() * asked.rounds()));
         builds = compiler.ahead(runnable);
-        synchronized (this) {
-            beginRound();
-        }
         lanes.forEach(Lane::start);
         if (lanes.isEmpty()) selected.forEach(f -> notRunnable(new Turn(f, 1)).ifPresent(this::ended));
         lanes.forEach(lane -> lane.join(Duration.ofDays(1)));
@@ -144,7 +144,8 @@ final class Run {
     /** Whether a bad attempt should be followed by another one; then it is told. */
     boolean triesAgain(CaseOutcome attempt, int retriesSoFar) {
         synchronized (this) {
-            if (attempt.good() || retriesSoFar >= asked.retries || stopped) return false;
+            int most = Math.max(asked.retries, attempt.wasStarved() && lanes.size() > 1 ? 1 : 0);
+            if (attempt.good() || retriesSoFar >= most || stopped) return false;
         }
         tell(l -> l.attemptFailed(attempt));
         return true;
@@ -219,9 +220,7 @@ final class Run {
     }
 
     /** At once, from any thread, whatever else is going on. */
-    void killWorkers() {
-        for (Lane lane : List.copyOf(lanes)) lane.worker().ifPresent(WorkerProcess::cut);
-    }
+    void killWorkers() { for (Lane lane : List.copyOf(lanes)) lane.worker().ifPresent(WorkerProcess::cut); }
 
     private RunResult finish() {
         RunResult result;

@@ -6,9 +6,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
 import kit.Leftovers;
 import kit.Repository;
 import kit.Result;
+import kit.Starved;
 import kit.Verdict;
 
 /** Runs trials in a few workers side by side; each lane takes the next piece of work when it is free. */
@@ -19,6 +23,7 @@ final class TrialLanes {
     private final Path folder;
     private final CaseCompiler compiler;
     private final int lanes;
+    private final ReadWriteLock machine = new ReentrantReadWriteLock(true);
 
     /** @param folder where trials leave their results; those with a red check are deleted */
     TrialLanes(Repository repository, Path folder, int lanes) {
@@ -66,12 +71,28 @@ final class TrialLanes {
         private WorkerProcess worker;
         private volatile boolean stopped;
 
-        Trial.Outcome judge(Trial trial) { return judge(trial, false); }
+        Trial.Outcome judge(Trial trial) { return decided(trial, false); }
 
         /** Ends soon after the first failure. If the ledger excuses that one, the case runs again to its end. */
         Trial.Outcome judgeUntilRed(Trial trial) {
-            Trial.Outcome outcome = judge(trial, true);
-            return stopped && outcome.red().isEmpty() ? judge(trial, false) : outcome;
+            Trial.Outcome outcome = decided(trial, true);
+            return stopped && outcome.red().isEmpty() ? judge(trial) : outcome;
+        }
+
+        /** As in a run, a case that the others may have starved runs again alone. */
+        private Trial.Outcome decided(Trial trial, boolean stopsEarly) {
+            Trial.Outcome first = holding(machine.readLock(), trial, stopsEarly);
+            boolean starved = first.verdict() == Verdict.INCONCLUSIVE && first.reason().contains(Starved.WORDS);
+            return starved && lanes > 1 ? holding(machine.writeLock(), trial, stopsEarly) : first;
+        }
+
+        private Trial.Outcome holding(Lock share, Trial trial, boolean stopsEarly) {
+            share.lock();
+            try {
+                return judge(trial, stopsEarly);
+            } finally {
+                share.unlock();
+            }
         }
 
         private Trial.Outcome judge(Trial trial, boolean stopsEarly) {
