@@ -1,7 +1,6 @@
 package cluster;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -33,7 +32,6 @@ public final class FileGuard implements AutoCloseable {
             throw new SetupError(file + " is still held by another run after " + limit.toSeconds() + " s");
         } catch (RuntimeException e) {
             guard.close();
-            if (e instanceof UncheckedIOException unchecked) throw unchecked.getCause();
             throw e;
         }
     }

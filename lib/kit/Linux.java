@@ -92,13 +92,10 @@ final class Linux extends OperatingSystem {
             .mapToLong(i -> Long.parseLong(ticks[i]) * 10_000_000).sum();
     }
 
+    /** Zeros if the thread has just ended, or this kernel does not count. */
     private static long[] ranAndWaited(Path file) {
-        try {
-            String[] words = TextFile.of(file).split(" ");
-            return new long[] {Long.parseLong(words[0]), Long.parseLong(words[1])};
-        } catch (IOException | RuntimeException e) {
-            return new long[2]; // the thread has just ended, or this kernel does not count
-        }
+        String[] words = Unchecked.orElse("", () -> TextFile.of(file)).split(" ");
+        return words.length < 3 ? new long[2] : new long[] {Long.parseLong(words[0]), Long.parseLong(words[1])};
     }
 
     @Override public int firstPortOfConnections() throws IOException { return Integer.parseInt(setting("net/ipv4/ip_local_port_range").strip().split("\\s+")[0]); }

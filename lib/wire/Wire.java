@@ -158,15 +158,11 @@ public final class Wire implements AutoCloseable {
     public long bytesOfServers() { return bytesOfServers.get(); }
 
     private void accept(ServerSocket mine) {
-        while (!mine.isClosed()) {
-            try {
-                Socket client = mine.accept();
-                clients.add(client);
-                Thread.ofPlatform().daemon().name(name).start(() -> serve(client));
-            } catch (IOException e) {
-                // closed, or the client has gone already
-            }
-        }
+        while (!mine.isClosed()) Unchecked.quietly(() -> { // it fails once closed, or if the client has gone already
+            Socket client = mine.accept();
+            clients.add(client);
+            Thread.ofPlatform().daemon().name(name).start(() -> serve(client));
+        });
     }
 
     private void serve(Socket client) {

@@ -14,7 +14,6 @@ import java.util.TreeSet;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import kit.Case;
 import kit.SetupError;
 import kit.Together;
@@ -105,9 +104,7 @@ public abstract class ElectingCluster<N extends Machine> extends JudgedCluster i
     public List<LeaderSample> observe(Duration time) { return sampler.observe(time, waiting); }
 
     /** SIGKILL for these, all at the same time; returns when their processes are gone. */
-    @Override public void kill(Integer... ids) {
-        Together.each(Stream.of(ids).map(this::node).toList(), Machine::kill);
-    }
+    @Override public void kill(Integer... ids) { Together.each(List.of(ids), id -> node(id).kill()); }
 
     /** These lose power, all at the same time. */
     public void losePower(Collection<Integer> ids) { Together.each(ids, id -> node(id).losePower()); }
