@@ -51,7 +51,8 @@ class KvBadRequests {
         body("field-twice", text -> text.replaceFirst("(\"key\":\"[^\"]*\")", "$1,$1"));
         body("unknown-operation", text -> "{\"Frobnicate\":" + text + "}");
         body("too-long", text -> text.replaceFirst("\"value\":\"[^\"]*\"", "\"value\":\"" + "A".repeat(TOO_MANY_BYTES) + "\""));
-        requests.put("wrong-method", (http, text) -> http.get(write.path()).send());
+        requests.put("wrong-method", // with a good body, or a server might refuse it for the lack of one
+            (http, text) -> http.put(write.path(), text.getBytes(UTF_8)).header("content-type", JSON).send());
         requests.put("wrong-path", (http, text) -> http.post(write.path() + "-nowhere", text.getBytes(UTF_8)).header("content-type", JSON).send());
         requests.put("wrong-content-type", (http, text) -> http.post(write.path(), text.getBytes(UTF_8)).header("content-type", "application/x-www-form-urlencoded").send());
     }
@@ -76,7 +77,7 @@ class KvBadRequests {
             String key = cluster.key(role + "-" + name);
             Reply reply = request.apply(cluster.node(node).raw(), write.of(key, "harm").toString());
             c.check(name + ".is-4xx", reply.status(), both(greaterThanOrEqualTo(400)).and(lessThan(500)));
-            c.check(name + ".tells-why", reply.text().strip(), is(not("")));
+            c.check(name + ".tells-why", reply.json().path("error").asText(reply.text()).strip(), is(not("")));
             c.check(name + ".node-serves-on", cluster.node(node).serves(), is(true));
             c.check(name + ".stores-nothing", cluster.clientFrom(node).exists(key).said(), is(ABSENT));
             c.check(name + ".next-write-is-acked", cluster.clientFrom(node).set(cluster.key("good"), "after " + name + " on the " + role).said(), is(ACKED));

@@ -145,12 +145,14 @@ public final class FerriumDriver extends HttpDriver {
         Map<String, OptionalInt> told = new TreeMap<>();
         Http http = raw(id);
         told.put("/leader", integer(http.get("/leader").send().json().path("leader")));
-        told.put("/metrics", integer(http.get("/metrics").send().json().path("current_leader")));
+        JsonNode metrics = http.get("/metrics").send().json();
+        told.put("/metrics", integer(metrics.path("current_leader")));
         told.put("GetLeader", Unchecked.orElse(OptionalInt.of(-1), StatusRuntimeException.class,
             () -> grpcs.get(id).leader(KvClient.ATTEMPT)));
-        boolean claims = http.get("/is-leader").send().json().path("is_leader").asBoolean();
-        OptionalInt leader = told.get("/leader");
-        told.put("/is-leader", claims ? OptionalInt.of(id) : leader.equals(OptionalInt.of(id)) ? OptionalInt.of(-1) : leader);
+        OptionalInt self = OptionalInt.of(id);
+        OptionalInt another = told.get("/leader").equals(self) ? OptionalInt.of(-1) : told.get("/leader");
+        told.put("/is-leader", http.get("/is-leader").send().json().path("is_leader").asBoolean() ? self : another);
+        told.put("state of /metrics", metrics.path("state").asText().equals("Leader") ? self : another);
         return told;
     }
 
