@@ -14,8 +14,6 @@ import static org.hamcrest.Matchers.*;
 import static systems.kv.Answer.ACKED;
 import static systems.kv.Answer.value;
 
-import java.util.List;
-import java.util.stream.IntStream;
 import kit.Case;
 import systems.KeyValue;
 import systems.kv.Answer;
@@ -61,8 +59,7 @@ class KvFollowerDown {
     void down() {
         cluster.kill(follower);
         KvClient client = cluster.clientFrom(leader);
-        List<String> said = IntStream.range(0, WRITES).mapToObj(i -> client.set(key(i), written(i))).map(Answer::said).toList();
-        c.require("down.all-acked", said, everyItem(is(ACKED)));
+        for (int i = 0; i < WRITES; i++) c.require("down.all-acked", client.set(key(i), written(i)).said(), is(ACKED));
         same("down");
     }
 

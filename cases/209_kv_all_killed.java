@@ -18,7 +18,6 @@ import static systems.kv.Answer.value;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.stream.IntStream;
 import kit.Case;
 import systems.KeyValue;
 import systems.kv.Answer;
@@ -56,8 +55,9 @@ class KvAllKilled {
     /** Of each lane, the first answer that is no success, else the last one. */
     private Answer lane(int lane, int to, java.util.function.BiFunction<KvClient, Integer, Answer> work) {
         KvClient client = cluster.client();
-        List<Answer> all = IntStream.range(0, to).filter(i -> i % LANES == lane).mapToObj(i -> work.apply(client, i)).toList();
-        return all.stream().filter(a -> !a.acked()).findFirst().orElse(all.getLast());
+        Answer last = work.apply(client, lane);
+        for (int i = lane + LANES; i < to && last.acked(); i += LANES) last = work.apply(client, i);
+        return last;
     }
 
     void fill() {
