@@ -17,12 +17,20 @@ final class DataDir {
 
     static DataDir lock(Path folder, Defects defects) throws IOException {
         Files.createDirectories(folder);
-        if (defects.on(Defect.DATA_DIR_NOT_LOCKED)) return new DataDir(null);
+        if (defects.on(Defect.DATA_DIR_NOT_LOCKED)) return unlocked(folder);
         var channel = FileChannel.open(folder.resolve(LOCK_FILE), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         var lock = channel.tryLock();
         if (lock != null) return new DataDir(lock);
         channel.close();
         throw new IOException("data_dir " + folder + " is in use by another process");
+    }
+
+    /** For a defect. Ratis has a lock of its own, which holds only while its file is there. */
+    private static DataDir unlocked(Path folder) throws IOException {
+        try (var files = Files.walk(folder)) {
+            for (var file : files.filter(f -> f.endsWith("in_use.lock")).toList()) Files.delete(file);
+        }
+        return new DataDir(null);
     }
 
     /** For a defect. */

@@ -105,7 +105,6 @@ final class Members {
 
     private void requireSame(RaftPeer known, String rpcAddr, String apiAddr) {
         if (defects.on(Defect.ADDRESS_CONFLICT_ACCEPTED)) return;
-        if (defects.on(Defect.REPEATED_ADD_FAILS)) throw new StoreFailure("node " + known.getId() + " is a member already");
         if (known.getAdminAddress().equals(rpcAddr) && known.getClientAddress().equals(apiAddr)) return;
         throw new StoreFailure("node " + known.getId() + " is a member already, at " + known.getClientAddress());
     }

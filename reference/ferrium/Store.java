@@ -137,12 +137,11 @@ final class Store {
         try {
             var reply = node.server().submitClientRequestAsync(request);
             if (defects.on(Defect.ACK_BEFORE_QUORUM) && !reply.isDone()) return RaftClientReply.newBuilder().setRequest(request).setSuccess().setMessage(KvMachine.SOME).build();
-            return RaftNode.await(reply, defects.on(Defect.NO_QUORUM_NEVER_ANSWERED) ? LONG_NANOS / 1_000_000 : leftMs);
+            return RaftNode.await(reply, leftMs);
         } catch (IOException e) {
             throw new StoreFailure(e.getMessage());
         } catch (StoreFailure e) {
             outage = true;
-            if (defects.on(Defect.NO_QUORUM_NEVER_ANSWERED)) LockSupport.parkNanos(LONG_NANOS);
             throw e;
         }
     }
