@@ -37,6 +37,7 @@ import org.apache.zookeeper.ZooKeeper;
  */
 public class ApacheZooKeeper implements KeyValueServer {
     private static final String LARGEST = System.getenv().getOrDefault("ZOOKEEPER_LARGEST", "1048575");
+    private static final ObjectMapper JSON = new ObjectMapper();
 
     static { System.setProperty("jute.maxbuffer", LARGEST); } // of its client
 
@@ -66,11 +67,13 @@ public class ApacheZooKeeper implements KeyValueServer {
         return line;
     }
 
-    private static JsonNode ask(Place node, String command) throws Exception { return new ObjectMapper().readTree(URI.create("http://" + node.at("admin") + "/commands/" + command).toURL()); }
+    private static JsonNode ask(Place node, String command) throws Exception {
+        return JSON.readTree(URI.create("http://" + node.at("admin") + "/commands/" + command).toURL());
+    }
 
     /** The upper half of a transaction's number is the epoch, which a leader has for itself. */
     @Override public Told tell(Place node) throws Exception {
-        JsonNode stats = ask(node, "stats").path("server_stats");
+        JsonNode stats = ask(node, "server_stats").path("server_stats");
         if (stats.isMissingNode()) throw new IllegalStateException("it does not serve");
         long zxid = stats.path("last_processed_zxid").asLong();
         if (List.of("leader", "standalone").contains(stats.path("server_state").asText())) return Told.leader(node.id()).inTerm((int) (zxid >> 32)).applied(zxid);
