@@ -6,7 +6,7 @@
 //DEPS ../lib/Casebook.java
 //SYSTEM ferrium
 //TAGS quorum faults
-//CLAUSES 6 lost.* 7 before.acked back.old-value-through-every-node
+//CLAUSES 6 lost.* 7 before.acked back.old-value-through-every-node 35 leaderless.serves
 //TIMEOUT 480
 //LONG a quorum is lost in a cluster of three and in one of five
 //MEMORY_MIB 1300
@@ -25,6 +25,7 @@ import kit.Case;
 import kit.Processors;
 import kit.Together;
 import systems.KeyValue;
+import systems.kv.Capability;
 import systems.kv.KvClient;
 import systems.kv.KvCluster;
 import systems.kv.Siege;
@@ -59,6 +60,7 @@ class KvQuorumLoss {
     private void run(String title, boolean leaderToo) {
         c.step(title, () -> lose(leaderToo));
         c.step("for twelve seconds nothing succeeds at the survivors, and every call ends in time", this::besiege);
+        cluster.step(Capability.HEALTH_ROUTE, "the survivors still answer /health", this::health);
         c.step("one node starts: service is back, and the old value is there", this::back);
     }
 
@@ -84,6 +86,10 @@ class KvQuorumLoss {
         c.check("lost.nothing-succeeds-late", Together.result(patient).succeeded(), is(empty()));
         c.check("lost.slowest-call-ms", siege.slowest().toMillis(),
             lessThanOrEqualTo(Processors.stretchedAtMost(KvClient.ATTEMPT).plus(GRACE).toMillis()));
+    }
+
+    void health() {
+        for (int id : cluster.living()) c.checkWithin(GRACE, "leaderless.serves", cluster.node(id)::serves, is(true));
     }
 
     void back() {

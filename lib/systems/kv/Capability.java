@@ -16,7 +16,8 @@ public enum Capability {
     LINK_FAULTS("links between nodes cannot be broken"),
     RAW_REQUESTS("requests that no client would send cannot be sent"),
     SNAPSHOT_SOON("snapshots cannot be had in time"),
-    BACKUP("no backup can be taken and restored");
+    BACKUP("no backup can be taken and restored"),
+    HEALTH_ROUTE("there is no /health of the contract");
 
     private final String otherwise;
 
