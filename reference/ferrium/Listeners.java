@@ -3,6 +3,7 @@ package org.apache.ratis.server.impl;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.leader.LogAppender;
+import org.apache.ratis.util.LifeCycle;
 
 /**
  * Completes what Ratis 3.3.0 leaves undone when a listener joins a group that runs: the leader goes on to treat it as one that is being set up, and it
@@ -16,12 +17,25 @@ public final class Listeners {
         var server = (RaftServerImpl) division;
         synchronized (server) {
             if (server.getRaftConf().getPeer(server.getId(), RaftPeerRole.LISTENER) == null) return false;
-            if (server.getInfo().isFollower()) {
-                server.getRole().transitionRole(RaftPeerRole.LISTENER);
-                server.getRole().shutdownFollowerState(); // at a promotion Ratis waits for its end under the lock that it may be waiting for
-            }
+            if (server.getInfo().isFollower()) server.getRole().transitionRole(RaftPeerRole.LISTENER);
+            endElectionTimer(server);
             return true;
         }
+    }
+
+    /**
+     * At a promotion Ratis waits for the end of this timer, under the lock that the timer may be waiting for. A server
+     * that is still starting would begin a new one at the leader's next message, so it is told that it runs.
+     */
+    private static void endElectionTimer(RaftServerImpl server) {
+        try {
+            var field = RaftServerImpl.class.getDeclaredField("lifeCycle");
+            field.setAccessible(true);
+            ((LifeCycle) field.get(server)).compareAndTransition(LifeCycle.State.STARTING, LifeCycle.State.RUNNING);
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("this release of Ratis keeps its state elsewhere", e);
+        }
+        server.getRole().shutdownFollowerState();
     }
 
     /** On the leader: members need no further setting up. */
