@@ -70,9 +70,12 @@ final class KvMachine extends BaseStateMachine {
         }
     }
 
+    /** Comes before Ratis swaps the folder of snapshots for one with the leader's, so none may be half written. */
     @Override public void pause() {
-        getLifeCycle().transition(LifeCycle.State.PAUSING);
-        getLifeCycle().transition(LifeCycle.State.PAUSED);
+        synchronized (storage) {
+            getLifeCycle().transition(LifeCycle.State.PAUSING);
+            getLifeCycle().transition(LifeCycle.State.PAUSED);
+        }
     }
 
     /** Comes once a leader's snapshot has arrived, which Ratis 3.3.0 does not sync: after a power loss the file would be there, and empty. */
@@ -163,8 +166,15 @@ final class KvMachine extends BaseStateMachine {
         if (command instanceof Command.Delete delete) before.put(delete.key(), pairs.get(delete.key()));
     }
 
-    /** Called by the thread that applies, so that nothing changes meanwhile. A file counts once it is whole and synced. */
+    /** Called by the thread that applies, so that nothing changes meanwhile. */
     @Override public long takeSnapshot() throws IOException {
+        synchronized (storage) {
+            return getLifeCycleState() == LifeCycle.State.PAUSED ? RaftLog.INVALID_LOG_INDEX : writeSnapshot();
+        }
+    }
+
+    /** A file counts once it is whole and synced. */
+    private long writeSnapshot() throws IOException {
         var last = getLastAppliedTermIndex();
         if (last.getIndex() < 0) return RaftLog.INVALID_LOG_INDEX;
         var file = storage.getSnapshotFile(last.getTerm(), last.getIndex());

@@ -23,6 +23,7 @@ import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.protocol.exceptions.GroupMismatchException;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.impl.Fallback;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.util.LifeCycle;
 
@@ -53,6 +54,7 @@ final class RaftNode {
         this.address = address;
         this.defects = defects;
         this.restarted = division() != null;
+        if (restarted) Fallback.keep(division());
     }
 
     /** Binds the Raft port and takes up what is on disk. */

@@ -1,0 +1,58 @@
+package ferrium;
+
+import static org.hamcrest.MatcherAssert.assertThat;
+import static org.hamcrest.Matchers.contains;
+import static org.hamcrest.Matchers.greaterThanOrEqualTo;
+import static org.hamcrest.Matchers.is;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import kit.Patience;
+import org.apache.ratis.conf.Parameters;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.server.raftlog.RaftLog;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.platform.commons.support.ReflectionSupport;
+
+/** A node lives through the steps by which Ratis takes up a leader's snapshot, however long each of them takes. */
+class SnapshotTest {
+    @TempDir private Path data;
+    private RaftNode node;
+    private RaftPeer self;
+
+    private void start() throws IOException {
+        String text = DefaultConfig.TEXT.replace("./data", data.toString());
+        node = RaftNode.start(Config.of(Toml.parse(text, Defects.NONE)), new Parameters(), Defects.NONE);
+    }
+
+    @BeforeEach void leadAlone() throws IOException {
+        start();
+        self = RaftPeer.newBuilder().setId(node.server().getId()).setAddress(node.address().toString()).build();
+        node.found(List.of(self));
+        Patience.lastWhile(at -> at < 0, Duration.ofSeconds(60),
+            () -> node.machine().getLastAppliedTermIndex().getIndex());
+    }
+
+    @AfterEach void stop() throws IOException { node.stop(); }
+
+    @Test void itWritesNoSnapshotWhileTheFolderOfSnapshotsIsSwapped() throws IOException {
+        node.machine().pause();
+        assertThat(node.machine().takeSnapshot(), is(RaftLog.INVALID_LOG_INDEX));
+        node.machine().reinitialize();
+        assertThat(node.machine().takeSnapshot(), greaterThanOrEqualTo(0L));
+    }
+
+    @Test void afterARestartItStaysAMemberWhileItsConfigurationIsDropped() throws Exception {
+        node.stop();
+        start();
+        var division = node.division();
+        Object state = ReflectionSupport.invokeMethod(division.getClass().getDeclaredMethod("getState"), division);
+        ReflectionSupport.invokeMethod(state.getClass().getDeclaredMethod("truncate", long.class), state, 0L);
+        assertThat(division.getRaftConf().getCurrentPeers(), contains(self));
+    }
+}
