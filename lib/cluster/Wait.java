@@ -5,7 +5,6 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import kit.Patience;
 import kit.SetupError;
-import kit.Unchecked;
 
 /** Waiting that has a condition and a deadline, says what it last saw, and ends at once when a node died. */
 public final class Wait {
@@ -64,7 +63,7 @@ public final class Wait {
                 if (e instanceof UnsupportedOperationException unwritten) throw unwritten; // no wait mends that
                 last = e.getMessage() == null ? e.toString() : e.getMessage();
             }
-            Unchecked.run(() -> Thread.sleep(period));
+            patience.pause(period);
         }
         server.requireAlive();
         throw server.late("waited " + limit.toSeconds() + " s until " + what + "; last seen: " + last);

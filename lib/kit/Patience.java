@@ -49,6 +49,9 @@ public final class Patience {
         return false;
     }
 
+    /** Sleeps between two questions, longer on a starved machine: answers take time from a server that has little. */
+    public void pause(Duration time) { Unchecked.run(() -> Thread.sleep((long) (time.toMillis() / pace))); }
+
     /** Waits for the end of a process. Returns false if the time is over first. */
     public static boolean ends(Process process, Duration limit) throws InterruptedException {
         var patience = of(limit);

@@ -1,9 +1,7 @@
 package kit;
 
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /** What the system tells of processes that need not be children of this one. */
@@ -29,15 +27,7 @@ public final class ProcessTable {
 
     /** Live processes that were started with this text in their environment, this one excepted; none where the system does not tell. */
     public static List<ProcessHandle> startedWith(String text) {
-        List<ProcessHandle> found = new ArrayList<>();
-        try {
-            for (long pid : OperatingSystem.here().startedWith(text)) {
-                Optional<ProcessHandle> process = ProcessHandle.of(pid);
-                if (process.isPresent() && pid != ProcessHandle.current().pid()) found.add(process.get());
-            }
-        } catch (IOException e) {
-            return List.of();
-        }
-        return found;
+        return Unchecked.orElse(List.<Long>of(), () -> OperatingSystem.here().startedWith(text)).stream()
+            .flatMap(pid -> ProcessHandle.of(pid).stream()).filter(p -> !p.equals(ProcessHandle.current())).toList();
     }
 }

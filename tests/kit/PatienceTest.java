@@ -24,6 +24,12 @@ class PatienceTest {
         assertThat(waitedMs(100), allOf(greaterThanOrEqualTo(2390L), lessThan(6000L)));
     }
 
+    @Test void aStarvedServerIsAskedLessOften() {
+        long start = System.nanoTime();
+        Patience.of(LIMIT, () -> 4).pause(Duration.ofMillis(100));
+        assertThat((System.nanoTime() - start) / 1_000_000, greaterThanOrEqualTo(400L));
+    }
+
     @Test void aWaitForAProcessEndsWithItOrWithTheLimit() throws Exception {
         Process process = new ProcessBuilder("sleep", "60").start();
         boolean endedBefore = Patience.ends(process, LIMIT);

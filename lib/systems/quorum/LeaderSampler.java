@@ -13,14 +13,17 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
+import kit.Patience;
 import kit.SetupError;
 import kit.Together;
 import kit.Unchecked;
 import systems.log.NodeView;
 
-/** Asks every node for its leader, five times a second. Each round is in a file at once, whatever ends this JVM. */
+/** Asks every node for its leader, up to five times a second. A round is in a file at once, whatever ends the JVM. */
 public final class LeaderSampler implements AutoCloseable {
     private static final long PERIOD_MS = 200;
+    /** Ends within a period, except on a starved machine: there rounds are left out, unless a case observes. */
+    private static final Duration PAUSE = Duration.ofMillis(150);
     private final List<Integer> ids;
     private final IntFunction<NodeView> ask;
     private final Path file;
@@ -28,6 +31,8 @@ public final class LeaderSampler implements AutoCloseable {
     private final long startNanos = System.nanoTime();
     private final ScheduledExecutorService rounds =
         Executors.newSingleThreadScheduledExecutor(Thread.ofPlatform().daemon().name("leader-sampler").factory());
+    private Patience pause = Patience.of(Duration.ZERO);
+    private volatile boolean observed;
 
     /** @param ask asks one node, which may take a while */
     LeaderSampler(Collection<Integer> ids, IntFunction<NodeView> ask, Path file) {
@@ -41,6 +46,8 @@ public final class LeaderSampler implements AutoCloseable {
     /** Schedules the next round first, so that one which fails does not end the sampling. */
     private void round() {
         var _ = rounds.schedule(this::round, PERIOD_MS, TimeUnit.MILLISECONDS);
+        if (!observed && !pause.isOver()) return;
+        pause = Patience.of(PAUSE);
         List<LeaderSample> seen = Together.atOnce(ids.size(),
             i -> ask.apply(ids.get(i)).at((System.nanoTime() - startNanos) / 1_000_000));
         samples.addAll(seen);
@@ -53,9 +60,11 @@ public final class LeaderSampler implements AutoCloseable {
 
     /** The samples taken while the time passed. Fewer than two a second of each node are too few for any check. */
     List<LeaderSample> observe(Duration time, Waiting waiting) {
+        observed = true;
         // counted between two rounds: an answer that was asked for earlier tells of an earlier time
         int from = Together.result(rounds.submit(samples::size));
         waiting.pass(time);
+        observed = false;
         List<LeaderSample> seen = all().stream().skip(from).toList();
         if (seen.size() >= 2 * time.toSeconds() * ids.size()) return seen;
         throw new SetupError("only " + seen.size() + " samples in " + time.toSeconds()
