@@ -1,6 +1,10 @@
 package org.apache.ratis.server.impl;
 
+import java.util.Collection;
+import java.util.List;
+import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
+import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.leader.LogAppender;
 import org.apache.ratis.util.LifeCycle;
@@ -44,5 +48,28 @@ public final class Listeners {
         server.getRole().getLeaderState().ifPresent(leader -> leader.getLogAppenders().map(LogAppender::getFollower)
             .filter(f -> server.getRaftConf().getPeer(f.getId(), RaftPeerRole.FOLLOWER, RaftPeerRole.LISTENER) != null)
             .map(FollowerInfoImpl.class::cast).filter(f -> !f.isCaughtUp()).forEach(FollowerInfoImpl::catchUp));
+    }
+
+    /** On the leader, after it gave a newcomer up: with it Ratis drops every member that was still being set up. */
+    public static void sendToAll(RaftServer.Division division) {
+        var server = (RaftServerImpl) division;
+        synchronized (server) {
+            server.getRole().getLeaderState().ifPresent(leader -> {
+                var served = leader.getLogAppenders().map(LogAppender::getFollowerId).toList();
+                sendTo(leader, Stream.of(RaftPeerRole.FOLLOWER, RaftPeerRole.LISTENER)
+                    .flatMap(role -> server.getRaftConf().getAllPeers(role).stream())
+                    .filter(peer -> !peer.getId().equals(server.getId()) && !served.contains(peer.getId())).toList());
+            });
+        }
+    }
+
+    private static void sendTo(LeaderStateImpl leader, List<RaftPeer> peers) {
+        try {
+            var method = LeaderStateImpl.class.getDeclaredMethod("addAndStartSenders", Collection.class);
+            method.setAccessible(true);
+            method.invoke(leader, peers);
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("this release of Ratis starts its senders in another way", e);
+        }
     }
 }

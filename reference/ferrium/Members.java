@@ -202,7 +202,7 @@ final class Members {
                 .setServersInCurrentConf(voters()).setListenersInCurrentConf(learners()).setMode(SetConfigurationRequest.Mode.COMPARE_AND_SET).build();
             var request = new SetConfigurationRequest(node.client(), node.server().getId(), RaftNode.GROUP, node.nextCall(), arguments);
             try {
-                var reply = RaftNode.await(node.server().setConfigurationAsync(request), (deadline - System.nanoTime()) / 1_000_000);
+                var reply = RaftNode.await(node.configure(request), (deadline - System.nanoTime()) / 1_000_000);
                 if (reply.isSuccess()) return;
                 var e = reply.getException();
                 if (e instanceof NotLeaderException || e instanceof LeaderSteppingDownException) throw hint.forward();

@@ -21,9 +21,11 @@ import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.protocol.SetConfigurationRequest;
 import org.apache.ratis.protocol.exceptions.GroupMismatchException;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.impl.Fallback;
+import org.apache.ratis.server.impl.Listeners;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.util.LifeCycle;
 
@@ -157,6 +159,13 @@ final class RaftNode {
     private void manage(GroupManagementRequest request) {
         var reply = await(server.groupManagementAsync(request), FOUNDING_MS);
         if (!reply.isSuccess()) throw new StoreFailure(String.valueOf(reply.getException()));
+    }
+
+    /** Changes the members. A newcomer that does not answer makes it fail, also when no caller waits any more. */
+    CompletableFuture<RaftClientReply> configure(SetConfigurationRequest request) throws IOException {
+        return server.setConfigurationAsync(request).whenComplete((_, failure) -> {
+            if (failure != null) Listeners.sendToAll(division());
+        });
     }
 
     /** @throws StoreFailure when it takes longer or breaks; a refusal is a reply without success */

@@ -2,30 +2,39 @@ package ferrium;
 
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.hasItem;
+import static org.hamcrest.Matchers.instanceOf;
 import static org.hamcrest.Matchers.is;
 import static org.hamcrest.Matchers.matchesPattern;
 import static org.hamcrest.Matchers.not;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.ExecutionException;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import kit.Patience;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.SetConfigurationRequest;
+import org.apache.ratis.protocol.exceptions.ReconfigurationTimeoutException;
 import org.apache.ratis.server.impl.Listeners;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Ratis can deadlock when it promotes a learner whose election timer runs, so a learner has none. */
+/** What Ratis leaves undone for a learner that joins a running group. */
 class LearnerTest {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final Duration SOME_HEARTBEATS = Duration.ofSeconds(2);
     @TempDir private Path temp;
+    private RaftNode leader;
+    private RaftNode learner;
 
     private RaftNode node(int id) throws IOException {
         Path data = Files.createDirectories(temp.resolve("data" + id));
@@ -42,24 +51,42 @@ class LearnerTest {
         assertThat(Patience.lastWhile(yet -> !yet, LIMIT, done), is(true));
     }
 
+    @BeforeEach void addTheLearner() throws Exception {
+        leader = node(76);
+        learner = node(77);
+        leader.found(peer(leader, RaftPeerRole.FOLLOWER));
+        learner.found(List.of());
+        await(() -> leader.division().getInfo().isLeaderReady());
+        assertThat(learnersBecome(peer(learner, RaftPeerRole.LISTENER)), is(true));
+    }
+
+    private boolean learnersBecome(List<RaftPeer> learners) throws Exception {
+        return leader.configure(new SetConfigurationRequest(leader.client(), leader.server().getId(), RaftNode.GROUP,
+            leader.nextCall(), peer(leader, RaftPeerRole.FOLLOWER), learners)).get().isSuccess();
+    }
+
+    @AfterEach void stop() throws IOException {
+        learner.stop();
+        leader.stop();
+    }
+
+    /** Ratis can deadlock when it promotes a learner whose election timer runs. */
     @Test void theLeaderStartsNoNewTimerInIt() throws Exception {
-        RaftNode leader = node(76);
-        RaftNode learner = node(77);
-        try {
-            leader.found(peer(leader, RaftPeerRole.FOLLOWER));
-            learner.found(List.of());
-            await(() -> leader.division().getInfo().isLeaderReady());
-            leader.server().setConfiguration(new SetConfigurationRequest(leader.client(), leader.server().getId(),
-                RaftNode.GROUP, leader.nextCall(), peer(leader, RaftPeerRole.FOLLOWER),
-                peer(learner, RaftPeerRole.LISTENER)));
-            await(() -> Listeners.settle(learner.division()));
-            Listeners.settled(leader.division());
-            Thread.sleep(SOME_HEARTBEATS);
-            List<String> threads = Thread.getAllStackTraces().keySet().stream().map(Thread::getName).toList();
-            assertThat(threads, not(hasItem(matchesPattern("77@.*-FollowerState"))));
-        } finally {
-            learner.stop();
-            leader.stop();
-        }
+        await(() -> Listeners.settle(learner.division()));
+        Listeners.settled(leader.division());
+        Thread.sleep(SOME_HEARTBEATS);
+        List<String> threads = Thread.getAllStackTraces().keySet().stream().map(Thread::getName).toList();
+        assertThat(threads, not(hasItem(matchesPattern("77@.*-FollowerState"))));
+    }
+
+    @Test void itGetsTheLogStillAfterAnotherNewcomerWasGivenUp() throws Exception {
+        RaftNode gone = node(78);
+        var both = Stream.of(learner, gone).flatMap(node -> peer(node, RaftPeerRole.LISTENER).stream()).toList();
+        gone.stop();
+        var failure = assertThrows(ExecutionException.class, () -> learnersBecome(both));
+        assertThat(failure.getCause(), instanceOf(ReconfigurationTimeoutException.class));
+        new Store(leader, new Hint(leader)).proveLead(); // by a new entry
+        long last = leader.division().getRaftLog().getLastCommittedIndex();
+        await(() -> Progress.of(leader.division()).getOrDefault(77L, -1L) >= last);
     }
 }
