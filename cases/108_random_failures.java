@@ -13,6 +13,7 @@
 
 import static org.hamcrest.Matchers.*;
 
+import history.Append.Outcome;
 import java.util.Set;
 import kit.Case;
 import systems.ReplicatedLog;
@@ -68,7 +69,7 @@ class RandomFailures {
     private void progress(Set<Integer> living) {
         cluster.waitForConsensus(cluster.bounds().quorumBack(), living);
         cluster.waitForInSync(cluster.bounds().quorumBack(), topic, living);
-        c.check("progress.acked", producer.send(topic, c.bytes(100)).acked(), is(true));
+        c.check("progress.acked", producer.send(topic, c.bytes(100)).outcome(), is(Outcome.ACKED));
     }
 
     private void allBack() {

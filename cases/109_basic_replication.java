@@ -30,7 +30,7 @@ class BasicReplication {
             Topic topic = cluster.createTopic();
             List<Append> sent = cluster.producer().write(topic, 3);
             c.step("three records are acknowledged", () -> {
-                c.check("write.all-acked", sent.stream().filter(Append::acked).toList(), hasSize(3));
+                c.check("write.all-acked", sent.stream().filter(a -> !a.acked()).toList(), is(empty()));
                 c.check("write.offsets-in-order", sent.stream().map(Append::offset).toList(), is(List.of(0L, 1L, 2L)));
             });
             c.step("every node stores them", () -> cluster.nodes().forEach(node -> stored(c, cluster, node, topic, sent)));

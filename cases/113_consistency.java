@@ -61,7 +61,7 @@ class Consistency {
             List<Future<List<Append>>> writes = clients.stream().map(p -> pool.submit(() -> p.write(topic, EACH))).toList();
             for (Future<List<Append>> done : writes) {
                 List<Append> appends = done.get();
-                c.check("write.all-acked", appends.stream().filter(Append::acked).toList(), hasSize(EACH));
+                c.check("write.all-acked", appends.stream().filter(a -> !a.acked()).toList(), is(empty()));
                 sent.put(appends.getFirst().producer(), appends.stream().map(Append::id).toList());
             }
         }

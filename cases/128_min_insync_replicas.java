@@ -12,6 +12,7 @@
 
 import static org.hamcrest.Matchers.*;
 
+import history.Append.Outcome;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.Map;
@@ -55,25 +56,25 @@ class MinInsyncReplicas {
         }
     }
 
-    private boolean acked(Topic topic) { return producer.send(topic, c.bytes(100)).acked(); }
+    private Outcome sent(Topic topic) { return producer.send(topic, c.bytes(100)).outcome(); }
 
     void allUp() {
-        c.check("all-up.two-acked", acked(two), is(true));
-        c.check("all-up.three-acked", acked(three), is(true));
+        c.check("all-up.two-acked", sent(two), is(Outcome.ACKED));
+        c.check("all-up.three-acked", sent(three), is(Outcome.ACKED));
     }
 
     void oneDown() {
         cluster.kill(first);
         cluster.waitForInSync(cluster.bounds().partitionLed(), two, cluster.others(first));
         cluster.waitForInSync(cluster.bounds().partitionLed(), three, cluster.others(first));
-        c.check("one-down.two-acked", acked(two), is(true));
-        c.check("one-down.three-not-acked", acked(three), is(false));
+        c.check("one-down.two-acked", sent(two), is(Outcome.ACKED));
+        c.check("one-down.three-not-acked", sent(three), is(not(Outcome.ACKED)));
     }
 
     void twoDown() {
         cluster.kill(second);
-        c.check("two-down.two-not-acked", acked(two), is(false));
-        c.check("two-down.three-not-acked", acked(three), is(false));
+        c.check("two-down.two-not-acked", sent(two), is(not(Outcome.ACKED)));
+        c.check("two-down.three-not-acked", sent(three), is(not(Outcome.ACKED)));
     }
 
     void allBack() {
@@ -81,7 +82,7 @@ class MinInsyncReplicas {
         cluster.waitForConsensus(cluster.bounds().quorumBack());
         for (Topic topic : new Topic[] {two, three}) {
             cluster.waitForInSync(cluster.bounds().restartInSync(), topic, cluster.ids());
-            c.check("all-back.acked", acked(topic), is(true));
+            c.check("all-back.acked", sent(topic), is(Outcome.ACKED));
         }
     }
 }

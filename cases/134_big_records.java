@@ -61,7 +61,7 @@ class BigRecords {
     }
 
     private Append acked(String id, Append sent) {
-        c.check(id, sent.acked(), is(true));
+        c.check(id, sent.outcome(), is(Append.Outcome.ACKED));
         return sent;
     }
 

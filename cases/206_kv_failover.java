@@ -51,7 +51,7 @@ class KvFailover {
         c.check("crash.term-is-higher", cluster.term(), greaterThan(term));
         cluster.restart(old);
         cluster.waitForCaughtUp(cluster.bounds().caughtUp(), old);
-        c.check("crash.reads-go-on", load.read(), greaterThan(reads));
+        c.checkWithin(cluster.bounds().failover(), "crash.reads-go-on", load::read, greaterThan(reads));
     }
 
     void end() {

@@ -112,7 +112,7 @@ class KvMembership {
         List<Integer> three = List.copyOf(members);
         List<Set<Integer>> wanted = List.of(Set.of(three.get(0), three.get(1)), Set.of(three.get(0), three.get(2)));
         Burst burst = Burst.of(2, i -> client().changeMembership(wanted.get(i)));
-        c.check("at-once.one-is-acked", burst.answers().stream().filter(Answer::acked).count(), greaterThanOrEqualTo(1L));
+        c.check("at-once.one-is-acked", burst.said(), hasItem(ACKED));
         Set<Integer> left = cluster.members().awaitOneOf(cluster.bounds().promoted(), wanted);
         members.retainAll(left);
         exactly("at-once");

@@ -14,11 +14,12 @@ import static org.hamcrest.Matchers.*;
 import static systems.kv.Answer.ACKED;
 import static systems.kv.Answer.value;
 
-import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.IntStream;
 import kit.Case;
 import systems.KeyValue;
 import systems.kv.Answer;
@@ -72,41 +73,44 @@ class KvOneKey {
         c.check("own-keys.no-update-is-lost", burst.said(), everyItem(is(value("" + UPDATES))));
     }
 
-    /** Each value is the one read before, plus one. */
+    /** Each value is the one read before, plus one. Ends at the first answer that is no success. */
     private Answer updates(int writer) {
         KvClient client = cluster.client();
         String key = cluster.key("own-" + writer);
-        client.set(key, "0");
-        for (int i = 0; i < UPDATES; i++) client.set(key, "" + (Integer.parseInt(client.get(key).value().orElse("-1")) + 1));
-        return client.get(key);
+        Answer last = client.set(key, "0");
+        for (int i = 0; i < UPDATES && last.acked(); i++) {
+            last = client.get(key);
+            if (last.acked()) last = client.set(key, "" + (Integer.parseInt(last.value().orElse("-1")) + 1));
+        }
+        return last.acked() ? client.get(key) : last;
     }
 
     void oneKey() throws Exception {
         try (var pool = Executors.newVirtualThreadPerTaskExecutor()) {
-            List<Future<Integer>> clients = java.util.stream.IntStream.range(0, CLIENTS).mapToObj(i -> pool.submit(() -> mixed(i))).toList();
+            var clients = IntStream.range(0, CLIENTS).mapToObj(i -> pool.submit(() -> mixed(i))).toList();
             cluster.pass(java.time.Duration.ofNanos(PACE_NANOS * OPERATIONS / 3));
             int old = cluster.waitForLeader(cluster.bounds().failover());
             cluster.kill(old);
-            for (Future<Integer> acked : clients) c.check("one-key.every-client-was-served", acked.get(), greaterThan(0));
+            for (var answers : clients) c.check("one-key.every-client-was-served", answers.get(), hasItem(ACKED));
             cluster.restart(old);
             cluster.waitForReady(cluster.ids());
         }
     }
 
-    /** Sets, gets and deletes in turn, one attempt each. Returns how many succeeded. */
-    private int mixed(int number) {
+    /** Sets, gets and deletes in turn, one attempt each. Returns the kinds of answers. */
+    private Set<String> mixed(int number) {
         KvClient client = cluster.client();
         String key = cluster.key("one");
-        int acked = 0;
+        Set<String> answers = new TreeSet<>();
         for (int i = 0; i < OPERATIONS; i++) {
             Answer a = switch ((i + number) % 3) {
                 case 0 -> client.set(key, key + "/" + client.name() + "/" + i);
                 case 1 -> client.get(key);
                 default -> client.over(Api.GRPC).delete(key);
             };
-            if (a.acked()) acked++;
+            answers.add(a.acked() ? ACKED : a.said());
             LockSupport.parkNanos(a.acked() ? PACE_NANOS : BACK_OFF_NANOS);
         }
-        return acked;
+        return answers;
     }
 }

@@ -18,6 +18,8 @@ import static systems.kv.Answer.value;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.locks.LockSupport;
@@ -77,12 +79,12 @@ class KvBatches {
 
     void parts() throws Exception {
         try (var pool = Executors.newVirtualThreadPerTaskExecutor()) {
-            Future<Integer> acked = pool.submit(this::write);
+            Future<Set<String>> answers = pool.submit(this::write);
             List<Future<List<String>>> readers = List.of(pool.submit(this::read), pool.submit(this::read));
             cluster.pass(java.time.Duration.ofNanos(PACE_NANOS * BATCHES / 3));
             int leader = cluster.waitForLeader(cluster.bounds().failover());
             cluster.kill(leader);
-            c.check("parts.batches-were-acked", acked.get(), greaterThan(0));
+            c.check("parts.batches-were-acked", answers.get(), hasItem(ACKED));
             for (Future<List<String>> seen : readers) c.check("parts.b-is-never-behind-a", seen.get(), is(empty()));
             cluster.waitForWrite(cluster.bounds().failover());
             c.check("parts.equal-after-the-crash", cluster.client().get(a).said(), is(cluster.client().get(b).said()));
@@ -91,14 +93,14 @@ class KvBatches {
         }
     }
 
-    private int write() {
+    private Set<String> write() {
         KvClient client = cluster.client();
-        int acked = 0;
+        Set<String> answers = new TreeSet<>();
         for (int n = 1; n <= BATCHES; n++) {
-            if (client.batchSet(List.of(new Pair(a, "" + n), new Pair(b, "" + n))).acked()) acked++;
+            answers.add(client.batchSet(List.of(new Pair(a, "" + n), new Pair(b, "" + n))).said());
             LockSupport.parkNanos(PACE_NANOS);
         }
-        return acked;
+        return answers;
     }
 
     /** First a, then b. Returns where b was behind, or was never read. */
@@ -106,14 +108,16 @@ class KvBatches {
         KvClient client = cluster.client();
         List<String> behind = new ArrayList<>();
         int pairs = 0;
+        String last = "";
         for (int i = 0; i < READS; i++) {
             Answer first = client.get(a);
             Answer then = client.get(b);
+            last = first + ", then " + then;
             if (first.acked() && then.acked()) pairs++;
             if (first.acked() && then.acked() && number(then) < number(first)) behind.add("a " + first + ", then b " + then);
             LockSupport.parkNanos(PACE_NANOS);
         }
-        if (pairs == 0) behind.add("no pair was read");
+        if (pairs == 0) behind.add("no pair was read, the last: " + last);
         return behind;
     }
 

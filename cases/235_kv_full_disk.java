@@ -11,6 +11,7 @@
 //MEMORY_MIB 1200
 
 import static org.hamcrest.Matchers.*;
+import static systems.kv.Answer.ACKED;
 
 import fault.Injected;
 import java.util.ArrayList;
@@ -19,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import kit.Case;
 import systems.KeyValue;
@@ -43,9 +45,9 @@ class KvFullDisk {
     static void check(Case c) {
         try (var cluster = KeyValue.cluster(c).nodes(3).onLossyDisks().start()) {
             var run = new KvFullDisk(c, cluster);
-            c.step("a follower's disk is full: the others serve", () -> c.check("follower.all-acked", run.fill("follower", Set.of(cluster.others(run.leader()).iterator().next()), () -> {}), is(WRITES)));
-            c.step("the leader's is: somebody serves", () -> run.leaderIsFull(run.leader()));
-            c.step("all are: no answer promises what is not kept", () -> run.fill("all", cluster.ids(), () -> {}));
+            c.step("a follower's disk is full: the others serve", run::followerIsFull);
+            c.step("the leader's is: another node serves", () -> run.leaderIsFull(run.leader()));
+            c.step("all are: no answer promises what is not kept", () -> run.fill("all", cluster.ids(), _ -> {}));
         }
     }
 
@@ -53,26 +55,32 @@ class KvFullDisk {
 
     private int leader() { return cluster.waitForLeader(cluster.bounds().failover()); }
 
+    private void followerIsFull() {
+        Set<Integer> follower = Set.of(cluster.others(leader()).iterator().next());
+        fill("follower", follower, writes -> c.check("follower.all-acked", writes.said(), everyItem(is(ACKED))));
+    }
+
     private void leaderIsFull(int leader) {
         // it knows the leader, too: where followers pass nothing on, a leader that is never asked has no cause to leave
         KvClient client = cluster.clientFrom(cluster.others(leader).iterator().next());
-        fill("leader", Set.of(leader), () -> c.checkWithin(cluster.bounds().failover(), "leader.others-serve", () -> client.set(cluster.key("served"), "by others").acked(), is(true)));
+        fill("leader", Set.of(leader), _ -> c.checkWithin(cluster.bounds().failover(), "leader.others-serve",
+            () -> client.set(cluster.key("served"), "by others").acked(), is(true)));
     }
 
-    /** Returns how many writes were acknowledged meanwhile. A server may end when it cannot write; all that could not are started again when there is room. */
-    private int fill(String who, Collection<Integer> nodes, Runnable meanwhile) {
-        int before = acknowledged.size();
+    /** A server may end when it cannot write; all that could not are started again when there is room. */
+    private void fill(String who, Collection<Integer> nodes, Consumer<Burst> meanwhile) {
         List<Injected> full = new ArrayList<>(nodes.stream().map(id -> cluster.node(id).fillDisk()).toList());
         Set<Integer> roomy = cluster.others(nodes.toArray(Integer[]::new)); // whoever asks the others may lose his answer with them
-        List<Answer> answers = Burst.of(WRITES, i -> cluster.clientAmong(roomy.isEmpty() ? cluster.ids() : roomy).set(cluster.key(who + i), value(i))).answers();
+        Burst writes = Burst.of(WRITES,
+            i -> cluster.clientAmong(roomy.isEmpty() ? cluster.ids() : roomy).set(cluster.key(who + i), value(i)));
+        List<Answer> answers = writes.answers();
         IntStream.range(0, WRITES).filter(i -> answers.get(i).acked()).forEach(i -> acknowledged.put(cluster.key(who + i), value(i)));
-        meanwhile.run();
+        meanwhile.accept(writes);
         full.forEach(Injected::undo);
         nodes.forEach(id -> cluster.node(id).process().stop()); // also one that is just ending
         cluster.restart(nodes.toArray(Integer[]::new));
         cluster.waitForReady(cluster.ids());
         nodes.forEach(id -> cluster.waitForCaughtUp(cluster.bounds().caughtUp(), id));
         acknowledged.forEach((key, value) -> c.check(who + ".acked-key-is-there", cluster.client().get(key).said(), is(Answer.value(value))));
-        return acknowledged.size() - before;
     }
 }

@@ -12,6 +12,7 @@
 
 import static org.hamcrest.Matchers.*;
 import static systems.kv.Answer.ABSENT;
+import static systems.kv.Answer.ACKED;
 import static systems.kv.Answer.value;
 
 import java.io.IOException;
@@ -91,7 +92,7 @@ class KvClocks {
         cluster.kill(first);
         cluster.waitForWrite(cluster.bounds().failover());
         write("new");
-        for (int i = 0; i < KEYS; i += 2) c.check("deleted.acked", cluster.client().delete(key(i)).acked(), is(true));
+        for (int i = 0; i < KEYS; i += 2) c.check("deleted.acked", cluster.client().delete(key(i)).said(), is(ACKED));
         cluster.restart(first);
         cluster.waitForReady(cluster.ids());
         for (int id : cluster.ids()) {
@@ -108,6 +109,6 @@ class KvClocks {
 
     private void write(String which) {
         KvClient client = cluster.client();
-        for (int i = 0; i < KEYS; i++) c.check(which + ".acked", client.set(key(i), which + " " + i).acked(), is(true));
+        for (int i = 0; i < KEYS; i++) c.check(which + ".acked", client.set(key(i), which + " " + i).said(), is(ACKED));
     }
 }

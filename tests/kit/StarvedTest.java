@@ -25,6 +25,9 @@ class StarvedTest {
         steady.goals-are-kept | p99<50ms is missed: 80 ms                      | INCONCLUSIVE
         strike.errors-are-few | 12                                             | INCONCLUSIVE
         down.all-acked        | unknown: no answer within 5000 ms              | INCONCLUSIVE
+        write.all-acked       | [p1/7 UNKNOWN]                                 | INCONCLUSIVE
+        load.nothing-failed   | 3                                              | INCONCLUSIVE
+        topic.is-served       | UNKNOWN_TOPIC_OR_PARTITION                     | FAIL
         cluster.serves        | waited 20 s until a leader is there            | INCONCLUSIVE
         topic.is-listed       | errors.TimeoutException: Timed out waiting     | INCONCLUSIVE
         upload.gets-through   | SdkClientException                             | INCONCLUSIVE
