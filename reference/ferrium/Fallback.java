@@ -16,6 +16,6 @@ public final class Fallback {
         var stored = ((RaftStorageImpl) division.getRaftStorage()).readRaftConfiguration();
         if (stored == null) return;
         ((RaftServerImpl) division).getState().setRaftConf(RaftConfigurationImpl.newBuilder()
-            .setConf(stored.getAllPeers(), stored.getAllPeers(RaftPeerRole.LISTENER)).build());
+            .setConf(stored.getCurrentPeers(), stored.getCurrentPeers(RaftPeerRole.LISTENER)).build());
     }
 }

@@ -2,17 +2,22 @@ package ferrium;
 
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.contains;
+import static org.hamcrest.Matchers.containsInAnyOrder;
 import static org.hamcrest.Matchers.greaterThanOrEqualTo;
 import static org.hamcrest.Matchers.is;
 
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import kit.Patience;
 import org.apache.ratis.conf.Parameters;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.server.storage.RaftStorageImpl;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -47,12 +52,28 @@ class SnapshotTest {
         assertThat(node.machine().takeSnapshot(), greaterThanOrEqualTo(0L));
     }
 
-    @Test void afterARestartItStaysAMemberWhileItsConfigurationIsDropped() throws Exception {
-        node.stop();
-        start();
+    private Collection<RaftPeer> votersWhileTheConfigurationIsDropped() throws Exception {
         var division = node.division();
         Object state = ReflectionSupport.invokeMethod(division.getClass().getDeclaredMethod("getState"), division);
         ReflectionSupport.invokeMethod(state.getClass().getDeclaredMethod("truncate", long.class), state, 0L);
-        assertThat(division.getRaftConf().getCurrentPeers(), contains(self));
+        return division.getRaftConf().getCurrentPeers();
+    }
+
+    @Test void afterARestartItStaysAMember() throws Exception {
+        node.stop();
+        start();
+        assertThat(votersWhileTheConfigurationIsDropped(), contains(self));
+    }
+
+    @Test void alsoIfItEndedInTheMiddleOfAPromotion() throws Exception {
+        var other = RaftPeer.newBuilder(self).setId("2").build();
+        var joint = RaftConfigurationProto.newBuilder().addOldPeers(self.getRaftPeerProto())
+            .addOldListeners(other.getRaftPeerProto())
+            .addPeers(self.getRaftPeerProto()).addPeers(other.getRaftPeerProto());
+        var storage = (RaftStorageImpl) node.division().getRaftStorage();
+        node.stop();
+        storage.writeRaftConfiguration(LogEntryProto.newBuilder().setIndex(9).setConfigurationEntry(joint).build());
+        start();
+        assertThat(votersWhileTheConfigurationIsDropped(), containsInAnyOrder(self, other));
     }
 }
