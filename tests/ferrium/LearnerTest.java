@@ -28,7 +28,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What Ratis leaves undone for a learner that joins a running group. */
+/** A learner that joins a running group has no election timer, and goes on getting the log. */
 class LearnerTest {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final Duration SOME_HEARTBEATS = Duration.ofSeconds(2);
