@@ -66,13 +66,8 @@ final class LogReader implements AutoCloseable {
     }
 
     private Map<TopicPartition, Long> ends(List<TopicPartition> partitions, Patience patience) {
-        while (true) {
-            try {
-                return client.endOffsets(partitions);
-            } catch (TimeoutException e) {
-                if (patience.isOver()) return Map.of();
-            }
-        }
+        return Patience.lastWhile(Map::isEmpty, patience::isOver,
+            () -> Unchecked.orElse(Map.of(), TimeoutException.class, () -> client.endOffsets(partitions)));
     }
 
     private boolean reached(TopicPartition p, Map<TopicPartition, Long> ends) {

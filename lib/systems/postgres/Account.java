@@ -1,6 +1,5 @@
 package systems.postgres;
 
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
@@ -9,7 +8,6 @@ import java.util.List;
 import java.util.stream.Stream;
 import kit.ChildProcess;
 import kit.OperatingSystem;
-import kit.SetupError;
 import kit.Skipped;
 import kit.Unchecked;
 import systems.database.NewFiles;
@@ -21,11 +19,7 @@ final class Account {
 
     /** @param own a folder that this process made */
     Account(Path own) {
-        try {
-            isRoot = Files.getAttribute(own, "unix:uid").equals(0);
-        } catch (IOException | UnsupportedOperationException e) {
-            throw new SetupError("cannot tell the owner of " + own + ": " + e.getMessage(), e);
-        }
+        isRoot = Unchecked.get("cannot tell the owner of " + own, () -> Files.getAttribute(own, "unix:uid")).equals(0);
         if (isRoot && OperatingSystem.onPath("setpriv").isEmpty())
             throw new Skipped("PostgreSQL refuses to run as root, and there is no setpriv to start it as another"
                 + " user: install util-linux, or run this as an ordinary user");
