@@ -3,12 +3,11 @@ package systems.fetchbox;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import kit.Patience;
+import kit.Processors;
 import kit.SetupError;
 import org.apache.commons.lang3.function.FailableFunction;
 import org.apache.kafka.clients.admin.Admin;
@@ -28,20 +27,22 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
  */
 record KafkaMessages(String address, String namespace) implements MessageLog {
     private static final Duration LIMIT = Duration.ofSeconds(15);
+    private static final Duration CALL = Duration.ofSeconds(10);
     private static final Duration POLL = Duration.ofMillis(100);
 
     /** Groups are of the whole broker. */
     private String id(String group) { return namespace.equals(Topic.NAMESPACE) ? group : namespace + "." + group; }
 
-    private Map<String, Object> settings(Map<String, Object> more) {
-        Map<String, Object> all = new HashMap<>(Map.of("bootstrap.servers", address, "default.api.timeout.ms", 10_000, "request.timeout.ms", 5000, "enable.metrics.push", false));
-        all.putAll(more);
-        return all;
+    /** For a client of any kind that serves one call, so that its time-outs fit the machine as it is now. */
+    private Map<String, Object> settings() {
+        int ms = (int) Processors.stretched(CALL).toMillis();
+        return Map.of("bootstrap.servers", address, "default.api.timeout.ms", ms, "delivery.timeout.ms", ms,
+            "request.timeout.ms", ms / 2, "auto.offset.reset", "earliest", "enable.metrics.push", false);
     }
 
     @Override public void append(Topic topic, String key, byte[] value) {
-        try (var producer = new KafkaProducer<>(settings(Map.of("acks", "all", "delivery.timeout.ms", 10_000)), new ByteArraySerializer(), new ByteArraySerializer())) {
-            producer.send(new ProducerRecord<>(topic.in(namespace), key.getBytes(), value)).get(LIMIT.toSeconds(), TimeUnit.SECONDS);
+        try (var producer = new KafkaProducer<>(settings(), new ByteArraySerializer(), new ByteArraySerializer())) {
+            producer.send(new ProducerRecord<>(topic.in(namespace), key.getBytes(), value)).get();
         } catch (Exception e) {
             throw new SetupError("the log takes no message: " + e, e);
         }
@@ -50,7 +51,7 @@ record KafkaMessages(String address, String namespace) implements MessageLog {
     @Override public List<Message> read(Topic topic) {
         List<TopicPartition> all = partitions(topic);
         List<Message> found = new ArrayList<>();
-        try (var consumer = new KafkaConsumer<>(settings(Map.of("auto.offset.reset", "earliest")), new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
+        try (var consumer = new KafkaConsumer<>(settings(), new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
             consumer.assign(all);
             consumer.seekToBeginning(all);
             Map<TopicPartition, Long> ends = consumer.endOffsets(all);
@@ -64,7 +65,7 @@ record KafkaMessages(String address, String namespace) implements MessageLog {
     }
 
     private <T> T ask(String about, FailableFunction<Admin, T, Exception> question) {
-        try (var admin = Admin.create(settings(Map.of()))) {
+        try (var admin = Admin.create(settings())) {
             return question.apply(admin);
         } catch (Exception e) {
             throw new SetupError("the log does not tell of " + about + ": " + e, e);
