@@ -42,8 +42,9 @@ final class RaftNode {
     private final ClientId self = ClientId.randomId();
     private final AtomicLong calls = new AtomicLong();
     private final Address address;
-    /** For a defect: whether this process took up a group, and the term that it first saw then. */
+    /** Whether this process took up a group that was there before. */
     private final boolean restarted;
+    /** For a defect: the term that it first saw then. */
     private long firstTerm;
     private volatile long keptTerm;
     private volatile boolean founding;
