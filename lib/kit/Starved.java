@@ -19,13 +19,13 @@ public final class Starved {
 
     private Starved() {}
 
-    /** @param slowdown the worst that the servers had ({@link Processors}); @param within whether the check had a limit */
-    static boolean explains(double slowdown, String check, String got, boolean within) {
-        return slowdown >= FROM && (isUnfinished(got, within) || OF_TIME.matcher(check).matches());
+    /** @param slowdown the servers' worst; @param waited in vain: for the check's limit, or for a request's answer */
+    static boolean explains(double slowdown, String check, String got, boolean waited) {
+        return slowdown >= FROM && (isUnfinished(got, waited) || OF_TIME.matcher(check).matches());
     }
 
     /** Whether something that the case counts on has not happened, such as a write. Later checks may fail by that. */
-    static boolean isUnfinished(String got, boolean within) { return within || NO_ANSWER.matcher(got).find(); }
+    static boolean isUnfinished(String got, boolean waited) { return waited || NO_ANSWER.matcher(got).find(); }
 
     /** Tells how much it was; empty when it was not. */
     static String told(double slowdown) {

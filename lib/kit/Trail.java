@@ -30,6 +30,8 @@ public final class Trail implements Listener, AutoCloseable {
     private long writtenChars;
     private volatile Tamper tamper;
     private volatile boolean tampering;
+    /** Whether a request of this step, set-ups aside, got no answer, or an error that may be a time-out in the server. */
+    volatile boolean unanswered;
 
     /** @param clockMs milliseconds since the start of the case */
     Trail(Path file, LongSupplier clockMs) {
@@ -39,12 +41,16 @@ public final class Trail implements Listener, AutoCloseable {
     }
 
     @Override public Reply answered(String client, Reply reply) {
+        if (reply.status() >= 500) unanswered = true;
         Reply told = tampering ? tamper.apply(reply) : reply;
         exchange(told.toString());
         return told;
     }
 
-    @Override public void failed(String line) { exchange(line); }
+    @Override public void failed(String line) {
+        unanswered = true;
+        exchange(line);
+    }
 
     /** From now on, answers are falsified while a step judges them, not while servers are being set up. */
     void tamperWith(Tamper how) { tamper = how; }

@@ -2,10 +2,18 @@ package kit;
 
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.*;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import http.Http;
+import http.NoAnswer;
+import http.Reply;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.http.HttpHeaders;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import kit.ProcessorTime.Spent;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -84,6 +92,44 @@ class StarvedTest {
             unanswered.run(c);
         });
         assertThat(wrongBefore.reason(), is("999/get.first-value"));
+    }
+
+    @Test void aCountIsUndecidedWhereARequestOfItsStepGotNoAnswer() {
+        Case.Body body = c -> c.step("writes", () -> {
+            Together.atOnce(2, _ -> timesOut(c));
+            c.setUp(() -> {});
+            c.check("writes.all-there", 38, is(40));
+        });
+        assertThat(on(1, body).verdict(), is(Verdict.FAIL));
+        assertThat(on(5, body).verdict(), is(Verdict.INCONCLUSIVE));
+    }
+
+    @ParameterizedTest @CsvSource({"503, INCONCLUSIVE", "500, INCONCLUSIVE", "404, FAIL", "200, FAIL"})
+    void aServersErrorCountsAsNoAnswer(int status, Verdict starved) {
+        var reply = new Reply("PUT /k", status, HttpHeaders.of(Map.of(), (_, _) -> true), new byte[0], 1);
+        assertThat(on(5, c -> {
+            c.trail().answered("n1", reply);
+            c.check("writes.all-there", 38, is(40));
+        }).verdict(), is(starved));
+    }
+
+    @Test void requestsOfASetUpOrAnEarlierStepExplainNothing() {
+        Result result = on(5, c -> {
+            c.step("a node is down", () -> timesOut(c));
+            c.step("it is back", () -> {
+                c.settingUp(() -> timesOut(c));
+                c.check("writes.all-there", 38, is(40));
+            });
+        });
+        assertThat(result.verdict(), is(Verdict.FAIL));
+    }
+
+    /** Asks a port that takes connections and never answers. */
+    private static NoAnswer timesOut(Case c) {
+        var silent = c.closeAtEnd(Unchecked.get(() -> new ServerSocket(0, 1, InetAddress.getLoopbackAddress())));
+        try (var http = new Http("n1", "http://127.0.0.1:" + silent.getLocalPort(), Duration.ofMillis(20), c.trail())) {
+            return assertThrows(NoAnswer.class, () -> http.get("/k").send());
+        }
     }
 
     /** Threads that wait for each other alone on a machine are as fast as they can be there. */

@@ -18,6 +18,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
 import kit.Causes;
 import kit.Processors;
 import kit.SetupError;
@@ -50,17 +51,16 @@ final class Clients<C extends AnyClient> implements AutoCloseable {
     /** As {@link #ask(Question, Duration)}, and the log of the case has it: "asked get k on n2 -> absent after 3 ms". */
     <A> A ask(String what, Question<C, A> question, Duration limit) throws NotTaken, IOException {
         long start = System.nanoTime();
-        String came = "";
+        Function<Object, String> told = came -> "asked " + what + " on " + process + " -> " + came + " after "
+            + (System.nanoTime() - start) / 1_000_000 + " ms";
         try {
             A answer = ask(question, limit);
-            came = "" + answer;
+            trail.exchange(told.apply(answer));
             return answer;
         } catch (NotTaken | IOException e) {
-            came = (e instanceof NotTaken ? "not taken: " : "unknown: ") + e.getMessage();
+            if (e instanceof NotTaken) trail.exchange(told.apply("not taken: " + e.getMessage()));
+            else trail.failed(told.apply("unknown: " + e.getMessage()));
             throw e;
-        } finally {
-            long ms = (System.nanoTime() - start) / 1_000_000;
-            trail.exchange("asked " + what + " on " + process + " -> " + came + " after " + ms + " ms");
         }
     }
 

@@ -54,7 +54,7 @@ public abstract class Session<C extends AnyClient> implements AutoCloseable {
         String came;
         try {
             A answer = inTime(question);
-            note(what + " -> " + shown.apply(answer), asked);
+            cluster.c.trail().exchange(ended(what + " -> " + shown.apply(answer), asked));
             return answer;
         } catch (ExecutionException e) {
             if (e.getCause() instanceof UnsupportedOperationException missing) cluster.driverLacks(missing);
@@ -62,7 +62,9 @@ public abstract class Session<C extends AnyClient> implements AutoCloseable {
         } catch (TimeoutException e) {
             came = "unknown: no answer";
         }
-        throw SetupError.ofServer("request.gets-an-answer", note(what + " -> " + came, asked), "");
+        String told = ended(what + " -> " + came, asked);
+        cluster.c.trail().failed(told);
+        throw SetupError.ofServer("request.gets-an-answer", told, "");
     }
 
     protected final <A> A ask(String what, Question<C, A> question) { return ask(what, question, String::valueOf); }
@@ -90,11 +92,9 @@ public abstract class Session<C extends AnyClient> implements AutoCloseable {
         return Clients.within(thread, deadline, () -> question.ask(client));
     }
 
-    private String note(String words, long asked) {
+    private String ended(String words, long asked) {
         last = new Call("" + line, words, asked, cluster.now());
-        String told = words + " after " + (last.answered() - asked) / 1_000_000 + " ms, by " + line;
-        cluster.c.trail().exchange(told);
-        return told;
+        return words + " after " + (last.answered() - asked) / 1_000_000 + " ms, by " + line;
     }
 
     /** The request that ended last, with or without an answer. */
