@@ -35,6 +35,7 @@ class KvPlainText {
 
     private static final int IDLE = 200;
     private static final int HALF_OPEN = 100;
+    private static final int RECORD_HEADER_BYTES = 5;
     private static final String SECRET = "for clients with TLS";
     private final Case c;
     private final KvCluster cluster;
@@ -80,11 +81,19 @@ class KvPlainText {
 
     /** TLS says no by an alert or the end of the connection; a word of explanation in plain text gives nothing away. */
     void bytes() {
-        var beginnings = Map.of("http-1", text("GET /health HTTP/1.1\r\nhost: n\r\n\r\n"), "h2c", text("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n\0\0\0\4\0\0\0\0\0"), "random", c.bytes(300), "zeros", new byte[300]);
+        var beginnings = Map.of("http-1", text("GET /health HTTP/1.1\r\nhost: n\r\n\r\n"), "zeros", new byte[300],
+            "h2c", text("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n\0\0\0\4\0\0\0\0\0"), "random", noRecord());
         for (KvNode node : cluster.nodes())
             for (Api api : Api.values())
                 beginnings.forEach((kind, said) -> c.check(kind + ".is-refused", RawTalk.answerTo(node.address(api), said, cluster.bounds().tlsRefusal()),
                     anyOf(is(RawTalk.CLOSED), startsWith("alert"), startsWith("answer HTTP/1.0 400"))));
+    }
+
+    /** Random bytes may begin like a longer record of TLS or SSL 2, whose rest a server rightly waits for. */
+    private byte[] noRecord() {
+        byte[] bytes = c.bytes(300);
+        for (int i = 0; i < RECORD_HEADER_BYTES; i++) bytes[i] = (byte) ('A' + Math.floorMod(bytes[i], 26));
+        return bytes;
     }
 
     private static byte[] text(String said) { return said.getBytes(StandardCharsets.ISO_8859_1); }
