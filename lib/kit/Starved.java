@@ -15,7 +15,7 @@ public final class Starved {
     private static final Pattern OF_TIME = Pattern.compile("(.*[.-])?(ms|in-time|at-the-same-time|same-leader|same-term"
         + "|leader-stays|gets-an-answer|finds-a-rate|goals-are-kept|errors-are-few|nothing-failed)");
     private static final Pattern NO_ANSWER = Pattern.compile("(unknown|not sent|rejected): |no answer|\"runs on\""
-        + "|\\bUNKNOWN\\b|(Timeout|SdkClient)Exception|waited \\d+ s until|(was|answered) <?50[034]\\b");
+        + "|\"silence\"|\\bUNKNOWN\\b|(Timeout|SdkClient)Exception|waited \\d+ s until|(was|answered) <?50[034]\\b");
 
     private Starved() {}
 

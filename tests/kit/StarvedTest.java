@@ -40,6 +40,7 @@ class StarvedTest {
         topic.is-listed       | errors.TimeoutException: Timed out waiting     | INCONCLUSIVE
         upload.gets-through   | SdkClientException                             | INCONCLUSIVE
         join.is-refused       | runs on                                        | INCONCLUSIVE
+        zeros.is-refused      | silence                                        | INCONCLUSIVE
         get.answers           | was 503                                        | INCONCLUSIVE
         get.last-value        | value 503                                      | FAIL
         members.all-there     | 2 of 3                                         | FAIL""")

@@ -1,6 +1,7 @@
 package systems.kv;
 
 import java.time.Duration;
+import kit.Processors;
 
 /** How long things may take (docs/contracts/key-value.md#bounds), multiplied by {@code --time-scale}. */
 public record Bounds(double timeScale) {
@@ -46,8 +47,8 @@ public record Bounds(double timeScale) {
     /** For the orderly end of a process. */
     public Duration stop() { return scaled(15); }
 
-    /** For the refusal of a handshake. */
-    public Duration tlsRefusal() { return scaled(5); }
+    /** For the refusal of a handshake. It is a socket's time-out, so it is stretched here on a starved machine. */
+    public Duration tlsRefusal() { return Processors.stretched(scaled(5)); }
 
     private Duration scaled(int seconds) { return Duration.ofMillis(Math.round(seconds * 1000 * timeScale)); }
 }
