@@ -14,6 +14,8 @@ import java.net.SocketTimeoutException;
 import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
+import java.time.Duration;
+import kit.Processors;
 import kit.Unchecked;
 import tls.ClientTls;
 
@@ -34,8 +36,9 @@ final class ClientSocket extends Socket {
         channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
     }
 
-    /** @param limitMs for the connection, and for each answer in the handshake of TLS */
-    @Override public void connect(SocketAddress to, int limitMs) throws IOException {
+    /** @param usualMs for the connection, and for each answer in the handshake of TLS; longer on a starved machine */
+    @Override public void connect(SocketAddress to, int usualMs) throws IOException {
+        int limitMs = (int) Processors.stretched(Duration.ofMillis(usualMs)).toMillis();
         try {
             plain.connect(to, limitMs);
         } catch (ConnectException e) {

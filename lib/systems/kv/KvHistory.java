@@ -7,11 +7,11 @@ import history.linear.Judgement;
 import history.linear.Linearizability;
 import history.linear.Recorder;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.stream.Collectors;
 import kit.Digests;
 
 /** All that the clients of one cluster asked of keys, each attempt an operation of its own (docs/linearizability.md). */
@@ -38,11 +38,8 @@ final class KvHistory implements AutoCloseable {
             case Request.Put put -> Map.of(put.key(), new Action.Set(shortened(put.value())));
             case Request.Get get -> Map.of(get.key(), new Action.Get());
             case Request.Delete delete -> Map.of(delete.key(), new Action.Delete());
-            case Request.Batch batch -> {
-                Map<String, Action> all = new HashMap<>();
-                batch.pairs().forEach(p -> all.put(p.key(), new Action.Set(shortened(p.value()))));
-                yield all;
-            }
+            case Request.Batch batch -> batch.pairs().stream().collect(
+                Collectors.toMap(Request.Pair::key, p -> new Action.Set(shortened(p.value())), (_, last) -> last));
             default -> Map.of();
         };
     }
