@@ -30,7 +30,7 @@ public final class Trail implements Listener, AutoCloseable {
     private long writtenChars;
     private volatile Tamper tamper;
     private volatile boolean tampering;
-    /** Whether a request of this step, set-ups aside, got no answer, or an error that may be a time-out in the server. */
+    /** Whether a request of this step, set-ups aside, got no answer, or an error that may be the server's time-out. */
     volatile boolean unanswered;
 
     /** @param clockMs milliseconds since the start of the case */
