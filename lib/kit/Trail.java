@@ -30,7 +30,7 @@ public final class Trail implements Listener, AutoCloseable {
     private long writtenChars;
     private volatile Tamper tamper;
     private volatile boolean tampering;
-    /** Whether a request of this step, set-ups aside, got no answer, or an error that may be the server's time-out. */
+    /** Whether a request of this step, set-ups aside, timed out, here or in the server. A kill's errors are none. */
     volatile boolean unanswered;
 
     /** @param clockMs milliseconds since the start of the case */
@@ -41,14 +41,14 @@ public final class Trail implements Listener, AutoCloseable {
     }
 
     @Override public Reply answered(String client, Reply reply) {
-        if (reply.status() >= 500) unanswered = true;
+        if (reply.status() >= 500 && Starved.TIMED_OUT.matcher(reply.toString()).find()) unanswered = true;
         Reply told = tampering ? tamper.apply(reply) : reply;
         exchange(told.toString());
         return told;
     }
 
     @Override public void failed(String line) {
-        unanswered = true;
+        if (Starved.TIMED_OUT.matcher(line).find()) unanswered = true;
         exchange(line);
     }
 

@@ -1,5 +1,6 @@
 package kit;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.*;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -95,7 +96,7 @@ class StarvedTest {
         assertThat(wrongBefore.reason(), is("999/get.first-value"));
     }
 
-    @Test void aCountIsUndecidedWhereARequestOfItsStepGotNoAnswer() {
+    @Test void aCountIsUndecidedWhereARequestOfItsStepTimedOut() {
         Case.Body body = c -> c.step("writes", () -> {
             Together.atOnce(2, _ -> timesOut(c));
             c.setUp(() -> {});
@@ -105,9 +106,14 @@ class StarvedTest {
         assertThat(on(5, body).verdict(), is(Verdict.INCONCLUSIVE));
     }
 
-    @ParameterizedTest @CsvSource({"503, INCONCLUSIVE", "500, INCONCLUSIVE", "404, FAIL", "200, FAIL"})
-    void aServersErrorCountsAsNoAnswer(int status, Verdict starved) {
-        var reply = new Reply("PUT /k", status, HttpHeaders.of(Map.of(), (_, _) -> true), new byte[0], 1);
+    @ParameterizedTest @CsvSource(textBlock = """
+        504, gateway,         INCONCLUSIVE
+        500, write timed out, INCONCLUSIVE
+        500, ask the leader,  FAIL
+        200, timeout=5,       FAIL""")
+    void aTimeOutInTheServerCountsToo(int status, String said, Verdict starved) {
+        var headers = HttpHeaders.of(Map.of("content-type", List.of("text/plain")), (_, _) -> true);
+        var reply = new Reply("PUT /k", status, headers, said.getBytes(UTF_8), 1);
         assertThat(on(5, c -> {
             c.trail().answered("n1", reply);
             c.check("writes.all-there", 38, is(40));

@@ -58,8 +58,7 @@ final class Clients<C extends AnyClient> implements AutoCloseable {
             trail.exchange(told.apply(answer));
             return answer;
         } catch (NotTaken | IOException e) {
-            if (e instanceof NotTaken) trail.exchange(told.apply("not taken: " + e.getMessage()));
-            else trail.failed(told.apply("unknown: " + e.getMessage()));
+            trail.failed(told.apply((e instanceof NotTaken ? "not taken: " : "unknown: ") + e.getMessage()));
             throw e;
         }
     }

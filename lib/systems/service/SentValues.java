@@ -54,7 +54,7 @@ public final class SentValues {
             c.trail().exchange(told);
         } catch (Exception e) {
             note(value, new Sent(client, number, asked + Causes.told(e), false));
-            c.trail().failed(asked + Causes.told(e));
+            c.trail().exchange(asked + Causes.told(e));
             throw e;
         }
     }

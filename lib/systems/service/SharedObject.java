@@ -40,7 +40,7 @@ public final class SharedObject<S, A, R> {
             boolean never = isNeverSent(e);
             if (never) call.failed();
             else call.unknown();
-            c.trail().failed(what + (never ? "not sent: " : "unknown: ") + Causes.told(e));
+            c.trail().exchange(what + (never ? "not sent: " : "unknown: ") + Causes.told(e));
             throw e;
         }
     }

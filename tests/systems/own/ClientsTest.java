@@ -36,8 +36,12 @@ class ClientsTest {
         }).verdict();
     }
 
-    @Test void oneWithoutAnAnswerLeavesItUndecided() {
+    @Test void oneThatTimedOutLeavesItUndecided() {
         assertThat(ofACountAfter(new IOException("read timed out")), is(Verdict.INCONCLUSIVE));
+    }
+
+    @Test void oneThatAKillEndedDoesNot() {
+        assertThat(ofACountAfter(new IOException("Connection reset")), is(Verdict.FAIL));
     }
 
     @Test void oneThatAFollowerSentOnDoesNot() {
