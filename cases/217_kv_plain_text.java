@@ -35,7 +35,6 @@ class KvPlainText {
 
     private static final int IDLE = 200;
     private static final int HALF_OPEN = 100;
-    private static final int RECORD_HEADER_BYTES = 5;
     private static final String SECRET = "for clients with TLS";
     private final Case c;
     private final KvCluster cluster;
@@ -92,7 +91,7 @@ class KvPlainText {
     /** Random bytes may begin like a longer record of TLS or SSL 2, whose rest a server rightly waits for. */
     private byte[] noRecord() {
         byte[] bytes = c.bytes(300);
-        for (int i = 0; i < RECORD_HEADER_BYTES; i++) bytes[i] = (byte) ('A' + Math.floorMod(bytes[i], 26));
+        for (int i = 0; i < RawTalk.RECORD_HEADER_BYTES; i++) bytes[i] = (byte) ('A' + Math.floorMod(bytes[i], 26));
         return bytes;
     }
 

@@ -7,6 +7,6 @@ public interface Listener {
     /** @param client name of the client, such as {@code n1}; @return what the caller gets */
     default Reply answered(String client, Reply reply) { return reply; }
 
-    /** @param line what was asked, and why no whole answer came */
+    /** @param line what was asked, an arrow, and why no whole answer came: {@code GET /k -> no answer: reset} */
     default void failed(String line) {}
 }

@@ -222,7 +222,7 @@ final class CaseRun {
         host.ifPresent(h -> h.stepBegins(header.name(), title));
         Verdict verdict = Verdict.ERROR;
         trail.judging(true);
-        trail.unanswered = false;
+        trail.timedOut = false;
         try {
             work.run();
             verdict = recorder.failed() == failedBefore ? Verdict.PASS : Verdict.FAIL;
@@ -260,7 +260,7 @@ final class CaseRun {
         List<String> asked = picture.isEmpty() ? trail.recent() : List.of(); // what is drawn has many exchanges behind it, and the last ones explain nothing
         var failure = new Failure(currentStep, asked, Secrets.mask(expected), Secrets.mask(got), picture.isEmpty() ? null : workspace.keepPicture(Secrets.mask(picture)),
             elapsedMs(), log.isEmpty() ? null : log.stream().map(Secrets::mask).toList());
-        boolean explained = picture.isEmpty() && isExplained(id, got, claim == Claim.IN_TIME || trail.unanswered);
+        boolean explained = picture.isEmpty() && isExplained(id, got, claim == Claim.IN_TIME || trail.timedOut);
         String full = recorder.record(id, failure, elapsedMs(), explained ? Claim.UNDECIDED : claim);
         host.ifPresent(h -> h.checked(full, Optional.of(failure)));
         trail.note((explained ? "UNDECIDED " : "FAILED ") + full + ": expected " + expected + ", but " + got);
@@ -278,12 +278,12 @@ final class CaseRun {
         long from = elapsedMs();
         long before = setUpMs;
         boolean inStep = trail.judging(false);
-        boolean unanswered = trail.unanswered;
+        boolean timedOut = trail.timedOut;
         try {
             return work.get();
         } finally {
             trail.judging(inStep);
-            trail.unanswered = unanswered;
+            trail.timedOut = timedOut;
             setUpMs = before + elapsedMs() - from;
         }
     }

@@ -16,7 +16,9 @@ public final class Starved {
         + "|leader-stays|gets-an-answer|finds-a-rate|goals-are-kept|errors-are-few|nothing-failed)");
     private static final Pattern NO_ANSWER = Pattern.compile("(unknown|not sent|rejected): |no answer|\"runs on\""
         + "|\"silence\"|\\bUNKNOWN\\b|(Timeout|SdkClient)Exception|waited \\d+ s until|(was|answered) <?50[034]\\b");
-    static final Pattern TIMED_OUT = Pattern.compile("(?i)within \\d+ ms|no answer after|timed? ?out|deadline|-> 504");
+    /** In the line of an exchange. Only what came counts, after the arrow: a key may be named "deadline". */
+    static final Pattern TIMED_OUT = Pattern.compile(
+        "(?is) -> (504|.*(within \\d+ ms|no answer after|timed? ?out|deadline))");
 
     private Starved() {}
 

@@ -31,7 +31,7 @@ public final class Trail implements Listener, AutoCloseable {
     private volatile Tamper tamper;
     private volatile boolean tampering;
     /** Whether a request of this step, set-ups aside, timed out, here or in the server. A kill's errors are none. */
-    volatile boolean unanswered;
+    volatile boolean timedOut;
 
     /** @param clockMs milliseconds since the start of the case */
     Trail(Path file, LongSupplier clockMs) {
@@ -41,14 +41,14 @@ public final class Trail implements Listener, AutoCloseable {
     }
 
     @Override public Reply answered(String client, Reply reply) {
-        if (reply.status() >= 500 && Starved.TIMED_OUT.matcher(reply.toString()).find()) unanswered = true;
         Reply told = tampering ? tamper.apply(reply) : reply;
-        exchange(told.toString());
+        if (reply.status() >= 500) failed(told.toString());
+        else exchange(told.toString());
         return told;
     }
 
     @Override public void failed(String line) {
-        if (Starved.TIMED_OUT.matcher(line).find()) unanswered = true;
+        if (Starved.TIMED_OUT.matcher(line).find()) timedOut = true;
         exchange(line);
     }
 
@@ -77,11 +77,7 @@ public final class Trail implements Listener, AutoCloseable {
         out.println(LocalTime.now().format(CLOCK) + " " + (writtenChars > LIMIT_CHARS ? "(the log ends here: it reached its limit of 8 MiB)" : Secrets.mask(line)));
     }
 
-    /**
-     * Notes that a server process is in this state from now on. Returns whether it was not known yet.
-     *
-     * @param how what made it so, such as "exit code 137"
-     */
+    /** Notes a server process's state from now on; true if it is new. @param how it came, such as "exit code 137" */
     public boolean nodeIs(String id, long pid, NodeState state, String how) { return nodes.is(id, pid, state, how); }
 
     List<NodeResult> nodes() { return nodes.results(); }

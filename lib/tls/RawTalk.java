@@ -19,8 +19,8 @@ public final class RawTalk implements AutoCloseable {
     public static final String CLOSED = "closed";
     /** A server that says nothing, and leaves the connection open. */
     public static final String SILENCE = "silence";
+    public static final int RECORD_HEADER_BYTES = 5;
     private static final int CONNECT_LIMIT_MS = 5000;
-    private static final int RECORD_HEADER_BYTES = 5;
     private static final int ALERT = 21;
     private static final int HANDSHAKE = 22;
     private static final int SHOWN_BYTES = 60;

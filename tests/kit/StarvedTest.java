@@ -113,7 +113,7 @@ class StarvedTest {
         200, timeout=5,       FAIL""")
     void aTimeOutInTheServerCountsToo(int status, String said, Verdict starved) {
         var headers = HttpHeaders.of(Map.of("content-type", List.of("text/plain")), (_, _) -> true);
-        var reply = new Reply("PUT /k", status, headers, said.getBytes(UTF_8), 1);
+        var reply = new Reply("PUT /deadline", status, headers, said.getBytes(UTF_8), 1);
         assertThat(on(5, c -> {
             c.trail().answered("n1", reply);
             c.check("writes.all-there", 38, is(40));

@@ -103,7 +103,7 @@ public final class S3Sdk implements AutoCloseable {
         try {
             return new SdkAnswer<>(call.apply(client), null, exchanges.take());
         } catch (SdkException e) {
-            if (!(e instanceof SdkServiceException)) listener.failed("the SDK on " + name + " gives up: " + e.getMessage());
+            if (!(e instanceof SdkServiceException)) listener.failed("the SDK on " + name + " -> " + e.getMessage());
             return new SdkAnswer<>(null, e, exchanges.take());
         }
     }

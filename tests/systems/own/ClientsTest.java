@@ -17,9 +17,10 @@ import kit.Verdict;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the requests of a driver mean for a check that fails after them on a starved machine. */
+/** A driver's request that timed out leaves a starved check undecided; other failed requests do not. */
 class ClientsTest {
     private static final double STARVED = 5;
+    private static final Duration LIMIT = Duration.ofSeconds(10);
     @TempDir private Path temp;
 
     private static final class Idle implements AnyClient {
@@ -31,7 +32,7 @@ class ClientsTest {
             var node = c.closeAtEnd(new Node(c, "n1", List.of(), List.of("sleep", "60"), Map.of()));
             node.start();
             var clients = c.closeAtEnd(new Clients<>(c.trail(), Idle::new, node));
-            assertThrows(answer.getClass(), () -> clients.ask("set k", _ -> { throw answer; }, Duration.ofSeconds(10)));
+            assertThrows(answer.getClass(), () -> clients.ask("set deadline", _ -> { throw answer; }, LIMIT));
             c.check("writes.all-there", 0, is(1));
         }).verdict();
     }
