@@ -10,7 +10,7 @@
 //TIMEOUT 300
 //MEMORY_MIB 900
 
-import static kit.Processors.stretchedAtMost;
+import static kit.Processors.unstretched;
 import static org.hamcrest.Matchers.*;
 import static systems.kv.Answer.ACKED;
 import static systems.kv.Answer.value;
@@ -45,8 +45,8 @@ class KvOrderlyRestart {
     }
 
     private void stop(KvNode node) {
-        c.check("stop.ends-in-time-ms", node.stop().toMillis(),
-            lessThanOrEqualTo(stretchedAtMost(node.stopLimit()).toMillis()));
+        c.check("stop.ends-in-time-ms", unstretched(node.stop()).toMillis(),
+            lessThanOrEqualTo(node.stopLimit().toMillis()));
     }
 
     private void kept(String when) {

@@ -39,6 +39,14 @@ public final class Processors {
     /** The longest that {@link #stretched} made of this limit within the last two minutes. */
     public static Duration stretchedAtMost(Duration limit) { return times(limit, worst()); }
 
+    /** How long what has just ended would have taken on a quiet machine: a slow second excuses only itself. */
+    public static synchronized Duration unstretched(Duration took) { return unstretched(took, PERIODS); }
+
+    static Duration unstretched(Duration took, Deque<Double> periods) {
+        return times(took, periods.reversed().stream().limit(took.toSeconds() + 1)
+            .mapToDouble(slowdown -> 1 / Math.min(slowdown, Patience.MOST)).average().orElse(1));
+    }
+
     private static Duration times(Duration limit, double slowdown) {
         return Duration.ofNanos((long) (limit.toNanos() * Math.min(slowdown, Patience.MOST)));
     }

@@ -13,8 +13,10 @@ import java.net.ServerSocket;
 import java.net.http.HttpHeaders;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import kit.ProcessorTime.Spent;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -147,5 +149,16 @@ class StarvedTest {
         assertThat("a short wait", Processors.slowdown(new Spent(0.01, 0.05), 1, 2), is(1.0));
         assertThat("a burst of its own", Processors.slowdown(new Spent(0.4, 1.6), 1, 0.4), is(1.0));
         assertThat("idle", Processors.slowdown(new Spent(0.001, 0.1), 1, 2), is(1.0));
+    }
+
+    @ParameterizedTest @CsvSource(delimiter = '|', textBlock = """
+        1 1 1 1     | 3000
+        8 8 1 1 1 1 | 3000
+        1 4 1 1     | 2437
+        4 4 4 4     | 750
+        40 40       | 375""")
+    void aSlowSecondExcusesOnlyItself(String slowdowns, long quietMs) {
+        var periods = new ArrayDeque<>(Stream.of(slowdowns.split(" ")).map(Double::valueOf).toList());
+        assertThat(Processors.unstretched(Duration.ofSeconds(3), periods).toMillis(), is(quietMs));
     }
 }

@@ -2,6 +2,7 @@ package runner;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
@@ -10,6 +11,7 @@ import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import kit.Leftovers;
+import kit.Patience;
 import kit.Repository;
 import kit.Result;
 import kit.Starved;
@@ -125,7 +127,8 @@ final class TrialLanes {
 
         private Trial.Outcome run(Trial trial, Wire.Order order, Path caseFolder) {
             try {
-                Wire.Report report = worker.run(order, (limitSeconds(trial) + GRACE_SECONDS) * 1000L, step -> {});
+                Duration limit = Patience.longest(Duration.ofSeconds(limitSeconds(trial))); // the case heeds its own
+                Wire.Report report = worker.run(order, limit.plusSeconds(GRACE_SECONDS).toMillis(), step -> {});
                 if (report.spent()) close();
                 if (report.kind() != Wire.Report.Kind.ENDED) return new Trial.Outcome(trial, Verdict.ERROR, List.of(), List.of(), List.of(), report.text());
                 return Trial.Outcome.of(trial, Result.read(caseFolder.resolve("result.json")));
