@@ -1,7 +1,6 @@
 package load;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -13,6 +12,7 @@ import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import kit.Json;
 import kit.Unchecked;
 import org.HdrHistogram.Histogram;
 
@@ -21,7 +21,6 @@ import org.HdrHistogram.Histogram;
  * {@code load-NAME-OPERATION.hgrm} for each kind of request, as the plotters of HdrHistogram read it, in milliseconds.
  */
 public final class LoadFiles {
-    private static final ObjectMapper JSON = new ObjectMapper();
     /** What is told of each histogram. */
     static final List<Double> PERCENTILES = List.of(50.0, 90.0, 95.0, 99.0, 99.9, 100.0);
 
@@ -30,7 +29,7 @@ public final class LoadFiles {
     static void write(LoadResult result, Path folder) {
         Unchecked.run(() -> {
             Files.createDirectories(folder);
-            JSON.writerWithDefaultPrettyPrinter().writeValue(folder.resolve("load-" + result.name() + ".json").toFile(), tree(result));
+            Json.MAPPER.writerWithDefaultPrettyPrinter().writeValue(folder.resolve("load-" + result.name() + ".json").toFile(), tree(result));
             for (Map.Entry<String, Latencies> operation : result.whole().operations().entrySet())
                 try (var out = new PrintStream(folder.resolve("load-" + result.name() + "-" + operation.getKey() + ".hgrm").toFile(), StandardCharsets.UTF_8)) {
                     operation.getValue().corrected().outputPercentileDistribution(out, 1e6);
@@ -40,7 +39,7 @@ public final class LoadFiles {
 
     /** The whole of a result, as {@code load-NAME.json} has it. */
     public static ObjectNode tree(LoadResult result) {
-        ObjectNode tree = JSON.createObjectNode().put("name", result.name()).put("schedule", result.schedule().toString()).put("seconds", result.schedule().lastingNanos() / 1e9)
+        ObjectNode tree = Json.MAPPER.createObjectNode().put("name", result.name()).put("schedule", result.schedule().toString()).put("seconds", result.schedule().lastingNanos() / 1e9)
             .put("plan", result.planHash()).put("rightPerSecond", result.rightPerSecond());
         result.faults().forEach(tree.putArray("invalid")::add);
         generator(tree.putObject("generator"), result.generator());
@@ -78,7 +77,7 @@ public final class LoadFiles {
     }
 
     /** Null where there was none. */
-    private static JsonNode ms(Histogram h, double ms) { return h.getTotalCount() == 0 ? JSON.nullNode() : JSON.getNodeFactory().numberNode(ms); }
+    private static JsonNode ms(Histogram h, double ms) { return h.getTotalCount() == 0 ? Json.MAPPER.nullNode() : Json.MAPPER.getNodeFactory().numberNode(ms); }
 
     /** "p99.9", "max". */
     static String label(double percentile) { return percentile == 100 ? "max" : "p" + (percentile == Math.rint(percentile) ? "" + (long) percentile : "" + percentile); }
@@ -108,7 +107,7 @@ public final class LoadFiles {
 
     /** A result as it was written. */
     public static JsonNode read(Path file) {
-        return Unchecked.orThrow(() -> JSON.readTree(file.toFile()),
+        return Unchecked.orThrow(() -> Json.MAPPER.readTree(file.toFile()),
             e -> new UncheckedIOException("cannot read " + file, (IOException) e));
     }
 }

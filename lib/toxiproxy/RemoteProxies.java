@@ -1,7 +1,6 @@
 package toxiproxy;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import eu.rekawek.toxiproxy.Proxy;
 import eu.rekawek.toxiproxy.ToxiproxyClient;
 import eu.rekawek.toxiproxy.model.ToxicList;
@@ -14,11 +13,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import kit.Json;
 import kit.Unchecked;
 
 /** The proxies of a Toxiproxy, asked by toxiproxy-java, or by HTTP where that client would need a request for each. */
 final class RemoteProxies implements ProxyCommands {
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final Duration REQUEST_LIMIT = Duration.ofSeconds(5);
     private final ToxiproxyClient client;
     private final Http http;
@@ -30,7 +29,7 @@ final class RemoteProxies implements ProxyCommands {
     }
 
     @Override public void populate(List<ProxySpec> wanted) {
-        var array = JSON.createArrayNode();
+        var array = Json.MAPPER.createArrayNode();
         for (ProxySpec p : wanted)
             array.addObject().put("name", p.name()).put("listen", p.listen()).put("upstream", p.upstream())
                 .put("enabled", p.enabled());
@@ -42,7 +41,8 @@ final class RemoteProxies implements ProxyCommands {
         Map<String, ProxySpec> found = new LinkedHashMap<>();
         for (JsonNode p : good(http.get("/proxies")).json()) {
             Map<String, ToxicSpec> toxics = new LinkedHashMap<>();
-            p.path("toxics").forEach(t -> toxics.put(t.path("name").asText(), JSON.convertValue(t, ToxicSpec.class)));
+            for (JsonNode toxic : p.path("toxics"))
+                toxics.put(toxic.path("name").asText(), Json.MAPPER.convertValue(toxic, ToxicSpec.class));
             String name = p.path("name").asText();
             String upstream = p.path("upstream").asText();
             boolean enabled = p.path("enabled").asBoolean();

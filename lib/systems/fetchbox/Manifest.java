@@ -3,7 +3,6 @@ package systems.fetchbox;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -12,11 +11,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.zip.GZIPOutputStream;
+import kit.Json;
 import kit.Unchecked;
 
 /** A manifest in the making (docs/contracts/pipeline.md#manifest). */
 public final class Manifest {
-    private final ObjectNode json = new ObjectMapper().createObjectNode().put("manifest_version", "v1");
+    private final ObjectNode json = Json.MAPPER.createObjectNode().put("manifest_version", "v1");
 
     private Manifest() {
         json.putObject("metadata").put("made_by", "casebook");

@@ -1,7 +1,6 @@
 package systems.rimio;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import http.Http;
 import http.Percent;
@@ -9,20 +8,10 @@ import http.Reply;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import kit.Json;
 
 /** The node-to-node API of one node (docs/contracts/object-store.md#routes-between-nodes): what this replica itself holds. */
-public final class InternalApi {
-    private static final ObjectMapper JSON = new ObjectMapper();
-    private final Http http;
-    private final Profile profile;
-    private final String prefix;
-
-    InternalApi(Http http, Profile profile, String prefix) {
-        this.http = http;
-        this.profile = profile;
-        this.prefix = prefix;
-    }
-
+public record InternalApi(Http http, Profile profile, String prefix) {
     /** The head of a path on this replica; 404 with {@code found:false} where it has none. Creates the slot on disk. */
     public Reply head(int slot, String path) { return http.get(slot(slot) + "/heads?path=" + Percent.query(path)).send(); }
 
@@ -46,10 +35,10 @@ public final class InternalApi {
     /** The prefixes that {@link #slotlets} lists. */
     public List<String> slotletPrefixes(int slot, int prefixLength) { return slotlets(slot, prefixLength).json().path("slotlets").findValuesAsText("prefix"); }
 
-    public Reply healHeads(int slot, Collection<String> prefixes) { return json("POST", slot(slot) + "/heal/heads", JSON.valueToTree(Map.of("prefixes", prefixes))); }
+    public Reply healHeads(int slot, Collection<String> prefixes) { return json("POST", slot(slot) + "/heal/heads", Json.MAPPER.valueToTree(Map.of("prefixes", prefixes))); }
 
     public Reply repair(int slot, String sourceNodeId, Collection<String> paths, boolean dryRun) {
-        return json("POST", slot(slot) + "/heal/repair", JSON.valueToTree(Map.of("source_node_id", sourceNodeId, "blob_paths", paths, "dry_run", dryRun)));
+        return json("POST", slot(slot) + "/heal/repair", Json.MAPPER.valueToTree(Map.of("source_node_id", sourceNodeId, "blob_paths", paths, "dry_run", dryRun)));
     }
 
     /** A request to a route below the prefix, sent as it is given: for those that a server must refuse, and for forms that no word here uses. */
@@ -60,7 +49,7 @@ public final class InternalApi {
     public Reply embedSeeds() { return http.get(prefix + "/cluster/embed-seeds").send(); }
 
     /** A fresh JSON object to build a head from. */
-    public static ObjectNode object() { return JSON.createObjectNode(); }
+    public static ObjectNode object() { return Json.MAPPER.createObjectNode(); }
 
     private Reply json(String method, String path, JsonNode body) {
         return http.request(method, path).json(body).send();

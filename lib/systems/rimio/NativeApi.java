@@ -5,17 +5,7 @@ import http.Percent;
 import http.Reply;
 
 /** The native API of one node (docs/contracts/object-store.md#native-api). Paths are given plain and sent percent-encoded. */
-public final class NativeApi {
-    private final Http http;
-    private final Profile profile;
-    private final String prefix;
-
-    NativeApi(Http http, Profile profile, String prefix) {
-        this.http = http;
-        this.profile = profile;
-        this.prefix = prefix;
-    }
-
+public record NativeApi(Http http, Profile profile, String prefix) {
     public Reply put(String path, byte[] body) { return http.put(blob(path), body).send(); }
 
     /** A PUT that may be repeated: the write id names this one write. */

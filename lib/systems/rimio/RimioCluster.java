@@ -6,7 +6,6 @@ import cluster.Cluster;
 import cluster.Wait;
 import cluster.Wait.Seen;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import http.Reply;
 import java.time.Duration;
@@ -19,6 +18,7 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import kit.Case;
+import kit.Json;
 import kit.Names;
 import kit.Patience;
 import kit.SetupError;
@@ -134,7 +134,7 @@ public final class RimioCluster extends JudgedCluster implements Breakable {
     /** The cluster state that the registry keeps for a namespace; a missing node when there is none. */
     public JsonNode persistedBootstrap(String namespace) {
         byte[] state = redis.get(bootstrapKey(namespace));
-        return state == null ? MissingNode.getInstance() : Unchecked.get(() -> new ObjectMapper().readTree(state));
+        return state == null ? MissingNode.getInstance() : Unchecked.get(() -> Json.MAPPER.readTree(state));
     }
 
     /** Watches the cluster state of a namespace as the registry keeps it. */

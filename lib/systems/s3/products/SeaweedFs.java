@@ -1,7 +1,6 @@
 package systems.s3.products;
 
 import cluster.Program;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -9,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import kit.ChildProcess;
+import kit.Json;
 
 /** SeaweedFS: master, volume server, filer and gateway in one process, beside which there may be more volume servers. */
 public final class SeaweedFs implements S3Cluster {
@@ -23,7 +23,7 @@ public final class SeaweedFs implements S3Cluster {
     @Override public List<String> arguments(S3Place place) throws IOException {
         Path users = place.folder().resolve("s3.json");
         var keys = List.of(Map.of("accessKey", place.accessKeyId(), "secretKey", place.secretAccessKey()));
-        new ObjectMapper().writeValue(users.toFile(), Map.of("identities", List.of(Map.of("name", "casebook", "credentials", keys, "actions", List.of("Admin", "Read", "List", "Tagging", "Write")))));
+        Json.MAPPER.writeValue(users.toFile(), Map.of("identities", List.of(Map.of("name", "casebook", "credentials", keys, "actions", List.of("Admin", "Read", "List", "Tagging", "Write")))));
         Path data = Files.createDirectories(place.folder().resolve("data"));
         return List.of("-logtostderr=true", "server", "-dir=" + data, "-ip=127.0.0.1", "-ip.bind=127.0.0.1", "-master.volumeSizeLimitMB=64", "-master.defaultReplication=" + (place.copies() ? "001" : "000"), "-volume.max=0",
             "-s3", "-s3.config=" + users, "-s3.domainName=" + domain(), "-s3.iam=false", "-s3.port=" + place.port(0), "-s3.port.grpc=" + place.port(1), "-filer", "-filer.port=" + place.port(2),
