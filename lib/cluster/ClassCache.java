@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import kit.Case;
 import kit.ChildProcess;
 import kit.Leftovers;
 
@@ -34,18 +35,20 @@ public record ClassCache(Path file) {
     /**
      * Called before each use of a server: returns the options by which it lists its classes, until the archive is made.
      * So a user who runs a case or two, or keeps editing the server, does not wait for it. There is one attempt.
+     * Classes are verified when they are archived, and not before: that took a fifth of a start of Kafka.
      *
      * @param usesBefore after so many uses the archive costs no more than it would have spared
      */
-    List<String> use(List<String> command, int usesBefore, Runnable announce) throws IOException {
+    List<String> use(List<String> command, int usesBefore) throws IOException {
         Path log = file.resolveSibling("archive.log");
-        try (var _ = FileGuard.hold(file.resolveSibling("archive.lock"), LIMIT.multipliedBy(2))) {
+        try (var _ = FileGuard.hold(file.resolveSibling("archive.lock"), LIMIT.multipliedBy(2), "makes a cache")) {
             if (Files.exists(log)) return List.of();
             long uses = Files.size(Files.writeString(file.resolveSibling("uses"), ".", CREATE, APPEND));
             Optional<Path> list = longestList().filter(ClassCache::isComplete);
             if (uses <= usesBefore || list.isEmpty())
-                return List.of("-XX:DumpLoadedClassList=" + file.resolveSibling("%p" + LIST));
-            announce.run();
+                return List.of("-XX:DumpLoadedClassList=" + file.resolveSibling("%p" + LIST),
+                    "-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote");
+            Case.prepares("making the class cache of " + command.getLast());
             Path fresh = Path.of(file + ".fresh");
             List<String> line = new ArrayList<>(command);
             line.addAll(1, List.of("-Xshare:dump", "-XX:+AOTClassLinking", "-XX:SharedClassListFile=" + list.get(),

@@ -7,6 +7,7 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import kit.Case;
 import kit.Patience;
 import kit.SetupError;
 import kit.Unchecked;
@@ -19,16 +20,19 @@ import kit.Unchecked;
 public final class FileGuard implements AutoCloseable {
     /** A file lock is no lock between threads. */
     private static final Map<Path, FileGuard> HOLDERS = new ConcurrentHashMap<>();
+    private static final Duration UNTOLD = Duration.ofSeconds(3);
     private final Path file;
     private FileChannel channel;
 
     private FileGuard(Path file) { this.file = file.toAbsolutePath().normalize(); }
 
-    /** @param limit after which a {@link SetupError} names the file whose holder does not end */
-    public static FileGuard hold(Path file, Duration limit) throws IOException {
+    /** @param limit after which a {@link SetupError} names the file; @param work that its holder does, to tell */
+    public static FileGuard hold(Path file, Duration limit, String work) throws IOException {
         var guard = new FileGuard(file);
         try {
-            if (Patience.lastWhile(held -> !held, limit, () -> Unchecked.get(guard::tryLock))) return guard;
+            if (guard.locksWithin(UNTOLD)) return guard;
+            Case.prepares("waiting while another case " + work);
+            if (guard.locksWithin(limit)) return guard;
             throw new SetupError(file + " is still held by another run after " + limit.toSeconds() + " s");
         } catch (RuntimeException e) {
             guard.close();
@@ -36,10 +40,12 @@ public final class FileGuard implements AutoCloseable {
         }
     }
 
-    private boolean tryLock() throws IOException {
+    private boolean locksWithin(Duration time) { return Patience.lastWhile(held -> !held, time, this::tryLock); }
+
+    private boolean tryLock() {
         if (HOLDERS.putIfAbsent(file, this) == null)
-            channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-        return channel != null && channel.tryLock() != null;
+            channel = Unchecked.get(() -> FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE));
+        return channel != null && Unchecked.get(channel::tryLock) != null;
     }
 
     @Override public void close() throws IOException {

@@ -17,9 +17,10 @@ public final class KeptFolder {
     /** Returns the folder, made now if it was not there. @param making is given a path where nothing is yet */
     public static Path of(Path folder, FailableConsumer<Path, IOException> making) throws IOException {
         if (Files.exists(folder)) return folder;
-        try (var guard = FileGuard.hold(folder.resolveSibling(folder.getFileName() + ".lock"), LIMIT)) {
+        String name = folder.getFileName().toString();
+        try (var _ = FileGuard.hold(folder.resolveSibling(name + ".lock"), LIMIT, "makes " + name)) {
             if (Files.exists(folder)) return folder; // by a run beside this one
-            Path fresh = folder.resolveSibling(folder.getFileName() + ".part");
+            Path fresh = folder.resolveSibling(name + ".part");
             Leftovers.deleteTree(fresh);
             making.accept(fresh);
             return Files.move(fresh, folder, StandardCopyOption.ATOMIC_MOVE);

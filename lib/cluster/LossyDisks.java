@@ -54,7 +54,7 @@ public final class LossyDisks implements AutoCloseable {
         List<Path> folders = names.stream().map(c.workspace()::newDataFolder).toList();
         folders.forEach(Lifeline.get()::mounted);
         Path log = c.workspace().file("nodes").resolve(kept.getFileName() + ".log");
-        List<String> line = new ArrayList<>(Script.of(c.repository().root().resolve("servers/lossydisk.java"), c.repository()).command());
+        List<String> line = new ArrayList<>(Script.of("servers/lossydisk.java", c.repository(), Map.of()).command());
         line.add(kept.toString());
         folders.forEach(folder -> line.add(folder.toString()));
         return Unchecked.get("cannot start the FUSE disk", () -> {

@@ -4,6 +4,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import kit.ChildProcess;
 import kit.Options;
 import kit.Repository;
@@ -18,7 +19,7 @@ public record Program(List<String> words) {
         if (!Files.exists(path) && options.buildIfMissing()) build(path);
         if (!Files.exists(path)) throw new SetupError("--binary " + file + ": no such file" + (options.buildIfMissing() ? "" : " (--build-if-missing builds TREE/target/release/NAME with cargo)"));
         if (Files.isDirectory(path)) throw new SetupError("--binary " + file + " is a folder");
-        if (path.toString().endsWith(".java")) return new Program(Script.of(path, repository).command());
+        if (path.toString().endsWith(".java")) return new Program(Script.of("" + path, repository, Map.of()).command());
         if (!Files.isExecutable(path)) throw new SetupError("--binary " + file + " is not executable");
         return new Program(List.of(path.toString()));
     }

@@ -1,6 +1,6 @@
 package cluster;
 
-import java.io.File;
+import compile.Jbang;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import kit.Case;
 import kit.Digests;
 import kit.Json;
 import kit.Leftovers;
@@ -20,26 +19,24 @@ import kit.Unchecked;
  * A server that is a JBang script, started without JBang: built once per change, its {@code java} command line
  * remembered below {@code .cache/scripts/}, and a {@link ClassCache} kept beside it.
  */
-public record Script(String name, List<String> words, ClassCache cache) {
+public record Script(List<String> words, ClassCache cache) {
     /** Most newcomers run a case or two, and making a class cache costs as much as the starts of these clusters. */
     public static final int A_FEW_USES = 2;
     private static final Duration HOLD_LIMIT = Duration.ofMinutes(30); // others may build several in a row
 
-    public static Script of(Path file, Repository repository) { return of(file, repository, Map.of()); }
-
-    /** @param properties that its {@code //DEPS} name, such as a version */
-    public static Script of(Path file, Repository repository, Map<String, String> properties) {
-        Path scripts = repository.cache().resolve("scripts");
-        Path folder = scripts.resolve(file.getFileName() + "-" + fingerprint(file, properties));
+    /** @param path from the checkout, unless absolute; @param properties that its //DEPS name, such as a version */
+    public static Script of(String path, Repository repository, Map<String, String> properties) {
+        Path file = repository.root().resolve(path);
+        Path folder = repository.cache().resolve("scripts/" + file.getFileName() + "-" + fingerprint(file, properties));
         Path remembered = folder.resolve("command.json");
         return Unchecked.get("cannot prepare " + file.getFileName(), () -> {
-            Files.createDirectories(scripts);
-            try (var guard = FileGuard.hold(scripts.resolve(folder.getFileName() + ".lock"), HOLD_LIMIT)) {
-                if (!Files.exists(remembered) || !usable(read(remembered)))
+            Files.createDirectories(folder);
+            try (var _ = FileGuard.hold(Path.of(folder + ".lock"), HOLD_LIMIT, "builds " + file.getFileName())) {
+                if (!Files.exists(remembered) || !read(remembered).isUsable())
                     Files.write(remembered,
                         Json.indented(new ScriptBuild(file, repository, properties, folder).command()));
             }
-            return new Script(file.toFile().getName(), read(remembered), new ClassCache(folder.resolve("server.jsa")));
+            return read(remembered);
         });
     }
 
@@ -47,9 +44,8 @@ public record Script(String name, List<String> words, ClassCache cache) {
     public List<String> command() { return with(List.of()); }
 
     /** As {@link #command()}, for a server that is used often: it gets a class cache after so many uses. */
-    public List<String> command(Case c, int usesBefore) {
-        Runnable note = () -> c.note("making the class cache of " + name + " (once per change)");
-        return with(Unchecked.get("cannot keep the class cache of " + name, () -> cache.use(words, usesBefore, note)));
+    public List<String> command(int usesBefore) {
+        return with(Unchecked.get("cannot keep " + cache.file(), () -> cache.use(words, usesBefore)));
     }
 
     private List<String> with(List<String> options) {
@@ -57,13 +53,16 @@ public record Script(String name, List<String> words, ClassCache cache) {
             .flatMap(List::stream).toList();
     }
 
-    private static List<String> read(Path remembered) throws IOException {
-        return List.of(Json.MAPPER.readValue(remembered.toFile(), String[].class));
+    private static Script read(Path remembered) throws IOException {
+        List<String> words = List.of(Json.MAPPER.readValue(remembered.toFile(), String[].class));
+        return new Script(words, new ClassCache(remembered.resolveSibling("server.jsa")));
     }
 
-    private static boolean usable(List<String> words) {
-        Stream<String> jars = Stream.of(words.get(words.lastIndexOf("-cp") + 1).split(File.pathSeparator));
-        return Files.exists(Path.of(words.getFirst())) && jars.map(Path::of).allMatch(Files::exists);
+    /** Its own first, then those of its libraries. */
+    public List<Path> jars() { return Jbang.paths(words.get(words.lastIndexOf("-cp") + 1)); }
+
+    private boolean isUsable() {
+        return Files.exists(Path.of(words.getFirst())) && jars().stream().allMatch(Files::exists);
     }
 
     /** Changes with the script, its sources, which may share some with others, what it is given and the JDK. */

@@ -1,15 +1,14 @@
 package cluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import compile.BoundedRun;
 import compile.CompileError;
 import compile.Javac;
+import compile.Jbang;
 import compile.MainClass;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -17,12 +16,11 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.spi.ToolProvider;
 import java.util.stream.Stream;
-import kit.ChildProcess;
+import kit.Case;
 import kit.Json;
 import kit.Leftovers;
 import kit.Repository;
 import kit.SetupError;
-import kit.TextFile;
 
 /**
  * Makes the {@code java} command line of a server that is a JBang script. JBang says what belongs to it; the compiler of this JVM takes the
@@ -31,14 +29,10 @@ import kit.TextFile;
  * @param properties that its {@code //DEPS} name; @param folder for what is built
  */
 record ScriptBuild(Path file, Repository repository, Map<String, String> properties, Path folder) {
-    private static final Duration LIMIT = Duration.ofMinutes(5);
     private static final Set<String> OWN_COMPILE_OPTIONS = Set.of("-g", "-parameters");
 
     List<String> command() throws IOException {
-        Files.createDirectories(folder);
         JsonNode script = tools();
-        Path jar = Path.of(script.path("applicationJar").asText()); // its name changes with the sources
-        if (Files.isRegularFile(jar) && script.hasNonNull("mainClass")) return command(script, jar, script.path("mainClass").asText());
         if (isPlain(script)) return command(script, folder.resolve("server.jar"), compile(script));
         jbang("build"); // only a built script tells its main class
         script = tools();
@@ -62,6 +56,7 @@ record ScriptBuild(Path file, Repository repository, Map<String, String> propert
     private String compile(JsonNode script) throws IOException {
         List<Path> sources = script.path("sources").valueStream()
             .map(source -> Path.of(source.path("backingResource").asText())).toList();
+        Case.prepares("compiling " + file.getFileName());
         Path classes = Files.createDirectories(folder.resolve("classes"));
         try (var javac = new Javac()) {
             javac.compile(sources, libraries(script), classes);
@@ -85,19 +80,9 @@ record ScriptBuild(Path file, Repository repository, Map<String, String> propert
         return words;
     }
 
-    /** One at a time: JBang's cache of libraries is no use to a reader while another JBang writes. */
-    private byte[] jbang(String... verb) throws IOException {
-        List<String> line = new ArrayList<>(List.of(repository.jbang().toString()));
-        line.addAll(List.of(verb));
-        new TreeMap<>(properties).forEach((name, value) -> line.add("-D" + name + "=" + value));
-        line.add(file.toString());
-        Path out = folder.resolve("jbang.out");
-        Path log = folder.resolve("jbang.log");
-        try (var guard = FileGuard.hold(folder.resolveSibling("lock"), LIMIT)) {
-            var jbang = ChildProcess.of(line).directory(repository.root().toFile());
-            if (BoundedRun.of(jbang.redirectOutput(out.toFile()).redirectError(log.toFile()), LIMIT).orElse(-1) == 0)
-                return Files.readAllBytes(out);
-        }
-        throw new SetupError("jbang " + String.join(" ", line.subList(1, line.size())) + " failed:\n" + TextFile.of(log).strip());
+    private String jbang(String... verb) throws IOException {
+        List<String> words = new ArrayList<>(List.of(verb));
+        new TreeMap<>(properties).forEach((name, value) -> words.add("-D" + name + "=" + value));
+        return new Jbang(repository).ask(words, file);
     }
 }

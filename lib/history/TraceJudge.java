@@ -25,7 +25,6 @@ public record TraceJudge(int minWriteReplicas, int replicaCount, Path tlcJar, Du
                 .formatted(minWriteReplicas, replicaCount, limit));
     }
 
-
     /**
      * What TLC says of the trace.
      *

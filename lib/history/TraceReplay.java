@@ -1,5 +1,6 @@
 package history;
 
+import cluster.Script;
 import compile.BoundedRun;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -7,12 +8,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import kit.ChildProcess;
 import kit.Leftovers;
+import kit.Repository;
 import kit.SetupError;
 import kit.TextFile;
-import kit.Unchecked;
-import tlc2.TLC;
 
 /**
  * Has TLC judge whether a trace of answered writes is one that a correct object store could have given
@@ -102,9 +103,9 @@ public final class TraceReplay {
         }
     }
 
-    /** The TLC jar on the class path (de.hhu.stups:tlatools). */
+    /** The TLC jar that servers/tlc.java names, fetched at the first call. */
     public static Path bundledTlc() {
-        return Unchecked.get(() -> Path.of(TLC.class.getProtectionDomain().getCodeSource().getLocation().toURI()));
+        return Script.of("servers/tlc.java", Repository.find(), Map.of()).jars().getLast();
     }
 
     /**

@@ -43,6 +43,8 @@ public final class Case {
 
         default void noted(String text) {}
 
+        default void prepares(String what) { noted(what); }
+
         void ended(Result result);
     }
 
@@ -71,6 +73,12 @@ public final class Case {
 
     /** For the runner: cases report to it in place of the console, and the JVM stays when they end. */
     public static void hostedBy(Host runner) { host = runner; }
+
+    /** Says at once what this JVM waits for that later runs will find ready, such as a download. */
+    public static void prepares(String what) {
+        if (host == null) System.err.println("  · " + what);
+        else host.prepares(what);
+    }
 
     /** A named part of the case, timed and shown while it runs. */
     public void step(String title, Work work) { run.step(title, work); }

@@ -83,7 +83,7 @@ public final class Options {
     List<String> defects = new ArrayList<>();
     @Option(names = "--tamper", paramLabel = "KIND", description = "falsify every answer that a step sees, to see its checks fail: ${COMPLETION-CANDIDATES}", converter = TamperName.class, completionCandidates = TamperName.class)
     Tamper tamper;
-    @Option(names = "--tlc-jar", paramLabel = "FILE", description = "TLC in place of the bundled one (TLA2TOOLS_JAR)")
+    @Option(names = "--tlc-jar", paramLabel = "FILE", description = "a TLC of your own (TLA2TOOLS_JAR)")
     Path tlcJar;
     @Option(names = "--toxiproxy-bin", paramLabel = "FILE", description = "Toxiproxy to start for link faults (TOXIPROXY_BIN); the word embedded chooses the built-in one")
     String toxiproxyBin;

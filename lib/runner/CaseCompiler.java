@@ -1,8 +1,8 @@
 package runner;
 
 import compile.CompileError;
-import compile.ExtraJars;
 import compile.Javac;
+import compile.Jbang;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -30,7 +30,7 @@ import kit.Unchecked;
 final class CaseCompiler {
     private static final int KEPT = 500;
     private final Path cache;
-    private final ExtraJars extraJars;
+    private final Jbang jbang;
     private final String classPath;
     private final Javac javac = new Javac();
 
@@ -40,13 +40,13 @@ final class CaseCompiler {
     CaseCompiler(Repository repository, String classPath) {
         this.classPath = classPath;
         cache = repository.cache().resolve("cases");
-        extraJars = new ExtraJars(repository);
+        jbang = new Jbang(repository);
     }
 
     /** Folders and jars to load the case from, beyond this JVM's own class path. */
     List<Path> compile(Header header) {
         return Unchecked.orThrow(() -> {
-            List<Path> jars = extraJars.of(header.file(), header.deps());
+            List<Path> jars = jbang.extraJars(header.file(), header.deps());
             return Stream.concat(Stream.of(classes(header.file(), jars)), jars.stream()).toList();
         }, e -> new CompileError("cannot compile " + header.file().getFileName() + ": " + e.getMessage()));
     }

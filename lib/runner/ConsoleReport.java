@@ -31,6 +31,8 @@ record ConsoleReport(PrintStream out, Ink ink, StatusLine status, Repository rep
         print(Stream.concat(Stream.of("=== Running " + turn.label() + " ==="), turn.file().header().flatMap(Header::warning).stream()));
     }
 
+    @Override public void casePrepares(Turn t, String what) { print(Stream.of(ink.dim("[" + t.id() + "] " + what))); }
+
     @Override public void attemptFailed(CaseOutcome attempt) {
         print(Stream.of(verdict(attempt) + "; it is run again" + (attempt.wasStarved() ? ", alone" : "")));
     }

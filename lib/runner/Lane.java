@@ -101,7 +101,9 @@ final class Lane {
         long startNanos = System.nanoTime();
         WorkerProcess mine = ready();
         try {
-            Wire.Report report = mine.run(order, limit.toMillis(), step -> run.tell(l -> l.stepBegins(t, step)));
+            Wire.Report report = mine.run(order, limit.toMillis(), said -> run.tell(
+                said.kind() == Wire.Report.Kind.STEP ? l -> l.stepBegins(t, said.text())
+                    : l -> l.casePrepares(t, said.text())));
             if (report.kind() == Wire.Report.Kind.HELD) report = held(t, retry, mine, report.text());
             if (report.spent()) take().end(); // the next case gets a fresh worker
             if (report.kind() == Wire.Report.Kind.BROKEN) return run.unrun(t, retry, Verdict.ERROR, report.text() + tail(log, List.of()));

@@ -10,6 +10,9 @@ public interface RunListener {
 
     default void stepBegins(Turn turn, String step) {}
 
+    /** It waits for what later runs will find ready, such as a download. */
+    default void casePrepares(Turn turn, String what) {}
+
     /** A bad attempt, after which the turn gets another one. */
     default void attemptFailed(CaseOutcome attempt) {}
 

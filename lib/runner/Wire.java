@@ -25,8 +25,11 @@ final class Wire {
 
     /** @param spent for ENDED and BROKEN: the case left threads behind, so no other case should run in this worker */
     record Report(Kind kind, String text, boolean spent) {
-        /** STEP: text is its title. HELD: result.json is written, and text says where the servers are that stay. ENDED: its result.json is written. BROKEN: no result, text says why. BYE: all is cleaned up. */
-        enum Kind { STEP, HELD, ENDED, BROKEN, BYE }
+        /**
+         * STEP: text is its title. PREPARES: text says what. HELD: result.json is written, and text says where the
+         * servers are that stay. ENDED: result.json is written. BROKEN: no result, text says why. BYE: all is gone.
+         */
+        enum Kind { STEP, PREPARES, HELD, ENDED, BROKEN, BYE }
     }
 
     /** Begins with a line break: what was written before it may lack one. */

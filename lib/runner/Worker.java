@@ -137,6 +137,8 @@ public final class Worker implements Case.Host {
 
     @Override public void stepBegins(String caseName, String title) { report(Wire.Report.Kind.STEP, title, false); }
 
+    @Override public void prepares(String what) { report(Wire.Report.Kind.PREPARES, what, false); }
+
     @Override public void holds(Result soFar, List<String> running, Hold hold) {
         this.hold = hold;
         report(Wire.Report.Kind.HELD, Stream.of(soFar.notes(), running).flatMap(List::stream).collect(Collectors.joining("\n")), false);

@@ -73,19 +73,19 @@ final class WorkerProcess {
      *
      * @throws WorkerLost when the worker is gone, or is killed because the limit passed
      */
-    Wire.Report run(Wire.Order order, long limitMs, Consumer<String> steps) throws WorkerLost {
+    Wire.Report run(Wire.Order order, long limitMs, Consumer<Wire.Report> progress) throws WorkerLost {
         step = "";
         orders.println(Json.line(order));
-        return report(limitMs, steps);
+        return report(limitMs, progress);
     }
 
     /** Lets go of the servers of a case that was reported as HELD. Returns its final report. */
     Wire.Report release(long limitMs) throws WorkerLost {
         orders.println(Json.line(Wire.Order.of(Wire.Order.Kind.RELEASE)));
-        return report(limitMs, title -> {});
+        return report(limitMs, progress -> {});
     }
 
-    private Wire.Report report(long limitMs, Consumer<String> steps) throws WorkerLost {
+    private Wire.Report report(long limitMs, Consumer<Wire.Report> progress) throws WorkerLost {
         long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(limitMs);
         while (true) {
             Optional<Wire.Report> report = next(deadline);
@@ -94,9 +94,9 @@ final class WorkerProcess {
                 throw new WorkerLost("gave no result within " + limitMs / 1000 + " s" + where() + ", so its worker was killed");
             }
             if (report.isEmpty()) throw new WorkerLost("its worker ended with exit code " + exitCode() + where());
-            if (report.get().kind() != Wire.Report.Kind.STEP) return report.get();
-            step = report.get().text();
-            steps.accept(step);
+            if (report.get().kind() == Wire.Report.Kind.STEP) step = report.get().text();
+            else if (report.get().kind() != Wire.Report.Kind.PREPARES) return report.get();
+            progress.accept(report.get());
         }
     }
 

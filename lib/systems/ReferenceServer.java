@@ -2,6 +2,7 @@ package systems;
 
 import cluster.Script;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import kit.Case;
 import kit.ChildProcess;
@@ -13,12 +14,12 @@ public final class ReferenceServer {
     private ReferenceServer() {}
 
     private static Script script(Repository repository, String system) {
-        return Script.of(repository.root().resolve("reference/" + system + ".java"), repository);
+        return Script.of("reference/" + system + ".java", repository, Map.of());
     }
 
     /** The words before a node's own arguments. */
     public static List<String> command(Case c, String system) {
-        return script(c.repository(), system).command(c, Script.A_FEW_USES);
+        return script(c.repository(), system).command(Script.A_FEW_USES);
     }
 
     /** The defects that can be planted in it. @param verb begins its command line, if it has one */

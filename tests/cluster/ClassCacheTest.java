@@ -25,13 +25,13 @@ class ClassCacheTest {
 
     @Test void theArchiveWaitsForEnoughUsesAndACompleteList() throws IOException {
         var cache = new ClassCache(folder.resolve("server.jsa"));
-        for (int use = 0; use < 2; use++) run(cache.use(List.of(JAVA), 2, () -> {}));
+        for (int use = 0; use < 2; use++) run(cache.use(List.of(JAVA), 2));
         Path growing = folder.resolve("pid" + ProcessHandle.current().pid() + ".classes");
         Files.write(growing, new byte[1 << 20]);
-        assertThat(cache.use(List.of(JAVA), 2, () -> {}), hasSize(1));
+        assertThat(cache.use(List.of(JAVA), 2), hasItem(startsWith("-XX:DumpLoadedClassList=")));
         assertThat(cache.options(), is(empty()));
         Files.delete(growing);
-        assertThat(cache.use(List.of(JAVA), 2, () -> {}), is(empty()));
+        assertThat(cache.use(List.of(JAVA), 2), is(empty()));
         assertThat(cache.options(), hasItem(endsWith("server.jsa")));
         assertThat("the JVM accepts it", run(cache.options()).exitCode(), is(0));
     }

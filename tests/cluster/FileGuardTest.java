@@ -24,7 +24,7 @@ class FileGuardTest {
     static final class Other {
         public static void main(String[] files) throws Exception {
             var waiting = new CompletableFuture<Void>();
-            try (var guard = FileGuard.hold(Path.of(files[0]), LIMIT)) {
+            try (var guard = FileGuard.hold(Path.of(files[0]), LIMIT, "works")) {
                 waiting = wait(Path.of(files[1]));
                 System.out.println("holds");
                 while (System.in.read() != -1) { }
@@ -35,7 +35,7 @@ class FileGuardTest {
 
         private static CompletableFuture<Void> wait(Path file) {
             return CompletableFuture.runAsync(() -> {
-                try (var guard = FileGuard.hold(file, LIMIT)) {
+                try (var guard = FileGuard.hold(file, LIMIT, "works")) {
                 } catch (java.io.IOException e) {
                     throw new java.io.UncheckedIOException(e);
                 }
@@ -55,7 +55,7 @@ class FileGuardTest {
         CompletableFuture<Void> waiting;
         Process other;
         BufferedReader said;
-        try (var guard = FileGuard.hold(first, LIMIT)) {
+        try (var guard = FileGuard.hold(first, LIMIT, "works")) {
             other = other(second, first);
             said = other.inputReader();
             assertThat(said.readLine(), is("holds"));
@@ -74,7 +74,7 @@ class FileGuardTest {
         var most = new AtomicInteger();
         var threads = new CompletableFuture<?>[4];
         for (int i = 0; i < threads.length; i++) threads[i] = CompletableFuture.runAsync(() -> {
-            for (int turn = 0; turn < 5; turn++) try (var guard = FileGuard.hold(file, LIMIT)) {
+            for (int turn = 0; turn < 5; turn++) try (var guard = FileGuard.hold(file, LIMIT, "works")) {
                 most.accumulateAndGet(inside.incrementAndGet(), Math::max);
                 Thread.sleep(2);
                 inside.decrementAndGet();
@@ -88,10 +88,10 @@ class FileGuardTest {
 
     @Test void aHolderThatDoesNotEndIsNamed() throws Exception {
         Path file = folder.resolve("held");
-        try (var guard = FileGuard.hold(file, LIMIT)) {
-            var e = CompletableFuture.supplyAsync(() -> assertThrows(SetupError.class, () -> FileGuard.hold(file, Duration.ofMillis(100)))).get();
+        try (var guard = FileGuard.hold(file, LIMIT, "works")) {
+            var e = CompletableFuture.supplyAsync(() -> assertThrows(SetupError.class, () -> FileGuard.hold(file, Duration.ofMillis(100), "works"))).get();
             assertThat(e.getMessage(), containsString("held is still held by another run"));
         }
-        FileGuard.hold(file, LIMIT).close();
+        FileGuard.hold(file, LIMIT, "works").close();
     }
 }

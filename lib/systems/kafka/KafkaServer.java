@@ -2,7 +2,6 @@ package systems.kafka;
 
 import cluster.Program;
 import cluster.Script;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import kit.Case;
@@ -10,9 +9,8 @@ import kit.Case;
 /** The server's program, servers/kafka.java. @param program the words before a node's own arguments */
 record KafkaServer(KafkaRelease release, List<String> program) {
     KafkaServer(Case c, String version) {
-        Path file = c.repository().root().resolve("servers/kafka.java");
-        Script script = Script.of(file, c.repository(), Map.of("kafka.version", version));
-        this(new KafkaRelease(version), script.command(c, Script.A_FEW_USES));
+        Script script = Script.of("servers/kafka.java", c.repository(), Map.of("kafka.version", version));
+        this(new KafkaRelease(version), script.command(Script.A_FEW_USES));
     }
 
     /** The line of another release, with what it was given. */

@@ -70,18 +70,10 @@ final class DriverCheck {
 
     /** Cases that begin together on one driver wait for the check of the first one; those on other drivers do not. */
     private void inTurn(Trials trials, Path good, Path bad) throws IOException {
-        try (var turn = turn(Files.createDirectories(good.getParent()).resolve(good.getFileName() + ".lock"))) {
+        Path lock = Files.createDirectories(good.getParent()).resolve(good.getFileName() + ".lock");
+        try (var _ = FileGuard.hold(lock, TURN, "checks the driver " + own.name())) {
             if (Files.exists(bad)) throw new SetupError(TextFile.of(bad));
             if (!Files.exists(good)) run(trials, good, bad);
-        }
-    }
-
-    private FileGuard turn(Path lock) throws IOException {
-        try {
-            return FileGuard.hold(lock, Duration.ofSeconds(1));
-        } catch (SetupError held) {
-            c.note("waits while another case checks the driver " + own.name());
-            return FileGuard.hold(lock, TURN);
         }
     }
 

@@ -1,8 +1,8 @@
 package systems.own;
 
 import compile.CompileError;
-import compile.ExtraJars;
 import compile.Javac;
+import compile.Jbang;
 import driver.Server;
 import java.io.File;
 import java.io.IOException;
@@ -96,7 +96,7 @@ public record OwnServer<T extends Server>(T server, String name, String fingerpr
     private static List<Path> compiled(Path file, Map<Path, String> sources, Repository repository) throws IOException {
         String text = String.join("\n", sources.values());
         List<String> deps = text.lines().map(DEPS::matcher).filter(m -> m.matches()).map(m -> m.group(1).strip()).toList();
-        List<Path> jars = new ExtraJars(repository).all(file, deps);
+        List<Path> jars = new Jbang(repository).jars(file, deps);
         String classPath = System.getProperty("java.class.path") + jars.stream().map(jar -> File.pathSeparator + jar).collect(Collectors.joining());
         Path all = Files.createDirectories(repository.cache().resolve("drivers"));
         Path folder = all.resolve(nameOf(file) + "-" + Digests.sha256((text + classPath + Runtime.version()).getBytes(StandardCharsets.UTF_8)).substring(0, 16));

@@ -72,7 +72,7 @@ public final class PostgresDriver implements Driver {
     private Path released(String version) {
         return Unchecked.get("cannot unpack PostgreSQL " + version, () ->
             KeptFolder.of(Surroundings.programs(c.repository()).resolve("postgres-" + version), fresh -> {
-                var script = Script.of(c.repository().root().resolve("servers/postgres.java"), c.repository(),
+                var script = Script.of("servers/postgres.java", c.repository(),
                     Map.of("postgres.version", version, "postgres.machine", machine()));
                 ChildProcess.output(Stream.concat(script.command().stream(), Stream.of(fresh.toString())).toList());
             }));

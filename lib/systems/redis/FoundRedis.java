@@ -24,7 +24,7 @@ final class FoundRedis {
     static Optional<String> objection(Case c, String url) {
         Path file = runFolder(c).resolve("redis.txt");
         return Unchecked.get("cannot note which Redis this run uses", () -> {
-            try (var turn = FileGuard.hold(file.resolveSibling("redis.lock"), OTHERS_LIMIT)) {
+            try (var turn = FileGuard.hold(file.resolveSibling("redis.lock"), OTHERS_LIMIT, "looks for a Redis")) {
                 String decided = Files.exists(file) ? TextFile.of(file) : "";
                 if (!decided.isEmpty() && !decided.equals(USED)) return Optional.of(decided);
                 RedisLook look = RedisLook.at(url, LIMIT_MS);

@@ -80,8 +80,7 @@ record S3Start(Case c, S3Product product, Optional<Path> binary) {
     Program program() {
         if (binary.isPresent()) return Program.of(binary.get(), c.options(), c.repository());
         if (!product.isScript()) return new Program(List.of(installed(product).toString()));
-        Script script = Script.of(c.repository().root().resolve(product.program()), c.repository());
-        return new Program(script.command(c, USES_BEFORE_CACHE));
+        return new Program(Script.of(product.program(), c.repository(), Map.of()).command(USES_BEFORE_CACHE));
     }
 
     /** @throws SetupError that tells how it is installed */

@@ -95,10 +95,8 @@ class DriverCheckTest {
         try (Stream<Path> all = Files.list(Repository.find().cache().resolve("drivers"))) {
             good = all.filter(f -> f.toString().endsWith("checked-" + known + "-own.json")).findFirst().orElseThrow();
         }
-        try (var held = FileGuard.hold(good.resolveSibling(good.getFileName() + ".lock"), Duration.ofSeconds(1))) {
-            Result again = check("none", known);
-            assertThat(again.verdict(), is(Verdict.PASS));
-            assertThat(again.notes(), everyItem(not(containsString("waits"))));
+        try (var held = FileGuard.hold(good.resolveSibling(good.getFileName() + ".lock"), Duration.ZERO, "checks")) {
+            assertThat(check("none", known).verdict(), is(Verdict.PASS));
         }
     }
 
