@@ -45,7 +45,7 @@ record WrapperCheckout(Path root, Map<String, String> places) {
         return said;
     }
 
-    /** Without a jbang on the PATH, which the wrapper would leave everything to. */
+    /** Without a jbang on the PATH, which the wrapper would prefer. */
     Process start(Map<String, String> environment, String... arguments) throws IOException {
         List<String> command = new ArrayList<>(List.of("./jbang"));
         command.addAll(Arrays.asList(arguments));

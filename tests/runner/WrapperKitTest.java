@@ -3,10 +3,14 @@ package runner;
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.*;
 
+import compile.Jbang;
+import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Map;
+import java.util.jar.JarOutputStream;
+import java.util.jar.Manifest;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -53,6 +57,24 @@ class WrapperKitTest {
         checkout.write("lib/runner/ScriptStart.java", "package runner;\npublic class ScriptStart { public static void main(String[] args) { System.out.println(\"new kit\"); } }\n");
         assertThat(start(), is("new kit"));
         assertThat(builtKit(), is(not(built)));
+    }
+
+    /** A jar that names the libraries of JBang takes the place of the one that holds them all. */
+    @Test void anInstalledJBangBuildsTheKitAlone() throws Exception {
+        checkout.said(Map.of(), "version");
+        checkout.write("bin/jbang", "#!/bin/sh\necho by its launcher\n");
+        assertThat(root.resolve("bin/jbang").toFile().setExecutable(true), is(true));
+        var environment = Map.of("PATH", root.resolve("bin") + File.pathSeparator + System.getenv("PATH"),
+            "JBANG_BOOT_DIR", root.resolve("boot").toString());
+        assertThat("it has no jar", checkout.said(environment, "cases/a.java"), is("by its launcher"));
+        var manifest = new Manifest();
+        manifest.getMainAttributes().putValue("Manifest-Version", "1.0");
+        String jars = Files.readString(Path.of(checkout.places().get("JBANG_BOOT_DIR"), "cp")).strip();
+        manifest.getMainAttributes().putValue("Class-Path",
+            String.join(" ", Jbang.paths(jars).stream().map(jar -> jar.toUri().toString()).toList()));
+        new JarOutputStream(Files.newOutputStream(root.resolve("bin/jbang.jar")), manifest).close();
+        assertThat(checkout.said(environment, "cases/a.java"), is(byTheKit("one", "")));
+        assertThat("a second JBang was fetched", Files.exists(root.resolve("boot/cp")), is(false));
     }
 
     @Test void whatOnlyJBangCanDoIsLeftToIt() throws Exception {
