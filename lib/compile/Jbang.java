@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import kit.Case;
 import kit.ChildProcess;
@@ -25,7 +26,7 @@ public record Jbang(Repository repository) {
 
     /** Jars of a file that this JVM lacks. @param deps what follows {@code //DEPS} in this file */
     public List<Path> extraJars(Path file, List<String> deps) throws IOException {
-        return jars(file, deps).stream().filter(jar -> !paths(CLASS_PATH).contains(jar)).toList();
+        return jars(file, deps).stream().filter(Predicate.not(paths(CLASS_PATH)::contains)).toList();
     }
 
     /** With those that the kit has, too: another host lacks the kit. Remembered in {@code .cache/classpath/}. */
@@ -33,14 +34,17 @@ public record Jbang(Repository repository) {
         List<String> extra = deps.stream().filter(d -> !Header.isKit(d)).sorted().toList();
         if (extra.isEmpty()) return List.of();
         String key = Digests.sha256((CLASS_PATH + extra).getBytes(StandardCharsets.UTF_8)).substring(0, 16);
-        Path remembered = repository.cache().resolve("classpath").resolve(key + ".txt");
-        if (!Files.exists(remembered) || !paths(TextFile.of(remembered)).stream().allMatch(Files::exists)) {
-            var jars = paths(Unchecked.orThrow(() -> ask(List.of("info", "classpath"), file),
-                e -> new CompileError("the //DEPS do not resolve: " + e.getMessage()))).stream().filter(Files::exists);
-            String found = String.join(File.pathSeparator, jars.map(Path::toString).toList());
-            ResultFile.replace(remembered, found.getBytes(StandardCharsets.UTF_8));
+        Path remembered = repository.cache().resolve("classpath").resolve(key);
+        if (Files.exists(remembered)) {
+            List<Path> jars = TextFile.lines(remembered).stream().map(Path::of).toList();
+            if (jars.stream().allMatch(Files::exists)) return jars;
         }
-        return paths(TextFile.of(remembered));
+        String said = Unchecked.orThrow(() -> ask(List.of("info", "classpath"), file),
+            e -> new CompileError("the //DEPS do not resolve: " + e.getMessage()));
+        List<Path> jars = paths(said).stream().filter(p -> p.toString().endsWith(".jar") && Files.exists(p)).toList();
+        String lines = String.join("\n", jars.stream().map(Path::toString).toList());
+        ResultFile.replace(remembered, lines.getBytes(StandardCharsets.UTF_8));
+        return jars;
     }
 
     public static List<Path> paths(String classPath) {
