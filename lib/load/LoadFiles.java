@@ -29,7 +29,7 @@ public final class LoadFiles {
     static void write(LoadResult result, Path folder) {
         Unchecked.run(() -> {
             Files.createDirectories(folder);
-            Json.MAPPER.writerWithDefaultPrettyPrinter().writeValue(folder.resolve("load-" + result.name() + ".json").toFile(), tree(result));
+            Files.write(folder.resolve("load-" + result.name() + ".json"), Json.indented(tree(result)));
             for (Map.Entry<String, Latencies> operation : result.whole().operations().entrySet())
                 try (var out = new PrintStream(folder.resolve("load-" + result.name() + "-" + operation.getKey() + ".hgrm").toFile(), StandardCharsets.UTF_8)) {
                     operation.getValue().corrected().outputPercentileDistribution(out, 1e6);
@@ -39,7 +39,8 @@ public final class LoadFiles {
 
     /** The whole of a result, as {@code load-NAME.json} has it. */
     public static ObjectNode tree(LoadResult result) {
-        ObjectNode tree = Json.MAPPER.createObjectNode().put("name", result.name()).put("schedule", result.schedule().toString()).put("seconds", result.schedule().lastingNanos() / 1e9)
+        ObjectNode tree = Json.MAPPER.createObjectNode().put("name", result.name())
+            .put("schedule", result.schedule().toString()).put("seconds", result.schedule().lastingNanos() / 1e9)
             .put("plan", result.planHash()).put("rightPerSecond", result.rightPerSecond());
         result.faults().forEach(tree.putArray("invalid")::add);
         generator(tree.putObject("generator"), result.generator());
@@ -77,7 +78,9 @@ public final class LoadFiles {
     }
 
     /** Null where there was none. */
-    private static JsonNode ms(Histogram h, double ms) { return h.getTotalCount() == 0 ? Json.MAPPER.nullNode() : Json.MAPPER.getNodeFactory().numberNode(ms); }
+    private static JsonNode ms(Histogram h, double ms) {
+        return h.getTotalCount() == 0 ? Json.MAPPER.nullNode() : Json.MAPPER.getNodeFactory().numberNode(ms);
+    }
 
     /** "p99.9", "max". */
     static String label(double percentile) { return percentile == 100 ? "max" : "p" + (percentile == Math.rint(percentile) ? "" + (long) percentile : "" + percentile); }

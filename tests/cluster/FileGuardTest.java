@@ -89,7 +89,8 @@ class FileGuardTest {
     @Test void aHolderThatDoesNotEndIsNamed() throws Exception {
         Path file = folder.resolve("held");
         try (var guard = FileGuard.hold(file, LIMIT, "works")) {
-            var e = CompletableFuture.supplyAsync(() -> assertThrows(SetupError.class, () -> FileGuard.hold(file, Duration.ofMillis(100), "works"))).get();
+            var e = CompletableFuture.supplyAsync(() -> assertThrows(SetupError.class,
+                () -> FileGuard.hold(file, Duration.ofMillis(100), "works"))).get();
             assertThat(e.getMessage(), containsString("held is still held by another run"));
         }
         FileGuard.hold(file, LIMIT, "works").close();

@@ -35,10 +35,13 @@ public record InternalApi(Http http, Profile profile, String prefix) {
     /** The prefixes that {@link #slotlets} lists. */
     public List<String> slotletPrefixes(int slot, int prefixLength) { return slotlets(slot, prefixLength).json().path("slotlets").findValuesAsText("prefix"); }
 
-    public Reply healHeads(int slot, Collection<String> prefixes) { return json("POST", slot(slot) + "/heal/heads", Json.MAPPER.valueToTree(Map.of("prefixes", prefixes))); }
+    public Reply healHeads(int slot, Collection<String> prefixes) {
+        return json("POST", slot(slot) + "/heal/heads", Json.MAPPER.valueToTree(Map.of("prefixes", prefixes)));
+    }
 
     public Reply repair(int slot, String sourceNodeId, Collection<String> paths, boolean dryRun) {
-        return json("POST", slot(slot) + "/heal/repair", Json.MAPPER.valueToTree(Map.of("source_node_id", sourceNodeId, "blob_paths", paths, "dry_run", dryRun)));
+        var order = Map.of("source_node_id", sourceNodeId, "blob_paths", paths, "dry_run", dryRun);
+        return json("POST", slot(slot) + "/heal/repair", Json.MAPPER.valueToTree(order));
     }
 
     /** A request to a route below the prefix, sent as it is given: for those that a server must refuse, and for forms that no word here uses. */

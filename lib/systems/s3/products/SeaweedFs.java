@@ -23,7 +23,9 @@ public final class SeaweedFs implements S3Cluster {
     @Override public List<String> arguments(S3Place place) throws IOException {
         Path users = place.folder().resolve("s3.json");
         var keys = List.of(Map.of("accessKey", place.accessKeyId(), "secretKey", place.secretAccessKey()));
-        Json.MAPPER.writeValue(users.toFile(), Map.of("identities", List.of(Map.of("name", "casebook", "credentials", keys, "actions", List.of("Admin", "Read", "List", "Tagging", "Write")))));
+        var actions = List.of("Admin", "Read", "List", "Tagging", "Write");
+        var user = Map.of("name", "casebook", "credentials", keys, "actions", actions);
+        Json.MAPPER.writeValue(users.toFile(), Map.of("identities", List.of(user)));
         Path data = Files.createDirectories(place.folder().resolve("data"));
         return List.of("-logtostderr=true", "server", "-dir=" + data, "-ip=127.0.0.1", "-ip.bind=127.0.0.1", "-master.volumeSizeLimitMB=64", "-master.defaultReplication=" + (place.copies() ? "001" : "000"), "-volume.max=0",
             "-s3", "-s3.config=" + users, "-s3.domainName=" + domain(), "-s3.iam=false", "-s3.port=" + place.port(0), "-s3.port.grpc=" + place.port(1), "-filer", "-filer.port=" + place.port(2),
