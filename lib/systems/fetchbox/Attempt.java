@@ -40,7 +40,7 @@ enum Attempt {
             Files.createDirectories(file.getParent());
             Files.writeString(file, config.set("telemetry", "metrics_addr", metrics.address()).toml());
             var node = new Node(c, name, List.of(port, metrics), List.of("true"), environment);
-            List<String> line = pipeline.launcher.line("server", file, port.address(), this == BY_COMMAND_LINE);
+            List<String> line = pipeline.line("server", file, port.address(), this == BY_COMMAND_LINE);
             var serves = new AtomicBoolean();
             String outcome = node.hear(line, folder, LIMIT, () -> {
                 serves.set(Part.answers(port.address(), "/health"));

@@ -44,7 +44,8 @@ final class Broker implements AutoCloseable {
         Optional<IggyAddress> given = c.options().iggy().map(IggyAddress::parse);
         var binary = c.options().iggyBinary();
         if (given.isPresent() && binary.isPresent()) throw new SetupError("--iggy names a server that is there, --iggy-binary one to start: not both");
-        return c.closeAtEnd(given.map(server -> stream(c, server)).or(() -> binary.map(program -> iggy(c, program))).orElseGet(() -> Launcher.program(c.options()).isPresent() ? kafka(c) : shared(c)));
+        return c.closeAtEnd(given.map(server -> stream(c, server)).or(() -> binary.map(program -> iggy(c, program)))
+            .orElseGet(() -> ThisSystem.startsReference(c.options()) ? shared(c) : kafka(c)));
     }
 
     private static Broker iggy(Case c, Path program) {

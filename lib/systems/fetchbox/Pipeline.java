@@ -52,7 +52,7 @@ public final class Pipeline extends JudgedCluster {
     /** Starts one, whose workers share the tasks already. A case asks {@link systems.FetchBox} for it. */
     public static Pipeline start(Case c, PipelineConfig config, Wanted wanted) {
         var pipeline = c.closeAtEnd(new Pipeline(c, new Processes(c, config, wanted)));
-        boolean mayLackJobs = Launcher.program(c.options()).isPresent() && wanted.workers() > 0;
+        boolean mayLackJobs = !ThisSystem.startsReference(c.options()) && wanted.workers() > 0;
         if (mayLackJobs && pipeline.submit(Manifest.empty()).status() == NOT_FOUND)
             throw new Skipped("not implemented: POST /jobs is answered 404");
         if (wanted.workers() > 1)

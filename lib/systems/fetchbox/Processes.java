@@ -2,6 +2,7 @@ package systems.fetchbox;
 
 import cluster.Interruptible;
 import cluster.Node;
+import cluster.Program;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -14,6 +15,7 @@ import kit.Case;
 import kit.Secrets;
 import kit.Together;
 import kit.Unchecked;
+import systems.ReferenceServer;
 import systems.s3.WatchedBucket;
 import systems.service.Service;
 import systems.service.ServiceCluster;
@@ -29,7 +31,7 @@ final class Processes implements AutoCloseable {
     final Broker broker;
     final Store store;
     final Optional<WatchedBucket> watched;
-    final Launcher launcher;
+    private final List<String> program;
     final PipelineConfig config;
     /** The API, and workers where they are processes of their own. */
     private final List<ServiceCluster> own = new ArrayList<>();
@@ -48,10 +50,10 @@ final class Processes implements AutoCloseable {
         }
         watched = wanted.watchStore() ? Optional.of(WatchedBucket.before(c, store.bucket)) : Optional.empty();
         wanted.buckets().forEach(store::with);
-        launcher = new Launcher(c);
+        program = ThisSystem.command(c.options()).orElseGet(() -> ReferenceServer.command(c, "fetchbox"));
         config = given.copy().storedIn(watched.map(WatchedBucket::bucket).orElse(store.bucket));
         broker.settings.forEach((key, value) -> config.set("iggy", key, value));
-        boolean single = launcher.single || wanted.workers() == 0;
+        boolean single = !ThisSystem.startsReference(c.options()) || wanted.workers() == 0;
         own.add(service(single ? "fetchbox" : "api", single ? "server" : "api", 1));
         if (!single) own.add(service(wanted.workers() == 1 ? "worker1" : "worker", "worker", wanted.workers()));
         own.forEach(ServiceCluster::awaitReady);
@@ -64,11 +66,21 @@ final class Processes implements AutoCloseable {
             .command(n -> {
                 if (!worker) atHome(n);
                 Path file = n.file("fetchbox.toml", config.toml()); // credentials do not stay with the run
-                return Interruptible.command(launcher.line(role, file, worker ? apiAddress() : n.address(), true));
+                return Interruptible.command(line(role, file, worker ? apiAddress() : n.address(), true));
             })
             .environment(this::environment)
             .ready(n -> worker ? Part.answers(n.at(METRICS), "/metrics") : Part.answers(n.address(), "/health"))
             .startsWithin(Part.START_LIMIT).stopsWithin(Part.STOP_LIMIT).launch();
+    }
+
+    /** @param named whether the line names the configuration; a given command does wherever it has a place for it */
+    List<String> line(String role, Path file, String address, boolean named) {
+        if (!ThisSystem.startsReference(c.options())) return program.stream()
+            .map(word -> word.replace("{config}", file.toString()).replace("{address}", address)).toList();
+        List<String> line = new Program(program).with(List.of(role, "--address", address));
+        if (named) line.addAll(List.of("--config", file.toString()));
+        c.options().defects().forEach(defect -> line.addAll(List.of("--defect", defect)));
+        return line;
     }
 
     /** Completes the configuration of all processes by the addresses of the first one. */

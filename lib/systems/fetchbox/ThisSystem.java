@@ -34,7 +34,14 @@ public final class ThisSystem implements TestedSystem {
     @Override public boolean knows(String target, Options options, Repository repository) { return targets(repository).contains(target) || options.fetchboxCmd().isPresent(); }
 
     /** Whether the pipeline is that of the collection, and no program of one's own. */
-    public static boolean startsReference(Options options) { return Launcher.program(options).isEmpty(); }
+    public static boolean startsReference(Options options) { return command(options).isEmpty(); }
+
+    /** The words of a program of one's own, which is API and worker in one, with places for its file and address. */
+    static Optional<List<String>> command(Options options) {
+        return options.fetchboxCmd().map(command -> List.of(command.strip().split("\\s+")))
+            .or(() -> options.binary(new ThisSystem())
+                .map(file -> List.of(file.toString(), "server", "--config", "{config}", "--address", "{address}")));
+    }
 
     @Override public String target(Options options) { return options.targetGiven().orElseGet(() -> startsReference(options) ? REFERENCE : FETCHBOX); }
 
