@@ -14,14 +14,13 @@
 import static org.hamcrest.Matchers.*;
 
 import history.Append;
-import history.Entry;
 import java.util.Set;
 import kit.Case;
 import systems.ReplicatedLog;
 import systems.log.Capability;
 import systems.log.Acknowledged;
 import systems.log.LogCluster;
-import systems.log.LogNode;
+import systems.log.Side;
 import systems.log.Topic;
 
 class LeaderInMinority {
@@ -66,20 +65,7 @@ class LeaderInMinority {
         cluster.waitForNoLeader(cluster.bounds().stepDown(), Set.of(old));
     }
 
-    void majorityWrites() {
-        cluster.waitForConsensus(cluster.bounds().election(), majority);
-        cluster.waitForInSync(cluster.bounds().partitionLed(), topic, majority);
-        try (var side = cluster.side(majority)) {
-            acked.write("cut", side.producer(), 20);
-        }
-    }
+    void majorityWrites() { acked.writeAmong("cut", majority, Side::producer, 20); }
 
-    void heal() {
-        c.check("healed.old-leader-follows", cluster.heal(topic), is(in(majority)));
-        acked.write("healed", cluster.producer(), 20);
-        for (LogNode node : cluster.nodes()) {
-            acked.heldBy("healed", node, cluster.bounds().healInSync());
-            c.check("healed.replica-lacks-what-was-refused", node.replica(topic).stream().map(Entry::id).toList(), not(hasItem(refused.id())));
-        }
-    }
+    void heal() { acked.healedWithout(refused, majority, 20); }
 }
