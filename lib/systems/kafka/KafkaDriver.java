@@ -86,7 +86,7 @@ public class KafkaDriver extends Nodes implements Driver {
 
     private Path folder(int id) { return c.workspace().dataFolder().resolve(config.nodeName(id)).resolve("log"); }
 
-    @Override public String target() { return files.server().release().toString(); }
+    @Override public String target() { return "Apache Kafka " + files.server().version(); }
 
     @Override public Set<Capability> capabilities() { return EnumSet.allOf(Capability.class); }
 
@@ -94,7 +94,7 @@ public class KafkaDriver extends Nodes implements Driver {
     @Override public NodeView view(int id) {
         QuorumState before = QuorumState.of(folder(id));
         try {
-            if (!files.server().release().hasControllersThatNameTheirLeader()) return viewByQuorum(id, before);
+            if (!files.server().hasControllersThatNameTheirLeader()) return viewByQuorum(id, before);
             var request = new DescribeClusterRequest.Builder(new DescribeClusterRequestData().setEndpointType(CONTROLLERS)).build(DESCRIBE_VERSION);
             var answer = (DescribeClusterResponse) Wire.ask(files.controllers().at(id), request, VIEW_LIMIT);
             if (answer.data().errorCode() != 0) return NodeView.noAnswer(id, before.term());

@@ -73,8 +73,7 @@ record KafkaProperties(KafkaServer server, String clusterId, Addresses addresses
             + ",CONTROLLER://" + controllers.at(id));
         String controller = ",CONTROLLER://n" + id + ":" + controllers.number(id);
         all.put("advertised.listeners", forClients + addresses.before(sides, id, CLIENT, "side", Question.KAFKA)
-            + ",REPL://n" + id + ":" + replication.number(id)
-            + (server.release().advertisesControllers() ? controller : ""));
+            + ",REPL://n" + id + ":" + replication.number(id) + (server.advertisesControllers() ? controller : ""));
         for (String kind : List.of("default", "offsets.topic", "transaction.state.log"))
             all.put(kind + ".replication.factor", "" + Math.min(3, addresses.ids.size()));
         all.put("min.insync.replicas", "" + Math.min(2, addresses.ids.size()));

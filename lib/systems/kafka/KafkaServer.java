@@ -2,15 +2,27 @@ package systems.kafka;
 
 import cluster.Program;
 import cluster.Script;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import kit.Case;
 
-/** The server's program, servers/kafka.java. @param program the words before a node's own arguments */
-record KafkaServer(KafkaRelease release, List<String> program) {
+/** A release of servers/kafka.java. @param program the words before a node's own arguments */
+record KafkaServer(String version, List<String> program) {
     KafkaServer(Case c, String version) {
         Script script = Script.of("servers/kafka.java", c.repository(), Map.of("kafka.version", version));
-        this(new KafkaRelease(version), script.command(Script.A_FEW_USES));
+        this(version, script.command(Script.A_FEW_USES));
+    }
+
+    /** Before, the address of a controller was none that a node may tell. */
+    boolean advertisesControllers() { return isSince(3, 9); }
+
+    /** Before, a controller was asked for nothing but its quorum, and only the leader answered. */
+    boolean hasControllersThatNameTheirLeader() { return isSince(3, 7); }
+
+    private boolean isSince(int... least) {
+        var numbers = Arrays.stream(version.split("\\.")).limit(least.length).mapToInt(Integer::parseInt);
+        return Arrays.compare(numbers.toArray(), least) >= 0;
     }
 
     /** The line of another release, with what it was given. */

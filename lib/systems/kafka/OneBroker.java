@@ -24,8 +24,7 @@ public final class OneBroker implements AutoCloseable, Running {
     /** @param shown where its log and its settings are; @param data where its own folder is */
     private OneBroker(KafkaServer server, String name, Path shown, Path data, Trail trail) {
         process = new KafkaProperties(server, addresses, 0, 0)
-            .process(1, name, data.resolve("log"), Map.of("message.max.bytes", "" + (8 << 20)),
-                shown, trail);
+            .process(1, name, data.resolve("log"), Map.of("message.max.bytes", "" + (8 << 20)), shown, trail);
     }
 
     /** Starts it and waits until it serves. */
@@ -46,8 +45,7 @@ public final class OneBroker implements AutoCloseable, Running {
         var server = new KafkaServer(c, ThisSystem.version(c.options()));
         Path folder = Lifeline.get().newFolder("casebook-kafka-");
         var broker = new OneBroker(server, "log", folder, folder, c.trail());
-        return new SharedBroker(broker, SharedNode.start(broker.process, folder, broker::close,
-            broker::awaitServing));
+        return new SharedBroker(broker, SharedNode.start(broker.process, folder, broker::close, broker::awaitServing));
     }
 
     private void awaitServing() {
