@@ -86,10 +86,11 @@ public final class FerriumDriver extends HttpDriver {
 
     /** Leads a real one over the links or recorders, if there are any. */
     private Map<String, String> environment(int id, List<Link> between) {
-        if (reference || !config.links() && !config.recorded()) return ForwardProxy.without();
+        if (reference || !config.links() && !config.recorded()) return ForwardProxy.environment(Optional.empty());
         var ways = between.stream().filter(link -> link.from().equals("" + id))
             .collect(Collectors.toMap(Link::upstream, Link::listen));
-        return ForwardProxy.environment(c.closeAtEnd(new Wire("proxy" + id, "127.0.0.1:0", new ForwardProxy(ways))));
+        Wire proxy = c.closeAtEnd(new Wire("proxy" + id, "127.0.0.1:0", new ForwardProxy(ways)));
+        return ForwardProxy.environment(Optional.of(proxy));
     }
 
     private Path dataFolder(int id) { return c.workspace().newDataFolder(config.nodeName(id)).resolve("data"); }

@@ -5,6 +5,7 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -22,20 +23,12 @@ record ForwardProxy(Map<String, String> links) implements Wire.Dial {
     private static final Pattern ASKED = Pattern.compile("\\A(?:(CONNECT) |[A-Z]+ http://)([^ /]+)");
     private static final String OPENED = "HTTP/1.1 200 Connection established\r\n\r\n";
 
-    /** Variables by which a process finds it, whatever this JVM was given; programs in Rust and others know them. */
-    static Map<String, String> environment(Wire wire) {
-        Map<String, String> words = without();
-        for (String name : new String[] {"http_proxy", "https_proxy", "HTTP_PROXY", "HTTPS_PROXY"})
-            words.put(name, "http://" + wire.address());
-        return words;
-    }
-
-    /** That of a process which finds the others by itself; null drops a variable. */
-    static Map<String, String> without() {
+    /** Variables by which a process finds it, whatever this JVM was given. Without a wire, null drops them all. */
+    static Map<String, String> environment(Optional<Wire> wire) {
         Map<String, String> words = new TreeMap<>();
         for (String name : new String[] {"http_proxy", "https_proxy", "all_proxy", "no_proxy"}) {
-            words.put(name, null);
-            words.put(name.toUpperCase(Locale.ROOT), null);
+            words.put(name, wire.filter(w -> name.startsWith("http")).map(w -> "http://" + w.address()).orElse(null));
+            words.put(name.toUpperCase(Locale.ROOT), words.get(name));
         }
         return words;
     }

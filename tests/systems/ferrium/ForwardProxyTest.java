@@ -10,6 +10,7 @@ import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -39,7 +40,7 @@ class ForwardProxyTest {
     }
 
     private Socket asking(String head) throws IOException {
-        URI at = URI.create(ForwardProxy.environment(proxy).get("http_proxy"));
+        URI at = URI.create(ForwardProxy.environment(Optional.of(proxy)).get("http_proxy"));
         var socket = new Socket(at.getHost(), at.getPort());
         socket.getOutputStream().write(head.getBytes(StandardCharsets.US_ASCII));
         return socket;
@@ -71,8 +72,8 @@ class ForwardProxyTest {
     }
 
     @Test void whatThisProcessWasGivenIsOverruled() {
-        assertThat(ForwardProxy.environment(proxy),
+        assertThat(ForwardProxy.environment(Optional.of(proxy)),
             allOf(hasEntry("HTTPS_PROXY", "http://" + proxy.address()), hasEntry("NO_PROXY", null)));
-        assertThat(ForwardProxy.without().values(), everyItem(nullValue()));
+        assertThat(ForwardProxy.environment(Optional.empty()).values(), everyItem(nullValue()));
     }
 }
