@@ -3,18 +3,21 @@ package cluster;
 import static java.nio.file.StandardOpenOption.APPEND;
 import static java.nio.file.StandardOpenOption.CREATE;
 
-import compile.BoundedRun;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import kit.Case;
 import kit.ChildProcess;
 import kit.Leftovers;
+import kit.Lifeline;
+import kit.Patience;
+import kit.SharedProcesses;
+import kit.Unchecked;
 
 /**
  * An archive of the classes that a JVM loaded, from which later JVMs of the same program start sooner. It is made from
@@ -40,28 +43,50 @@ public record ClassCache(Path file) {
      * @param usesBefore after so many uses the archive costs no more than it would have spared
      */
     List<String> use(List<String> command, int usesBefore) throws IOException {
-        Path log = file.resolveSibling("archive.log");
         try (var _ = FileGuard.hold(file.resolveSibling("archive.lock"), LIMIT.multipliedBy(2), "makes a cache")) {
-            if (Files.exists(log)) return List.of();
+            if (log().exists()) return List.of();
             long uses = Files.size(Files.writeString(file.resolveSibling("uses"), ".", CREATE, APPEND));
-            Optional<Path> list = longestList().filter(ClassCache::isComplete);
-            if (uses <= usesBefore || list.isEmpty())
+            if (uses <= usesBefore || list().isEmpty())
                 return List.of("-XX:DumpLoadedClassList=" + file.resolveSibling("%p" + LIST),
                     "-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote");
             Case.prepares("making the class cache of " + command.getLast());
-            Path fresh = Path.of(file + ".fresh");
-            List<String> line = new ArrayList<>(command);
-            line.addAll(1, List.of("-Xshare:dump", "-XX:+AOTClassLinking", "-XX:SharedClassListFile=" + list.get(),
-                "-XX:SharedArchiveFile=" + fresh));
-            var writer = ChildProcess.of(line).redirectErrorStream(true).redirectOutput(log.toFile());
-            if (BoundedRun.of(writer, LIMIT).orElse(-1) == 0) Files.move(fresh, file);
+            writeIfUsedSince(0, List.of(), command);
             return List.of();
         }
     }
 
-    private Optional<Path> longestList() {
+    /** Makes it for a server that was used a few times, last after this moment. Returns whether it tried. */
+    public boolean writeIfUsedSince(long ms, List<String> before, List<String> command) throws IOException {
+        File uses = file.resolveSibling("uses").toFile();
+        var list = list().filter(_ -> uses.length() >= Script.A_FEW_USES && uses.lastModified() >= ms);
+        if (list.isEmpty() || log().exists()) return false;
+        write(before, command, "-XX:+AOTClassLinking", list.get());
+        return true;
+    }
+
+    /** Makes it. The next command of this JVM ends that, which counts as no attempt. @param before such as nice */
+    public void write(List<String> before, List<String> command, String option, Path list) throws IOException {
+        Path fresh = Path.of(file + ".fresh");
+        var dump = List.of("-Xshare:dump", option, "-XX:SharedClassListFile=" + list, "-XX:SharedArchiveFile=" + fresh);
+        List<String> line = new Program(before).with(command);
+        line.addAll(before.size() + 1, dump);
+        Process writer = Lifeline.get().start(ChildProcess.of(line).redirectErrorStream(true).redirectOutput(log()));
+        SharedProcesses.add(writer.toHandle(), fresh, () -> {
+            if (writer.isAlive()) log().delete();
+            writer.destroyForcibly();
+        });
+        Unchecked.await(() -> {
+            if (!Patience.ends(writer, LIMIT)) writer.destroyForcibly().waitFor();
+            if (writer.exitValue() == 0) fresh.toFile().renameTo(file.toFile());
+        });
+        SharedProcesses.end(writer.toHandle());
+    }
+
+    private File log() { return file.resolveSibling("archive.log").toFile(); }
+
+    private Optional<Path> list() {
         return Leftovers.entries(file.getParent()).stream().filter(f -> f.toString().endsWith(LIST))
-            .max(Comparator.comparingLong(f -> f.toFile().length()));
+            .max(Comparator.comparingLong(f -> f.toFile().length())).filter(ClassCache::isComplete);
     }
 
     /** Whether the process that it is named after has ended, or loads no more classes: a shared server stays. */

@@ -40,6 +40,12 @@ public record Script(List<String> words, ClassCache cache) {
         });
     }
 
+    /** All that were built in a checkout. */
+    public static Stream<Script> built(Repository repository) {
+        return Leftovers.entries(repository.cache().resolve("scripts")).stream().map(f -> f.resolve("command.json"))
+            .flatMap(remembered -> Unchecked.orElse(Stream.empty(), () -> Stream.of(read(remembered))));
+    }
+
     /** The words that start the server, its class cache included when there is one. */
     public List<String> command() { return with(List.of()); }
 

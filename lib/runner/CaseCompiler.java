@@ -79,6 +79,8 @@ final class CaseCompiler {
         Path folder = Files.createTempDirectory(cache, ".building-");
         try {
             compiled(file, List.of(), folder);
+        } catch (CompileError e) {
+            // the next command tells what is wrong
         } finally {
             Leftovers.deleteTree(folder);
         }

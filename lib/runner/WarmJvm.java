@@ -1,6 +1,5 @@
 package runner;
 
-import compile.CompileError;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -41,19 +40,19 @@ public final class WarmJvm {
 
     private final Desk desk;
     private final CaseCompiler compiler;
-    private final Path lib;
+    private final Repository repository;
     private final long startMs = System.currentTimeMillis();
     private String surroundings;
     private volatile Path script;
-    private Path rehearsed;
+    private boolean rehearsed;
     private volatile boolean serves = true;
     private final AtomicInteger commands = new AtomicInteger();
     private volatile long idleSinceNanos = System.nanoTime();
 
     private WarmJvm(Path root, Path desk) throws IOException {
         this.desk = new Desk(desk);
-        compiler = new CaseCompiler(new Repository(root));
-        lib = root.resolve("lib");
+        repository = new Repository(root);
+        compiler = new CaseCompiler(repository);
     }
 
     /** @param args the checkout, and the folder of the desk */
@@ -114,19 +113,17 @@ public final class WarmJvm {
         }
     }
 
-    /** The next command may follow an edit, and later JVMs begin with what is written here. */
+    /** The next command may follow an edit, and later JVMs begin with what is written here. A failure costs speed. */
     private void prepare() {
-        try {
-            if (rehearsed == null) compiler.rehearse(script);
-            rehearsed = script;
-            if (commands.get() >= COMMANDS_UNTIL_IMAGE) KitImage.write();
-        } catch (IOException | InterruptedException | CompileError e) {
-            rehearsed = script; // it costs speed only
-        }
+        if (!rehearsed) Unchecked.quietly(() -> compiler.rehearse(script));
+        rehearsed = true;
+        boolean ofKit = commands.get() >= COMMANDS_UNTIL_IMAGE;
+        if (!serves) Unchecked.quietly(() -> IdleCaches.writeOne(repository, startMs, ofKit));
     }
 
     /** Whether the kit is another one than this JVM has. */
     private boolean edited() {
+        Path lib = repository.root().resolve("lib");
         return !Files.exists(lib) || Leftovers.tree(lib).anyMatch(file -> file.toFile().lastModified() > startMs);
     }
 

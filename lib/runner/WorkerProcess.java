@@ -51,7 +51,7 @@ final class WorkerProcess {
             "-D" + Lifeline.TAG_PROPERTY + "=" + tag,
             "-Djava.io.tmpdir=" + temporary, "-D" + CaseLeftovers.OWN_TEMPORARY + "=" + temporary));
         line.addAll(SqliteLibrary.options(repository));
-        line.addAll(KitImage.options());
+        line.addAll(IdleCaches.options());
         line.addAll(List.of("-cp", classPath, Worker.class.getName()));
         var builder = ChildProcess.of(line).redirectErrorStream(true);
         builder.environment().put(Lifeline.TAG_VARIABLE, tag); // so that whatever a case starts is known as its own

@@ -6,9 +6,12 @@ import static org.hamcrest.Matchers.*;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.FutureTask;
 import kit.ChildProcess;
+import kit.SharedProcesses;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -34,5 +37,30 @@ class ClassCacheTest {
         assertThat(cache.use(List.of(JAVA), 2), is(empty()));
         assertThat(cache.options(), hasItem(endsWith("server.jsa")));
         assertThat("the JVM accepts it", run(cache.options()).exitCode(), is(0));
+    }
+
+    @Test void aJvmThatWaitsMakesItOnceForAServerInUse() throws IOException {
+        var cache = new ClassCache(folder.resolve("server.jsa"));
+        run(cache.use(List.of(JAVA), 9));
+        assertThat("used once", cache.writeIfUsedSince(0, List.of(), List.of(JAVA)), is(false));
+        run(cache.use(List.of(JAVA), 9));
+        long later = System.currentTimeMillis() + 1000;
+        assertThat("not used since", cache.writeIfUsedSince(later, List.of(), List.of(JAVA)), is(false));
+        assertThat(cache.writeIfUsedSince(0, List.of(), List.of(JAVA)), is(true));
+        assertThat(cache.options(), hasItem(endsWith("server.jsa")));
+        assertThat("made already", cache.writeIfUsedSince(0, List.of(), List.of(JAVA)), is(false));
+    }
+
+    @Test void aWriterThatACommandEndsWasNoAttempt() throws Exception {
+        var cache = new ClassCache(folder.resolve("server.jsa"));
+        for (int use = 0; use < 2; use++) run(cache.use(List.of(JAVA), 9));
+        List<String> sleep = List.of("sh", "-c", "exec sleep 60");
+        var slow = new FutureTask<>(() -> cache.writeIfUsedSince(0, sleep, List.of(JAVA)));
+        Thread writing = Thread.ofPlatform().start(slow);
+        while (!writing.join(Duration.ofMillis(100))) SharedProcesses.endAll();
+        assertThat(slow.get(), is(true));
+        assertThat(cache.options(), is(empty()));
+        assertThat(cache.use(List.of(JAVA), 0), is(empty()));
+        assertThat(cache.options(), hasItem(endsWith("server.jsa")));
     }
 }

@@ -243,11 +243,16 @@ class WarmJvmTest {
     }
 
     /** With a nice that is none: else a busy machine never gets to it. */
-    @Test void aJvmThatWaitsWritesTheArchiveWithWhichLaterOnesBegin() throws Exception {
+    /** Beside other tests, a process that gives way to all would not get done. */
+    private Map<String, String> withoutNice() throws IOException {
         Path nice = Files.createDirectories(root.resolve("bin")).resolve("nice");
         Files.writeString(nice, "#!/bin/sh\nshift 2; exec \"$@\"\n");
         assertThat(nice.toFile().setExecutable(true), is(true));
-        Map<String, String> environment = Map.of("PATH", nice.getParent() + File.pathSeparator + System.getenv("PATH"));
+        return Map.of("PATH", nice.getParent() + File.pathSeparator + System.getenv("PATH"));
+    }
+
+    @Test void aJvmThatWaitsWritesTheArchiveWithWhichLaterOnesBegin() throws Exception {
+        Map<String, String> environment = withoutNice();
         Path archive = root.resolve(".cache/start/kit.jsa");
         String first = "";
         for (int i = 0; i < 3; i++) first = run(environment, "./jbang", "cases/001_a.java").jvm();
@@ -256,6 +261,16 @@ class WarmJvmTest {
         Said other = runCase();
         assertThat(other.jvm(), is(not(first)));
         assertThat(Files.readString(Path.of("/proc", other.jvm(), "maps")), containsString(archive.toString()));
+    }
+
+    @Test void aJvmThatWaitsWritesTheClassCacheOfAServerInUse() throws Exception {
+        run(withoutNice(), "./jbang", "cases/001_a.java");
+        Path server = Files.createDirectories(root.resolve(".cache/scripts/server"));
+        Files.writeString(server.resolve("command.json"), "[\"" + JAVA + "/bin/java\"]");
+        Files.writeString(server.resolve("pid999999999.classes"), "java/lang/Object\n");
+        Files.writeString(server.resolve("uses"), "..");
+        await(LIMIT_SECONDS, () -> Files.exists(server.resolve("server.jsa")));
+        assertThat(Leftovers.entries(server), hasItem(server.resolve("server.jsa")));
     }
 
     @Test void theCompilerIsReadyForAnEdit() throws Exception {
