@@ -64,7 +64,7 @@ public record ClassCache(Path file) {
         return true;
     }
 
-    /** Makes it. The next command of this JVM ends that, which counts as no attempt. @param before such as nice */
+    /** Makes it. A writer that a time-out or the next command ends is no attempt. @param before such as nice */
     public void write(List<String> before, List<String> command, String option, Path list) throws IOException {
         Path fresh = Path.of(file + ".fresh");
         var dump = List.of("-Xshare:dump", option, "-XX:SharedClassListFile=" + list, "-XX:SharedArchiveFile=" + fresh);
@@ -76,8 +76,7 @@ public record ClassCache(Path file) {
             writer.destroyForcibly();
         });
         Unchecked.await(() -> {
-            if (!Patience.ends(writer, LIMIT)) writer.destroyForcibly().waitFor();
-            if (writer.exitValue() == 0) fresh.toFile().renameTo(file.toFile());
+            if (Patience.ends(writer, LIMIT) && writer.exitValue() == 0) fresh.toFile().renameTo(file.toFile());
         });
         SharedProcesses.end(writer.toHandle());
     }
