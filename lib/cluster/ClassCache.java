@@ -58,10 +58,10 @@ public record ClassCache(Path file) {
     /** Makes it for a server that was used a few times, last after this moment. Returns whether it tried. */
     public boolean writeIfUsedSince(long ms, List<String> before, List<String> command) throws IOException {
         File uses = file.resolveSibling("uses").toFile();
-        var list = list().filter(_ -> uses.length() >= Script.A_FEW_USES && uses.lastModified() >= ms);
-        if (list.isEmpty() || log().exists()) return false;
-        write(before, command, "-XX:+AOTClassLinking", list.get());
-        return true;
+        if (log().exists() || uses.length() < Script.A_FEW_USES || uses.lastModified() < ms) return false;
+        Optional<Path> list = list();
+        if (list.isPresent()) write(before, command, "-XX:+AOTClassLinking", list.get());
+        return list.isPresent();
     }
 
     /** Makes it. A writer that a time-out or the next command ends is no attempt. @param before such as nice */
