@@ -15,11 +15,7 @@ import kit.Unchecked;
  * Puts a blob of several parts straight onto a node's disk, as an import would: the API itself writes one part only,
  * as its parts are larger than its largest body (docs/contracts/object-store.md#times-and-limits, #archive).
  */
-public final class PartsImport {
-    private final List<Path> files;
-
-    private PartsImport(List<Path> files) { this.files = files; }
-
+public record PartsImport(List<Path> files) {
     /** Writes part files, their rows and the meta row of generation 1 on the only node of the cluster. */
     public static PartsImport of(RimioCluster cluster, String path, byte[] body, int partSizeBytes) {
         int slot = cluster.slotOf(path);

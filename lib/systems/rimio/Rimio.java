@@ -205,7 +205,7 @@ public final class Rimio {
         Path file = secret ? member.disk().resolveSibling("node.yaml") : shown; // credentials do not stay with the run
         UnaryOperator<List<String>> line = words -> program.with(withFlags(words));
         var start = line.apply(profile.arguments(file.toString(), member.id(), false));
-        var process = new Node(c, member.id(), List.of(port), start, environment(profile, member));
+        var process = new Node(c, member.id(), List.of(port), start, environment(member, yaml));
         var node = new RimioNode(c, profile, process, member, file, shown, line, Optional.ofNullable(relays.get(member.id())));
         node.configure(config);
         return node;
@@ -213,17 +213,21 @@ public final class Rimio {
 
     /** The reference server alone knows defects and, for the older profiles, its generation by flag. */
     private List<String> withFlags(List<String> given) {
+        if (!c.options().target().equals("reference")) return given;
         List<String> words = new ArrayList<>(given);
-        if (c.options().target().equals("reference")) {
-            if (profile != Profile.RIMIO) words.addAll(List.of("--profile", profile.name()));
-            c.options().defects().forEach(d -> words.addAll(List.of("--defect", d)));
-        }
+        if (profile != Profile.RIMIO) words.addAll(List.of("--profile", profile.name()));
+        c.options().defects().forEach(d -> words.addAll(List.of("--defect", d)));
         return words;
     }
 
-    /** Variables with the profile's prefix would overlay the file (docs/contracts/object-store.md#configuration), so none is inherited. */
-    static Map<String, String> environment(Profile profile, RimioConfig.Member member) {
-        return Node.without(profile.environmentPrefix(),
-            Map.of("RUST_LOG", profile.rustLog(), "TMPDIR", member.disk().getParent().toString()));
+    /**
+     * Variables with the profile's prefix would overlay the file, so none is inherited. A node without a TLS address
+     * gets one root certificate: Rimio reads those of the system for 0.2 s, and all else of its start takes 0.015 s.
+     */
+    private Map<String, String> environment(RimioConfig.Member member, String yaml) {
+        var all = new HashMap<>(Map.of("RUST_LOG", profile.rustLog(), "TMPDIR", member.disk().getParent().toString()));
+        if (!yaml.matches("(?s).*(https|rediss)://.*"))
+            all.put("SSL_CERT_FILE", c.repository().root().resolve("lib/systems/rimio/one-root.pem").toString());
+        return Node.without(profile.environmentPrefix(), all);
     }
 }

@@ -5,11 +5,7 @@ import http.Percent;
 import http.Reply;
 
 /** The S3 gateway of one node, path style (docs/contracts/object-store.md#s3-gateway). Keys are given plain and sent percent-encoded. */
-public final class S3Api {
-    private final Http http;
-
-    S3Api(Http http) { this.http = http; }
-
+public record S3Api(Http http) {
     /** @param headers names and values in turn */
     public Reply put(String bucket, String key, byte[] body, String... headers) { return with(http.put(object(bucket, key), body), headers); }
 
