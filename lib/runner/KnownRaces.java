@@ -17,7 +17,7 @@ import kit.Unchecked;
 
 /**
  * Remembers whether the checks that a ledger marks {@code sometimes} failed in the last runs, in
- * {@code .cache/races/TARGET.json}, and names those that fail every time: their rows hide that something got worse.
+ * {@code .cache/races/TARGET.json}, and names those that exceed their share each time: something got worse.
  */
 record KnownRaces(Repository repository, Options options, PrintStream out) implements RunListener {
     private static final int RUNS_KEPT = 10;
@@ -29,10 +29,9 @@ record KnownRaces(Repository repository, Options options, PrintStream out) imple
         for (CaseOutcome outcome : result.cases()) {
             String target = outcome.result().target();
             Ledger ledger = Ledger.of(repository, options, target);
-            for (CheckResult check : outcome.result().checks())
-                if (ledger.find(check.id()).filter(Ledger.Row::sometimes).isPresent())
-                    failed.computeIfAbsent(target, t -> new TreeMap<>())
-                        .merge(check.id(), check.failed() > 0, Boolean::logicalAnd);
+            for (CheckResult check : outcome.result().checks()) ledger.find(check.id()).filter(Ledger.Row::sometimes)
+                .ifPresent(row -> failed.computeIfAbsent(target, t -> new TreeMap<>())
+                    .merge(check.id(), check.failed() > row.about() * check.evaluations(), Boolean::logicalAnd));
         }
         failed.forEach(this::remember);
     }

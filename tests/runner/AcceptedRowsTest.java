@@ -75,6 +75,17 @@ class AcceptedRowsTest {
         assertThat(repository.run().output(), containsString("reference.yaml: 001/it.fails is there as 'sometimes', and failed in each of the last 5 runs"));
     }
 
+    @Test void aRowWithAShareIsToldOnlyAboveIt() throws Exception {
+        repository.with("001_new", "//CLAUSES 7", """
+            for (int i = 0; i < 4; i++) c.check("within.holds", i, not(0));
+            for (int i = 0; i < 4; i++) c.check("above.holds", i, is(0));""");
+        String row = "- {check: 001/%s, clause: '7', seen: a, since: '1', reproduce: b, sometimes: true, about: 0.5}\n";
+        Files.writeString(ledger, "rows:\n" + row.formatted("within.holds") + row.formatted("above.holds"));
+        for (int run = 1; run < 5; run++) repository.run();
+        assertThat(repository.run().output(),
+            allOf(containsString("above.holds is there as"), not(containsString("within.holds is there as"))));
+    }
+
     @Test void aRowOfOldGetsItsAnswerAndKeepsTheRest() throws Exception {
         String old = "# ours\nrows:\n  - check: 001/it.fails\n    clause: '7'\n    seen: it is wrong # really\n    since: '1.20'\n    reproduce: run it\n";
         Files.writeString(ledger, old);
