@@ -6,7 +6,7 @@ import rimio.Cluster.Place;
 record Reader(Writer writer, LocalReplica local, Defects defects) {
     private static final long READ_TIMEOUT_MS = PeerClient.REQUEST_TIMEOUT_MS + 200;
     /** How long everybody is waited for where quorums need not meet, or where a head without a ballot must be counted. */
-    static final long LOOSE_GRACE_MS = 500;
+    static final long LOOSE_GRACE_MS = 3000;
     private static final int PATIENCE_ROUNDS = 3;
 
     /** Null if nobody has it. @throws Refusal 503 without a read quorum */

@@ -21,8 +21,9 @@ record View(Certified committed, Head current, Certified unfinished, boolean dou
             var head = register.visible();
             if (head == null || !head.isAfter(current)) continue;
             long holders = heard.stream().filter(other -> head.sameAs(other.visible())).count();
-            if (holders >= quorum.write()) current = head;
-            else if (heard.size() < quorum.replicas()) doubtful = true;
+            long unheard = quorum.replicas() - heard.size();
+            if (holders + unheard >= quorum.write()) current = head; // it may have been acknowledged
+            if (holders < quorum.write() && unheard > 0) doubtful = true;
         }
         long highest = heard.stream().map(Register::visible).filter(Objects::nonNull).mapToLong(Head::generation).max().orElse(0);
         return new View(committed, current, unfinished(heard, quorum, committed, pending), doubtful, highest);
