@@ -1025,6 +1025,30 @@ rows:
     seen: "An unknown path beside a paused node is not answered within 12 s: the node asks the paused one, too."
     since: 7a82d65
     reproduce: ./jbang cases/034_paused_peer.java --binary RIMIO
+  - check: 034/resumed.get-current-value
+    clause: "3"
+    seen: "On a busy machine the case waits until the paused node's record has expired. The node then misses writes, and answers reads from its own disk."
+    since: 7a82d65
+    reproduce: ./jbang cases/034_paused_peer.java --binary RIMIO
+    sometimes: true
+  - check: 034/resumed.get-deleted-is-410
+    clause: "3"
+    seen: "On a busy machine the case waits until the paused node's record has expired. The node then misses writes, and answers reads from its own disk."
+    since: 7a82d65
+    reproduce: ./jbang cases/034_paused_peer.java --binary RIMIO
+    sometimes: true
+  - check: 034/resumed.head-current-etag
+    clause: "3"
+    seen: "On a busy machine the case waits until the paused node's record has expired. The node then misses writes, and answers reads from its own disk."
+    since: 7a82d65
+    reproduce: ./jbang cases/034_paused_peer.java --binary RIMIO
+    sometimes: true
+  - check: 034/resumed.list-is-complete
+    clause: "3"
+    seen: "On a busy machine the case waits until the paused node's record has expired. The node then misses writes, and answers reads from its own disk."
+    since: 7a82d65
+    reproduce: ./jbang cases/034_paused_peer.java --binary RIMIO
+    sometimes: true
   - check: 035/restarted.all-is-there-within-15s
     clause: "18"
     seen: "There is no background repair: what a node missed it gets by a request for it alone."
@@ -1615,30 +1639,92 @@ rows:
     since: 7a82d65
     reproduce: ./jbang cases/069_replicas_at_odds.java --binary RIMIO
     got: ['was "one"', 'was "other"']
-  - check: 074/all-damaged.read-again-is-right
+  - check: 074/damaged-and-new.keeps-no-wrong-bytes
+    clause: "19"
+    seen: "A part that a node fetches for the first time is not checked: damaged bytes of a peer or the archive are kept and served."
+    since: 7a82d65
+    reproduce: ./jbang cases/074_every_read_in_trouble.java --binary RIMIO
+    sometimes: true
+    about: 0.75
+  - check: 074/damaged-and-new.read-again-is-right
     clause: "28"
+    seen: "A part that a node fetches for the first time is not checked: damaged bytes of a peer or the archive are kept and served."
+    since: 7a82d65
+    reproduce: ./jbang cases/074_every_read_in_trouble.java --binary RIMIO
+    sometimes: true
+    about: 0.75
+  - check: 074/damaged-and-new.read-is-right
+    clause: "28"
+    seen: "A part that a node fetches for the first time is not checked: damaged bytes of a peer or the archive are kept and served."
+    since: 7a82d65
+    reproduce: ./jbang cases/074_every_read_in_trouble.java --binary RIMIO
+    sometimes: true
+    about: 0.75
+  - check: 074/damaged-and-new.read-is-right-or-5xx
+    clause: "23"
+    seen: "A part that a node fetches for the first time is not checked: damaged bytes of a peer or the archive are kept and served."
+    since: 7a82d65
+    reproduce: ./jbang cases/074_every_read_in_trouble.java --binary RIMIO
+    got: 'was "wrong bytes"'
+    sometimes: true
+    about: 0.75
+  - check: 074/damaged-source.keeps-no-wrong-bytes
+    clause: "19"
     seen: "Repair does not check a part that it fetches: damaged bytes of the source are stored, counted as repaired, and served from then on."
     since: 7a82d65
     reproduce: ./jbang cases/074_every_read_in_trouble.java --binary RIMIO
-    got: ['was "wrong bytes"', 'was "5xx"']
-  - check: 074/all-damaged.repair-again-brings-the-bytes
+    sometimes: true
+    about: 0.9
+  - check: 074/damaged-source.repair-brings-all-later
     clause: "19"
     seen: "Repair trusts a part file of any content and fetches only a missing one."
     since: 7a82d65
     reproduce: ./jbang cases/074_every_read_in_trouble.java --binary RIMIO
-    got: "was {number} bytes{text}"
-  - check: 074/all-damaged.repair-counts-nothing
+    sometimes: true
+    about: 0.9
+  - check: 074/damaged-source.repair-tells-no-more-than-it-did
     clause: "20"
     seen: "Repair does not check a part that it fetches: damaged bytes of the source are stored, counted as repaired, and served from then on."
     since: 7a82d65
     reproduce: ./jbang cases/074_every_read_in_trouble.java --binary RIMIO
-    got: "<1L> was greater than <0L>"
-  - check: 074/all-damaged.repair-stores-nothing
-    clause: "19"
+    sometimes: true
+    about: 0.9
+  - check: 074/damaged-source.repair-tells-what-it-missed
+    clause: "20"
     seen: "Repair does not check a part that it fetches: damaged bytes of the source are stored, counted as repaired, and served from then on."
     since: 7a82d65
     reproduce: ./jbang cases/074_every_read_in_trouble.java --binary RIMIO
-    got: "<[part.00000000.{hex}]>"
+    sometimes: true
+    about: 0.9
+  - check: 074/peer-behind.read-again-is-right
+    clause: "3"
+    seen: "A node that has no head takes that of the first peer which has one, though it is older than the other peer's."
+    since: 7a82d65
+    reproduce: ./jbang cases/074_every_read_in_trouble.java --binary RIMIO
+    sometimes: true
+    about: 0.9
+  - check: 074/peer-behind.read-is-right
+    clause: "3"
+    seen: "A node that has no head takes that of the first peer which has one, though it is older than the other peer's."
+    since: 7a82d65
+    reproduce: ./jbang cases/074_every_read_in_trouble.java --binary RIMIO
+    sometimes: true
+    about: 0.9
+  - check: 074/peer-behind.read-is-right-or-5xx
+    clause: "3"
+    seen: "A node that has no head takes that of the first peer which has one, though it is older than the other peer's."
+    since: 7a82d65
+    reproduce: ./jbang cases/074_every_read_in_trouble.java --binary RIMIO
+    sometimes: true
+    about: 0.9
+  - check: 074/peer-fails.read-is-right
+    clause: "11"
+    seen: "A node that has no head answers 500 when the first peer that it asks fails, though the other one has the value."
+    since: 7a82d65
+    reproduce: ./jbang cases/074_every_read_in_trouble.java --binary RIMIO
+    got: 'was "5xx"'
+    sometimes: true
+    about: 0.9
   - check: 603/read-back.is-right
     clause: "3"
     seen: "The node that was killed under load answers reads from its own disk when it is back: versions from before its death."
