@@ -7,7 +7,8 @@
 //SYSTEM rimio
 //NEEDS redis
 //TAGS archive lifecycle faults
-//CLAUSES 7 repeat.* 29 failed.* idle.* 54 record.* 56 old.* 57 record.*
+//CLAUSES 7 repeat.* 29 failed.* idle.* untold.*
+//CLAUSES 54 record.* 56 old.* quiet.* 57 record.*
 //TIMEOUT 240
 
 import static kit.SameBytes.sameBytes;
@@ -17,9 +18,13 @@ import fault.Injected;
 import http.Reply;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import kit.Case;
 import kit.Digests;
@@ -30,13 +35,14 @@ import systems.rimio.PartsImport;
 import systems.rimio.Rimio;
 import systems.rimio.RimioCluster;
 import systems.rimio.RimioNode;
+import systems.rimio.S3Xml;
+import systems.rimio.SlotDisk;
 
 /** It waits for rounds of the archive loop (10 s) and of the registry's heartbeat (20 s), and computes little. */
 class AsTimePasses {
     static void main(String[] args) { Case.run(args, AsTimePasses::check); }
 
     private static final Duration YEAR = Duration.ofDays(365);
-    private static final Duration ROUND = Duration.ofSeconds(11);
     private static final Duration BOUND = Duration.ofSeconds(30);
     private static final Duration IDLE = Duration.ofSeconds(32);
     private static final int LARGE = 1_100_000;
@@ -47,26 +53,38 @@ class AsTimePasses {
     private final RimioNode first;
     /** The state of each path: its generation, and the digest of its value or "deleted". */
     private final Map<String, String> owed = new TreeMap<>();
+    /** A path, and its value of several parts. */
+    private final String inParts;
+    private final byte[] whole;
     private long idleUntilMs;
     private HeadOffer untold;
+    private Injected errors;
+    private List<HeadOffer> waiting;
 
     AsTimePasses(Case c, RimioCluster cluster) {
         this.c = c;
         this.cluster = cluster;
         first = cluster.node(1);
+        inParts = cluster.pathsInSlot(0, "parts/", 1).getFirst();
+        whole = c.bytes(GENERATIONS * PART + 1);
     }
 
+    /** Four clusters let the same half minute pass, each in its own way. */
     static void check(Case c) {
-        try (var idle = wanted(c).registry(RedisStore.own(c)).namespace("default").prepare();
-             var cluster = wanted(c).relayed().start()) {
+        try (var calm = Rimio.cluster(c).nodes(3).minWriteReplicas(2).totalSlots(2).relayed().start();
+             var idle = wanted(c).registry(RedisStore.own(c)).namespace("default").prepare();
+             var deaf = wanted(c).relayed().start();
+             var cluster = wanted(c).start()) {
             var run = new AsTimePasses(c, cluster);
-            c.step("a second cluster idles, on a registry that refuses writes", () -> run.begin(idle));
-            c.step("values and tombstones are written, and become a year old", run::old);
-            c.step("the archive is away for a round", run::failedRound);
-            c.step("a replica fails for a round", run::failedReplica);
-            c.step("the idle nodes renew their records, and still archive", () -> run.afterIdling(idle));
-            c.step("the replica that failed is told", () -> run.archived("failed", cluster, List.of(run.untold)));
+            var quiet = new Quiet(c, calm);
+            c.step("one cluster idles, on a registry that refuses writes", () -> run.begin(idle));
+            c.step("one gets values in each way, and is left alone with a failing node", quiet::fill);
+            c.step("one cannot tell a replica of a copy", () -> run.failingReplica(deaf));
+            c.step("one gets values and tombstones, which become a year old", run::old);
+            c.step("its archive is away for three rounds", run::failedRounds);
+            c.step("all troubles end, and each value gets its copy", () -> run.afterwards(idle, deaf));
             c.step("nothing old has gone", run::kept);
+            c.step("the cluster that was left alone has forgotten nothing", quiet::judge);
         }
     }
 
@@ -135,32 +153,31 @@ class AsTimePasses {
         }
     }
 
-    void failedRound() {
+    void failedRounds() {
         cluster.archive().shut();
-        List<HeadOffer> late = late(cluster);
-        String inParts = cluster.pathsInSlot(0, "parts/", 1).getFirst();
-        byte[] whole = c.bytes(GENERATIONS * PART + 1);
+        waiting = late(cluster);
         PartsImport.of(cluster, inParts, whole, PART);
-        cluster.pass(ROUND);
-        cluster.archive().open();
-        archived("failed", cluster, late);
-        c.checkWithin(BOUND, "failed.copy-is-whole", () -> cluster.archive().value(inParts, 1), sameBytes(whole));
+        c.check("failed.put-is-5xx", first.blobs().put("refused", whole).status(), greaterThanOrEqualTo(500));
+        cluster.pass(Duration.ofMillis(Math.max(0, idleUntilMs - c.elapsedMs())));
+        c.check("failed.put-is-5xx", first.blobs().put("refused", whole).status(), greaterThanOrEqualTo(500));
     }
 
-    void failedReplica() {
-        String path = cluster.pathsInSlot(0, "told-later/", 1).getFirst();
-        untold = HeadOffer.meta(0, path, 1, c.bytes(100));
-        try (var _ = cluster.node(2).answersErrors(500)) {
-            cluster.nodes().forEach(untold::withPartTo);
-            cluster.pass(ROUND);
-        }
+    void failingReplica(RimioCluster deaf) {
+        untold = HeadOffer.meta(0, deaf.pathsInSlot(0, "told-later/", 1).getFirst(), 1, c.bytes(100));
+        errors = deaf.node(2).answersErrors(500);
+        deaf.nodes().forEach(untold::withPartTo);
     }
 
     /** 040 waits until the record of a dead node is gone; here its time to live tells. */
-    void afterIdling(RimioCluster idle) {
-        idle.pass(Duration.ofMillis(Math.max(0, idleUntilMs - c.elapsedMs())));
+    void afterwards(RimioCluster idle, RimioCluster deaf) {
+        cluster.archive().open();
+        errors.undo();
         refuseWrites(idle, false);
         archived("idle", idle, late(idle));
+        archived("failed", cluster, waiting);
+        c.requireWithin(BOUND, "failed.is-archived-in-time", () -> cluster.archive().value(inParts, 1), notNullValue());
+        c.check("failed.copy-is-whole", cluster.archive().value(inParts, 1), sameBytes(whole));
+        archived("untold", deaf, List.of(untold));
         try (var redis = idle.redis().connect()) {
             for (RimioNode node : idle.nodes()) c.checkWithin(BOUND, "record.is-renewed-and-has-an-end",
                 () -> redis.ttl(idle.profile().keyPrefix() + ":default:nodes:" + node.id()),
@@ -179,5 +196,97 @@ class AsTimePasses {
         });
         owed.forEach((path, state) -> c.check("old.goes-on-counting",
             first.blobs().put(path, c.bytes(9)).number("generation"), is(Long.parseLong(state.split("[g ]")[1]) + 1)));
+        try (var redis = cluster.redis().connect()) {
+            List<String> keys = new ArrayList<>(cluster.archive().keys());
+            keys.addAll(cluster.redis().keys("*:" + cluster.config().namespace() + ":[bs]*")); // state and slots
+            c.check("old.keys-have-no-end", keys.stream().filter(key -> redis.ttl(key) > 0).toList(), empty());
+        }
+    }
+
+    /** All that can be seen of a cluster is the same after a time without requests. */
+    private static final class Quiet {
+        private static final Duration TIME = Duration.ofSeconds(41);
+        private final Case c;
+        private final RimioCluster cluster;
+        private final RimioNode first;
+        private final Map<String, byte[]> values = new TreeMap<>();
+        private final Map<String, Supplier<Object>> looks = new LinkedHashMap<>();
+        private final Map<String, Object> before = new HashMap<>();
+        private long untilMs;
+        private Injected errors;
+
+        Quiet(Case c, RimioCluster cluster) {
+            this.c = c;
+            this.cluster = cluster;
+            first = cluster.node(1);
+        }
+
+        private void put(String path, int times) {
+            values.put(path, c.bytes(100));
+            for (int i = 0; i < times; i++) first.blobs().put(path, values.get(path), "w" + i);
+        }
+
+        void fill() {
+            for (String path : List.of("q/once", "q/once/below", "q/revived", "q/fetched", "q/deleted")) put(path, 1);
+            put("q/often", GENERATIONS);
+            for (String path : List.of("q/revived", "q/deleted")) first.blobs().delete(path);
+            first.blobs().put("q/revived", values.get("q/revived"));
+            first.disk().removeFiles(cluster.slotOf("q/fetched"), "q/fetched");
+            for (String path : List.of("q/read", "q/repaired")) {
+                values.put(path, c.bytes(GENERATIONS * PART));
+                PartsImport.of(cluster, path, values.get(path), PART);
+            }
+            for (RimioNode node : cluster.nodes()) {
+                for (String path : List.of("q/fetched", "q/read")) node.blobs().get(path);
+                for (String path : List.of("q/read", "q/repaired"))
+                    node.internal().repair(cluster.slotOf(path), first.id(), List.of(path), false);
+            }
+            errors = cluster.node(3).answersErrors(500);
+            missed();
+            cluster.nodes().forEach(this::watch);
+            looks.forEach((name, look) -> before.put(name, look.get()));
+            cluster.expireNodeRecords(); // a heartbeat brings them back
+            untilMs = c.elapsedMs() + TIME.toMillis();
+        }
+
+        private void missed() {
+            for (int i = 0; i < 5; i++) first.blobs().put("missed", new byte[9]);
+        }
+
+        /** Disks and lists come first, since other requests may wake or mend what they show. */
+        private void watch(RimioNode node) {
+            Map<String, Integer> slots = new TreeMap<>();
+            values.keySet().forEach(path -> slots.put(path, cluster.slotOf(path)));
+            slots.forEach((path, slot) -> {
+                long generation = node.internal().head(slot, path).number("generation");
+                looks.put(node + " holds " + path,
+                    () -> SlotDisk.filesBelow(node.disk().generationFolder(slot, path, generation)));
+            });
+            String token = S3Xml.of(node.s3().list("q", "max-keys", "2")).text("NextContinuationToken");
+            looks.put(node + " lists", () -> node.blobs().list("prefix", "q/", "include_deleted", "true").json());
+            looks.put(node + " pages on", () -> S3Xml.of(node.s3().list("q", "continuation-token", token)).keys());
+            slots.keySet().forEach(path -> looks.put(node + " reads " + path, () -> {
+                Reply get = node.blobs().get(path);
+                return get.status() + " g" + node.blobs().generation(get) + " " + Digests.sha256(get.body());
+            }));
+            looks.put(node + " sees", () -> cluster.healthyAsSeenBy(node));
+        }
+
+        void judge() {
+            cluster.pass(Duration.ofMillis(Math.max(0, untilMs - c.elapsedMs())));
+            looks.forEach((name, look) ->
+                c.check("quiet.is-as-before", name + ": " + look.get(), is(name + ": " + before.get(name))));
+            Reply repeat = first.blobs().put("q/often", values.get("q/often"), "w0");
+            c.check("repeat.is-still-known", repeat.status(), is(200));
+            missed();
+            errors.undo();
+            int slot = cluster.slotOf("q/once");
+            for (RimioNode writer : cluster.nodes()) {
+                writer.blobs().put("q/once", values.get("q/once"));
+                long generation = cluster.newestHead("q/once").number("generation");
+                for (RimioNode node : cluster.nodes()) c.checkWithin(Duration.ofSeconds(3), "quiet.write-reaches-all",
+                    () -> node.internal().head(slot, "q/once").number("generation"), is(generation));
+            }
+        }
     }
 }
