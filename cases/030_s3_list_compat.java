@@ -105,6 +105,8 @@ class S3ListCompat {
         c.check("token.works-on-another-node", S3Xml.of(cluster.node(2).s3().list(bucket, "continuation-token", token)).keys(), is(KEYS.subList(3, KEYS.size())));
         String foreign = S3Xml.of(cluster.node(1).s3().list(other, "max-keys", "1")).text("NextContinuationToken");
         error("token-of-another-bucket", list("continuation-token", foreign));
+        for (String twin : List.of(other + "2", other.substring(0, other.length() - 1)))
+            error("token-of-another-bucket", cluster.node(1).s3().list(twin, "continuation-token", foreign));
         error("token-of-nothing", list("continuation-token", "garbage!"));
     }
 

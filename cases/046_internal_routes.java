@@ -110,7 +110,13 @@ class InternalRoutes {
         c.check("refused-part.without-path-is-400", part("PUT", sha, "?generation=1&part_no=0").body(bytes).send().status(), is(400));
         c.check("refused-part.without-number-is-400", part("PUT", sha, "?generation=1&path=" + Percent.query(unknown)).body(bytes).send().status(), is(400));
         c.check("refused-part.number-is-no-number", part("PUT", sha, "?generation=1&part_no=one&path=" + Percent.query(unknown)).body(bytes).send().status(), is(oneOf(400, 422)));
+        for (int time = 0; time < 2; time++) c.check("refused-part.other-bytes-are-400",
+            api.putPart(slot, sha, unknown, 1, 0, c.bytes(64)).status(), is(400));
         c.check("refused-part.is-not-stored", api.part(slot, unknown, 1, 0).status(), is(404));
+        api.putPart(slot, sha, unknown, 1, 0, bytes);
+        c.check("refused-part.other-bytes-are-400",
+            api.putPart(slot, sha, unknown, 1, 0, c.bytes(64)).status(), is(400));
+        c.check("refused-part.is-taken-once-it-is-whole", api.part(slot, unknown, 1, 0).body(), sameBytes(bytes));
     }
 
     void refused() {

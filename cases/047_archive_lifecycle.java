@@ -15,6 +15,7 @@ import static org.hamcrest.Matchers.*;
 import http.Reply;
 import java.time.Duration;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import kit.Case;
 import systems.redis.RedisStore;
@@ -29,9 +30,12 @@ class ArchiveLifecycle {
     /** The contract's period is 10 s; a few of them. */
     private static final Duration LIFECYCLE_LIMIT = Duration.ofSeconds(30);
     private static final Duration TELLING_LIMIT = Duration.ofSeconds(5);
+    /** More than a round may take at once. */
+    private static final int MANY = 70;
     private final Case c;
     private final RimioCluster cluster;
     private final Map<String, byte[]> late = new LinkedHashMap<>();
+    private List<String> many;
 
     ArchiveLifecycle(Case c, RimioCluster cluster) {
         this.c = c;
@@ -39,7 +43,8 @@ class ArchiveLifecycle {
     }
 
     static void check(Case c) {
-        try (var cluster = Rimio.archivingLate(c).nodes(3).minWriteReplicas(2).totalSlots(16).archive("cb-047-" + RedisStore.uniqueNumber() + "/box").start()) {
+        var wanted = Rimio.archivingLate(c).nodes(3).minWriteReplicas(2).totalSlots(3);
+        try (var cluster = wanted.archive("cb-047-" + RedisStore.uniqueNumber() + "/box").start()) {
             var run = new ArchiveLifecycle(c, cluster);
             c.step("values come without a copy", run::arrive);
             c.step("each gets a copy and an url on every replica", run::archived);
@@ -51,6 +56,8 @@ class ArchiveLifecycle {
     void arrive() {
         for (int slot = 0; slot < 3; slot++) arrive(cluster.pathsInSlot(slot, "late/" + slot + "-", 1).getFirst(), c.bytes(9000));
         arrive(cluster.path("late/empty"), new byte[0]);
+        many = cluster.pathsInSlot(0, "many/", MANY);
+        for (String path : many) HeadOffer.meta(0, path, 1, new byte[0]).to(cluster.node(1));
     }
 
     private void arrive(String path, byte[] body) {
@@ -78,6 +85,9 @@ class ArchiveLifecycle {
             c.check("late.still-the-same-value", get.body(), sameBytes(body));
             c.check("late.still-the-same-generation", cluster.node(2).blobs().generation(get), is(1L));
         });
-        c.check("archive.one-copy-of-each", cluster.archive().keys(), hasSize(late.size()));
+        c.checkWithin(LIFECYCLE_LIMIT, "late.many-are-archived",
+            () -> many.stream().filter(path -> cluster.archive().value(path, 1) == null).findFirst().orElse("all"),
+            is("all"));
+        c.check("archive.one-copy-of-each", cluster.archive().keys(), hasSize(late.size() + MANY));
     }
 }

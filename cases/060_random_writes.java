@@ -7,7 +7,7 @@
 //SYSTEM rimio
 //NEEDS redis
 //TAGS native s3 random
-//CLAUSES 1 put.is-read-everywhere delete.is-read-everywhere 7 repeat.* 39 refused.* damaged.*
+//CLAUSES 1 *.is-read-everywhere 7 repeat.* 39 refused.* damaged.*
 //TIMEOUT 240
 
 import static org.hamcrest.Matchers.*;
@@ -35,13 +35,16 @@ class RandomWrites {
     static void main(String[] args) { Case.run(args, RandomWrites::check); }
 
     private static final String BUCKET = "random";
-    private static final String WRONG = "0".repeat(64);
+    private static final int LARGE = 1 << 20;
     private static final Vocabulary WORDS = new Vocabulary(3)
         .writes("small", "put", "size=0,1,4096,65537", "by=native,write-id,s3,s3-if,s3-md5,s3-if-md5")
-        .writes("large", "put", "size=1048576,2097152", "by=native,write-id,s3,s3-if,s3-if-md5")
+        .writes("large", "put", "size=1048576,2097152", "by=native,s3-if-md5")
         .deletes("delete", "by=native,s3")
-        .reads("refused", "by=s3-match,s3-none-match,s3-if-and-none-match", "digest=none,right")
+        .reads("refused", "by=s3-match,s3-none-match,s3-if-and-none-match", "digest=none,right",
+            "etag=one-digit,shorter,list", "body=new,same")
         .reads("damaged", "by=s3,s3-if", "size=0,20,1048576")
+        .writes("small", "mended", "by=s3,s3-if")
+        .writes("small", "same", "by=native,write-id,s3")
         .reads("repeat");
 
     /** A PUT that had a write id. */
@@ -75,7 +78,9 @@ class RandomWrites {
         RimioNode node = cluster.node(ask.number("node"));
         String key = folder + ask.option("key");
         switch (ask.operation()) {
-            case "put" -> put(ask, key, node);
+            case "put" -> put(ask, key, node, c.bytes(ask.number("size")));
+            case "same" -> put(ask, key, node, small(key));
+            case "mended" -> mended(ask, key, node);
             case "delete" -> delete(ask, key, node);
             case "refused" -> refused(ask, key, node);
             case "damaged" -> damaged(ask, key, node);
@@ -86,28 +91,38 @@ class RandomWrites {
 
     private static String path(String key) { return BUCKET + "/" + key; }
 
-    private static String word(byte[] body) {
-        return body == null ? "nothing" : body.length + " bytes " + Digests.sha256(body);
-    }
-
     private static String word(Reply get) {
         if (get.status() == 404 || get.status() == 410) return "nothing";
-        return get.status() == 200 ? word(get.body()) : "status " + get.status();
+        return "status " + get.status() + " with " + get.body().length + " other bytes";
     }
 
     /** A write has a higher generation than those before it: there are more than nine of some keys. */
     private void everywhere(String operation, String key) {
         List<Reply> replies = cluster.nodes().stream().map(node -> node.blobs().get(path(key))).toList();
-        String told = replies.stream().map(RandomWrites::word).distinct().collect(Collectors.joining(" or "));
-        c.check(operation + ".is-read-everywhere", told, is(word(owed.get(key))));
-        if (!operation.equals("put")) return;
+        var told = replies.stream().map(get ->
+            get.status() == 200 && Arrays.equals(get.body(), owed.get(key)) ? "right" : word(get));
+        c.check(operation + ".is-read-everywhere", told.distinct().collect(Collectors.joining(" or ")),
+            is(owed.containsKey(key) ? "right" : "nothing"));
+        if (!List.of("put", "same", "mended").contains(operation)) return;
         long generation = cluster.node(1).blobs().generation(replies.getFirst());
         Long before = generations.put(key, generation);
         c.check("put.has-a-higher-generation", generation, greaterThan(before == null ? 0 : before));
     }
 
-    private void put(Ask ask, String key, RimioNode node) {
-        byte[] body = c.bytes(ask.number("size"));
+    /** The bytes that the key has, unless they are many. */
+    private byte[] small(String key) {
+        return owed.containsKey(key) && owed.get(key).length < LARGE ? owed.get(key) : c.bytes(20);
+    }
+
+    /** A body is damaged on its way, and then arrives whole under the same digest. */
+    private void mended(Ask ask, String key, RimioNode node) {
+        byte[] body = c.bytes(20);
+        c.check("damaged.is-400", byS3(node, key, c.bytes(20), holding(ask, key), body).status(), is(400));
+        c.check("put.is-acknowledged", byS3(node, key, body, holding(ask, key), body).status(), is(200));
+        owed.put(key, body);
+    }
+
+    private void put(Ask ask, String key, RimioNode node, byte[] body) {
         String id = "w" + ++writes;
         Reply put = switch (ask.option("by")) {
             case "native" -> node.blobs().put(path(key), body);
@@ -123,8 +138,9 @@ class RandomWrites {
     /** A condition that holds, where the request is to have one. */
     private List<String> holding(Ask ask, String key) {
         if (!ask.option("by").contains("-if")) return List.of();
-        return owed.containsKey(key) ? List.of("if-match", '"' + Digests.sha256(owed.get(key)) + '"')
-            : List.of("if-none-match", "*");
+        if (!owed.containsKey(key)) return List.of("if-none-match", "*");
+        String before = ask.option("by").endsWith("md5") ? "" : '"' + "0".repeat(64) + "\", "; // one of a list fits
+        return List.of("if-match", before + '"' + Digests.sha256(owed.get(key)) + '"');
     }
 
     /** @param digested the bytes whose Content-MD5 is sent; null for none */
@@ -153,9 +169,13 @@ class RandomWrites {
     private void refused(Ask ask, String key, RimioNode node) {
         boolean match = ask.option("by").equals("s3-match") || !owed.containsKey(key);
         List<String> condition = new ArrayList<>(holding(ask, key));
-        condition.addAll(match ? List.of("if-match", '"' + WRONG + '"') : List.of("if-none-match", "*"));
+        String etag = Digests.sha256(owed.getOrDefault(key, new byte[0]));
+        String near = etag.substring(0, 63) + (ask.option("etag").equals("shorter") ? "" : etag.endsWith("0") ? 1 : 0);
+        String before = ask.option("etag").equals("list") ? '"' + "0".repeat(64) + "\", " : "";
+        String own = ask.option("etag").equals("shorter") ? "*" : before + '"' + etag + '"';
+        condition.addAll(match ? List.of("if-match", before + '"' + near + '"') : List.of("if-none-match", own));
         List<Integer> good = owed.containsKey(key) ? List.of(412) : List.of(404, 412);
-        byte[] body = c.bytes(20);
+        byte[] body = ask.option("body").equals("same") ? small(key) : c.bytes(20);
         byte[] digested = "right".equals(ask.option("digest")) ? body : null;
         for (int time = 0; time < 2; time++)
             c.check("refused.is-412", byS3(node, key, body, condition, digested).status(), is(in(good)));

@@ -51,6 +51,9 @@ class OddRegistry {
             c.step("the third comes late, and has all", run::late);
             RECORDS.forEach((kind, record) ->
                 c.step("a record is " + kind.replace('-', ' '), () -> run.odd(kind, record)));
+            c.step("a record is of another type", run::otherType);
+            c.step("the record of a node is there twice", run::twice);
+            c.step("the record of one node after the other is gone, or odd", run::missing);
             c.step("a record has a field that a later release may add", run::newField);
             c.step("a cluster with a longer name has a node in the same registry", run::neighbours);
             c.step("beside it, one node of three refuses to write", run::oneLeft);
@@ -108,6 +111,10 @@ class OddRegistry {
 
     private void odd(String kind, String record) {
         for (String id : List.of("a-odd", "odd")) cluster.writeNodeRecord(id, record); // before and behind the others
+        serves(kind);
+    }
+
+    private void serves(String kind) {
         puts(kind);
         Set<String> ids = cluster.nodes().stream().map(RimioNode::id).collect(Collectors.toSet());
         for (RimioNode node : cluster.nodes())
@@ -118,9 +125,44 @@ class OddRegistry {
 
     private String record(RimioNode node) { return new String(cluster.redis().get(key(":nodes:" + node.id())), UTF_8); }
 
+    void otherType() {
+        for (String id : List.of("a-list", "odd-list")) cluster.redis().push(key(":nodes:" + id), "x");
+        serves("other-type");
+    }
+
+    /** The copy is no further replica. */
+    void twice() {
+        for (RimioNode node : cluster.nodes()) cluster.writeNodeRecord("copy-of-" + node.id(), record(node));
+        serves("twice");
+        for (RimioNode node : cluster.nodes()) {
+            c.check("twice.each-is-listed-once", node.blobs().nodes().json().findValues("node_id"),
+                hasSize(cluster.nodes().size()));
+            cluster.redis().delete(key(":nodes:copy-of-" + node.id()));
+        }
+    }
+
+    /** A node knows itself without its record, and the others know it again as soon as the record is back. */
+    void missing() {
+        for (RimioNode node : cluster.nodes()) {
+            String record = record(node);
+            if (node == cluster.node(1)) cluster.redis().delete(key(":nodes:" + node.id()));
+            else cluster.writeNodeRecord(node.id(), "{}");
+            for (RimioNode writer : cluster.nodes()) {
+                Reply put = writer.blobs().put("unlisted/" + node.id() + writer.id(), c.bytes(10));
+                c.check("unlisted.put-has-its-quorum", put.number("committed_replicas"), greaterThanOrEqualTo(2L));
+            }
+            cluster.writeNodeRecord(node.id(), record);
+            serves("listed-again");
+        }
+    }
+
     void newField() {
         RimioNode second = cluster.node(2);
         cluster.writeNodeRecord(second.id(), record(second).replaceFirst("\\{", "{\"zone\": \"a\", "));
+        String state = new String(cluster.redis().get(key(":bootstrap:state")), UTF_8);
+        cluster.redis().set(key(":bootstrap:state"), state.replaceFirst("\\{", "{\"zone\": \"a\", ").getBytes(UTF_8));
+        cluster.node(3).kill();
+        c.require("new-field.node-starts", cluster.node(3).tryStart(), is("serves"));
         c.check("new-field.is-still-listed", cluster.healthyAsSeenBy(cluster.node(1)), hasItem(second.id()));
     }
 

@@ -1,61 +1,73 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
-//DESCRIPTION Reads with any two of their options give the right bytes of small and large values, also where the asked node has lost them and another one has damaged ones.
+//DESCRIPTION Reads with any two of their options give the status, bytes and headers that a small model says.
 //JAVA 25+
 //RUNTIME_OPTIONS -XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED
 //MAIN RandomReads
 //DEPS ../lib/Casebook.java
 //SYSTEM rimio
 //NEEDS redis
-//TAGS native s3 healing disk random
-//CLAUSES 19 repair.brings-the-bytes 28 get.is-right 33 get.is-right 36 get.is-right
+//TAGS native s3 random
+//CLAUSES 33 *.is-right 35 s3-get.is-right 36 s3-get.is-right
 
+import static java.time.format.DateTimeFormatter.RFC_1123_DATE_TIME;
 import static org.hamcrest.Matchers.*;
 
-import fault.DiskFileCorrupted;
-import fault.DiskFileRemoved;
 import http.Http;
+import http.Percent;
 import http.Reply;
-import java.nio.file.Path;
-import java.time.Duration;
+import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import kit.Case;
 import kit.Digests;
 import systems.rimio.Rimio;
 import systems.rimio.RimioCluster;
 import systems.rimio.RimioNode;
-import systems.rimio.SlotDisk;
 import systems.schedule.RandomRun;
 import systems.schedule.RandomRuns;
 import systems.schedule.Step.Ask;
 import systems.schedule.Vocabulary;
 
+/** All copies are whole; 074 reads those that are not. */
 class RandomReads {
     static void main(String[] args) { Case.run(args, RandomReads::check); }
 
     private static final String BUCKET = "random";
-    private static final String WRONG = "0".repeat(64);
+    private static final String PART = "part=all,first,last,half,whole,beyond";
+    /** An etag or a date that fits, and those that just do not. */
+    private static final String ETAGS = "=none,same,one-digit,shorter,former";
+    private static final String DATES = "=none,same,second-before,second-after";
     private static final Vocabulary WORDS = new Vocabulary(3)
         .writes("empty", "put", "size=0")
         .writes("small", "put", "size=1,100,4096,65537")
-        .writes("large", "put", "size=1048576,2097152")
+        .writes("large", "put", "size=2097152")
         .deletes("delete")
-        .reads("get", "by=native,s3,s3-match,s3-none-match", "etag=same,other", "part=all,first,last,half",
-            "disks=whole,lost,lost-and-damaged", "override=none,cache-control,content-disposition")
-        .reads("repair", "disks=lost,damaged-elsewhere");
+        .reads("get", PART)
+        .reads("s3-get", PART + ",number", "if-match" + ETAGS, "if-unmodified-since" + DATES)
+        .reads("s3-get", PART + ",number", "if-none-match" + ETAGS, "if-modified-since" + DATES)
+        .reads("s3-get", "part=all,half,number", "if-match=same,one-digit", "if-none-match=same,one-digit",
+            "if-unmodified-since=none,same,second-before", "if-modified-since=none,same,second-before")
+        .reads("s3-get", "part=all,half,number", "if-match=none,same", "if-none-match=none,former",
+            "override=cache-control,content-disposition,content-type,content-language,expires,all");
+    private static final List<String> OVERRIDES =
+        List.of("cache-control", "content-disposition", "content-type", "content-language", "expires");
+
+    private record Value(byte[] body, String etag, String former) {}
+
     private final Case c;
     private final RimioCluster cluster;
     private final String folder;
-    private final Map<String, byte[]> owed = new HashMap<>();
-    private final Map<String, Long> generations = new HashMap<>();
+    private final Map<String, Value> owed = new HashMap<>();
 
     RandomReads(Case c, RimioCluster cluster, RandomRun run) {
         this.c = c;
         this.cluster = cluster;
-        folder = run.name() + "/k";
+        folder = BUCKET + "/" + run.name() + "/k";
     }
 
     static void check(Case c) {
@@ -67,90 +79,108 @@ class RandomReads {
         }
     }
 
-    private void asked(Ask ask, String key) {
+    private void asked(Ask ask, String path) {
         RimioNode node = cluster.node(ask.number("node"));
         switch (ask.operation()) {
             case "put" -> {
-                owed.put(key, c.bytes(ask.number("size")));
-                generations.put(key, node.blobs().put(path(key), owed.get(key)).number("generation"));
+                byte[] body = c.bytes(ask.number("size"));
+                String etag = Digests.sha256(body);
+                String former = owed.containsKey(path) ? owed.get(path).etag : etag;
+                owed.put(path, new Value(body, etag, former.equals(etag) ? "0".repeat(64) : former));
+                node.blobs().put(path, body);
             }
             case "delete" -> {
-                owed.remove(key);
-                node.blobs().delete(path(key));
+                owed.remove(path);
+                node.blobs().delete(path);
             }
-            default -> broken(ask, key, node);
+            default -> read(ask, path, node);
         }
     }
 
-    /** The node that is asked has lost the bytes, and another one has others; afterwards both have them as before. */
-    private void broken(Ask ask, String key, RimioNode node) {
-        boolean lost = owed.containsKey(key) && owed.get(key).length > 0 && !ask.option("disks").equals("whole");
-        boolean damaged = lost && ask.option("disks").contains("damaged");
-        RimioNode peer = cluster.node(ask.number("node") % 3 + 1);
-        try (var gone = lost ? new DiskFileRemoved(part(node, key)).in(c) : null;
-             var other = damaged ? new DiskFileCorrupted(part(peer, key), good -> c.bytes(500)).in(c) : null) {
-            if (ask.operation().equals("get")) c.check("get.is-right", given(ask, key, node), is(wanted(ask, key)));
-            else if (lost) repair(key, node, damaged ? cluster.node((ask.number("node") + 1) % 3 + 1) : peer);
-        }
+    private void read(Ask ask, String path, RimioNode node) {
+        Value value = owed.getOrDefault(path, new Value(new byte[0], "0".repeat(64), "1".repeat(64)));
+        String part = value.body.length == 0 ? "all" : ask.option("part");
+        int[] range = range(part, value.body.length);
+        List<String> query = new ArrayList<>(part.equals("number") ? List.of("partNumber", "1") : List.of());
+        for (String header : overrides(ask)) query.addAll(List.of("response-" + header, "asked-" + header));
+        Http.Request request = ask.operation().equals("get") ? node.blobs().raw("GET", "/blobs/" + path)
+            : node.http().get("/" + path + Percent.queryOf(query.toArray(String[]::new)));
+        if (!part.equals("all") && !part.equals("number"))
+            request.header("range", "bytes=" + range[0] + "-" + (range[1] - 1));
+        ask.options().forEach((name, kind) -> {
+            if (name.startsWith("if-") && !kind.equals("none"))
+                request.header(name, name.endsWith("match") ? etag(value, kind) : date(node, path, kind));
+        });
+        Reply get = request.send();
+        String told = get.status() == 200 || get.status() == 206 ? flaw(ask, get, value, range) : "" + get.status();
+        c.check(ask.operation() + ".is-right", told, is(in(owed.containsKey(path) ? wanted(ask, part)
+            : List.of("404", "410"))));
     }
 
-    private void repair(String key, RimioNode node, RimioNode source) {
-        node.internal().repair(cluster.slotOf(path(key)), source.id(), List.of(path(key)), false);
-        byte[] there = node.disk().read(cluster.slotOf(path(key)), path(key), generations.get(key));
-        c.check("repair.brings-the-bytes", word(there), is(word(owed.get(key))));
-    }
-
-    private Path part(RimioNode node, String key) {
-        int slot = cluster.slotOf(path(key));
-        Path place = node.disk().generationFolder(slot, path(key), generations.get(key));
-        c.checkWithin(Duration.ofSeconds(5), "put.reaches-every-disk", () -> SlotDisk.filesBelow(place).size(), is(1));
-        return node.disk().onlyPart(slot, path(key), generations.get(key));
-    }
-
-    private static String path(String key) { return BUCKET + "/" + key; }
-
-    private static String word(byte[] all) { return all == null ? "nothing" : all.length + " " + Digests.sha256(all); }
-
-    private static String word(Reply get) {
-        if (get.status() == 404 || get.status() == 410) return "nothing";
-        return get.status() == 200 || get.status() == 206 ? word(get.body()) : "status " + get.status();
+    private static List<String> overrides(Ask ask) {
+        return OVERRIDES.stream().filter(name -> Arrays.asList(name, "all").contains(ask.option("override"))).toList();
     }
 
     /** First byte, and the one after the last. */
-    private static int[] range(Ask ask, byte[] body) {
-        return switch (ask.option("part")) {
+    private static int[] range(String part, int size) {
+        return switch (part) {
             case "first" -> new int[] {0, 1};
-            case "last" -> new int[] {body.length - 1, body.length};
-            case "half" -> new int[] {body.length / 2, body.length};
-            default -> new int[] {0, body.length};
+            case "last" -> new int[] {size - 1, size};
+            case "half" -> new int[] {size / 2, size};
+            case "beyond" -> new int[] {size, size + 1};
+            default -> new int[] {0, size};
         };
     }
 
-    private String given(Ask ask, String key, RimioNode node) {
-        byte[] body = owed.getOrDefault(key, new byte[0]);
-        List<String> headers = new ArrayList<>();
-        int[] range = range(ask, body);
-        if (body.length > 0 && !ask.option("part").equals("all"))
-            headers.addAll(List.of("range", "bytes=" + range[0] + "-" + (range[1] - 1)));
-        String by = ask.option("by");
-        if (by.equals("native") && headers.isEmpty()) return word(node.blobs().get(path(key)));
-        if (by.equals("native")) return word(node.blobs().getRange(path(key), headers.get(1)));
-        String etag = ask.option("etag").equals("same") ? Digests.sha256(body) : WRONG;
-        if (by.endsWith("match")) headers.addAll(List.of(by.replace("s3", "if"), '"' + etag + '"'));
-        String override = ask.options().getOrDefault("override", "none");
-        if (override.equals("none")) return word(node.s3().get(BUCKET, key, headers.toArray(String[]::new)));
-        Http.Request request = node.http().get("/" + path(key) + "?response-" + override + "=asked");
-        for (int i = 0; i < headers.size(); i += 2) request.header(headers.get(i), headers.get(i + 1));
-        Reply get = request.send();
-        return word(get) + (get.status() >= 300 || get.header(override).equals("asked") ? "" : " without " + override);
+    private static String etag(Value value, String kind) {
+        String shorter = value.etag.substring(0, value.etag.length() - 1);
+        return '"' + switch (kind) {
+            case "same" -> value.etag;
+            case "former" -> value.former;
+            case "shorter" -> shorter;
+            default -> shorter + (value.etag.endsWith("0") ? "1" : "0");
+        } + '"';
     }
 
-    private String wanted(Ask ask, String key) {
-        if (!owed.containsKey(key)) return word((byte[]) null);
-        String condition = ask.option("by") + " " + ask.option("etag");
-        if (condition.equals("s3-match other")) return "status 412";
-        if (condition.equals("s3-none-match same")) return "status 304";
-        byte[] all = owed.get(key);
-        return word(all.length == 0 ? all : Arrays.copyOfRange(all, range(ask, all)[0], range(ask, all)[1]));
+    /** Replicas need not agree on the second, so the one that will be asked tells it. */
+    private static String date(RimioNode node, String path, String kind) {
+        Reply get = node.http().get("/" + path).header("range", "bytes=0-0").send();
+        if (get.status() == 416) get = node.http().get("/" + path).send();
+        ZonedDateTime own = get.findHeader("last-modified").map(text -> ZonedDateTime.parse(text, RFC_1123_DATE_TIME))
+            .orElse(ZonedDateTime.now(ZoneOffset.UTC));
+        return RFC_1123_DATE_TIME.format(own.plusSeconds(kind.equals("same") ? 0 : kind.endsWith("after") ? 1 : -1));
+    }
+
+    private static String flaw(Ask ask, Reply get, Value value, int[] range) {
+        if (range[1] > value.body.length) return get.status() == 200 ? "416" : "206 beyond the end";
+        if (!Arrays.equals(get.body(), Arrays.copyOfRange(value.body, range[0], range[1]))) return "wrong bytes";
+        if (!get.etag().equals(value.etag)) return "etag " + get.etag();
+        String place = "bytes " + range[0] + "-" + (range[1] - 1) + "/" + value.body.length;
+        if (get.status() == 206 && !get.header("content-range").equals(place)) return get.header("content-range");
+        if (get.status() == 200 && get.body().length < value.body.length) return "200 with a part";
+        return overrides(ask).stream().filter(name -> !get.header(name).equals("asked-" + name))
+            .map(name -> "without " + name).findFirst().orElse("right");
+    }
+
+    /** The first condition that fails decides. A date may be passed over where an etag was given (RFC 9110 §13.2.2). */
+    private static List<String> wanted(Ask ask, String part) {
+        Function<String, String> given = name -> ask.options().getOrDefault("if-" + name, "none");
+        List<String> all = new ArrayList<>(part.equals("beyond") ? List.of("416") : List.of());
+        if (!given.apply("match").matches("none|same")) return with(all, "412");
+        if (given.apply("unmodified-since").equals("second-before")) {
+            all.add("412");
+            if (given.apply("match").equals("none")) return all;
+        }
+        if (given.apply("none-match").equals("same")) return with(all, "304");
+        if (given.apply("modified-since").matches("same|second-after")) {
+            all.add("304");
+            if (given.apply("none-match").equals("none")) return all;
+        }
+        return part.equals("beyond") ? all : with(all, "right");
+    }
+
+    private static List<String> with(List<String> all, String more) {
+        all.add(more);
+        return all;
     }
 }

@@ -34,8 +34,9 @@ import systems.rimio.S3Xml;
 class ReplicasAtOdds {
     static void main(String[] args) { Case.run(args, ReplicasAtOdds::check); }
 
-    private static final List<String> STATES =
-        List.of("nothing", "one-9", "one-10", "other-9", "other-10", "empty-10", "deleted-9", "deleted-10");
+    /** A replica may still have the rows of what came before a plus. */
+    private static final List<String> STATES = List.of("nothing", "one-9", "one-10", "other-10", "empty-10",
+        "deleted-9", "deleted-10", "other-8+deleted-9", "deleted-8+other-9", "deleted-7+deleted-10");
 
     /** A path with the heads that the target and the source have; null for none. */
     private record Pair(String path, HeadOffer own, HeadOffer theirs) {
@@ -76,7 +77,7 @@ class ReplicasAtOdds {
     private static boolean isTombstone(HeadOffer head) { return head.json().has("tombstone"); }
 
     private HeadOffer head(String path, String state) {
-        String[] words = state.split("-");
+        String[] words = state.replaceFirst(".*\\+", "").split("-");
         if (words.length == 1) return null;
         long generation = Long.parseLong(words[1]);
         return words[0].equals("deleted") ? HeadOffer.tombstone(0, path, generation)
@@ -93,11 +94,12 @@ class ReplicasAtOdds {
     /** The target gets its side of each pair. */
     private List<Pair> pairs(String bucket) {
         List<Pair> all = new ArrayList<>();
-        for (String own : STATES) for (String theirs : STATES) {
-            String path = bucket + "/" + own + "-meets-" + theirs;
+        for (String own : STATES) for (String theirs : STATES.stream().filter(it -> !it.contains("+")).toList()) {
+            String path = bucket + "/" + own.replace("+", "-") + "-meets-" + theirs;
             HeadOffer first = head(path, own);
             if (!path.endsWith("nothing-meets-nothing"))
                 all.add(new Pair(path, first, own.equals(theirs) ? first : head(path, theirs)));
+            if (own.contains("+")) give(head(path, own.replaceFirst("\\+.*", "")), target);
             give(first, target);
         }
         return all;
@@ -124,6 +126,8 @@ class ReplicasAtOdds {
         List<Pair> all = pairs("offered").stream().filter(pair -> !pair.isTie()).toList(); // 027 offers ties
         all.forEach(pair -> give(pair.theirs, target));
         judge("offered", all);
+        for (Pair pair : all) c.check("offered.next-write-goes-on-counting",
+            target.blobs().put(pair.path, new byte[0]).number("generation"), is(pair.winner("").generation() + 1));
     }
 
     private void judge(String bucket, List<Pair> all) {
