@@ -81,7 +81,10 @@ class BackgroundRepair {
 
     void restarted() {
         cluster.node(3).start();
-        c.checkWithin(AT_ONCE, "restarted.all-is-there-within-15s", this::held, is(expected));
+        c.checkWithin(AT_ONCE, "restarted.all-is-there-within-15s", () -> {
+            cluster.pass(Duration.ofMillis(300)); // a look opens the database ten times
+            return held();
+        }, is(expected));
         Map<String, String> held = held();
         c.check("restarted.overwritten-blob-is-the-new-one", held.get(paths.get(1)), is(expected.get(paths.get(1))));
         c.check("restarted.deleted-blob-is-a-tombstone", held.get(paths.get(2)), is(expected.get(paths.get(2))));

@@ -88,7 +88,10 @@ class OneRegister {
 
     void judged() {
         clients.stop();
-        c.checkWithin(LIMIT, "settled.nodes-agree", clients::differences, empty());
+        c.checkWithin(LIMIT, "settled.nodes-agree", () -> {
+            cluster.pass(Duration.ofMillis(300)); // each look adds its reads to the history
+            return clients.differences();
+        }, empty());
         c.check("refused.is-never-read", clients.refusedAndRead(), empty());
         c.check("history.is-linearizable", clients.judge(), linearizable());
     }

@@ -14,6 +14,7 @@ import static org.hamcrest.Matchers.*;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import http.Reply;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -75,7 +76,8 @@ class BesideAWrite {
         for (int round = 0; round < ROUNDS; round++) {
             String path = cluster.path("beside/" + row.operation + "-" + round);
             c.check("before.put-is-201", cluster.node(2).blobs().put(path, first, "w1").status(), is(201));
-            List<String> answers = atOnce(() -> answer(cluster.node(1).blobs().put(path, now), now), () -> row.done.apply(path));
+            List<String> answers = atOnce(() -> answer(cluster.node(1).blobs().put(path, now), "now"),
+                () -> row.done.apply(path));
             c.check("put.beside-" + row.operation + "-is-right", answers.get(0), matchesPattern(row.write));
             c.check(row.operation + ".is-right", answers.get(1), matchesPattern(row.answer));
             c.check(row.operation + ".leaves-one-value", told(path), matchesPattern(row.left));
@@ -89,9 +91,10 @@ class BesideAWrite {
     }
 
     /** A success names the body that was sent. */
-    private static String answer(Reply put, byte[] sent) {
+    private String answer(Reply put, String sent) {
         if (put.status() >= 300) return "" + put.status();
-        return put.status() + " g" + put.number("generation") + (put.text("etag").equals(Digests.sha256(sent)) ? "" : " with the etag of another body");
+        boolean own = sent.equals(words.get(put.text("etag")));
+        return put.status() + " g" + put.number("generation") + (own ? "" : " with the etag of another body");
     }
 
     /** Over and over by the node that writes, as a large value takes its time. */
@@ -111,11 +114,15 @@ class BesideAWrite {
         return report.path("repaired_objects") + ", errors " + report.path("errors").size();
     }
 
-    private String repeat(String path) { return answer(asked.blobs().put(path, first, "w1"), first); }
+    private String repeat(String path) { return answer(asked.blobs().put(path, first, "w1"), "first"); }
 
     private String delete(String path) { return "" + asked.blobs().delete(path).status(); }
 
-    private String word(Reply get) { return get.status() == 200 ? words.getOrDefault(Digests.sha256(get.body()), "what nobody wrote") : "" + get.status(); }
+    private String word(Reply get) {
+        if (get.status() != 200) return "" + get.status();
+        if (Arrays.equals(get.body(), first)) return "first";
+        return Arrays.equals(get.body(), now) ? "now" : "what nobody wrote";
+    }
 
     /** One word where all nodes agree. */
     private String told(String path) { return cluster.nodes().stream().map(node -> word(node.blobs().get(path))).distinct().collect(Collectors.joining(" or ")); }

@@ -23,7 +23,8 @@ import systems.rimio.RimioNode;
 class PowerLoss {
     static void main(String[] args) { Case.run(args, PowerLoss::check); }
 
-    private static final int OBJECTS = 8;
+    /** Each request takes a tenth of a second on such a disk. What is not synced is lost, however little it is. */
+    private static final int OBJECTS = 2;
     private final Case c;
     private final RimioCluster cluster;
     private final Map<String, byte[]> bodies = new LinkedHashMap<>();

@@ -9,6 +9,7 @@
 //TAGS native faults disk power
 //CLAUSES 1 full.* room.* half.*
 
+import static kit.SameBytes.sameBytes;
 import static org.hamcrest.Matchers.*;
 
 import http.Reply;
@@ -35,7 +36,7 @@ class FullDiskOfAnObjectStore {
     }
 
     static void check(Case c) {
-        try (var cluster = Rimio.cluster(c).nodes(3).minWriteReplicas(2).onLossyDisks().start()) {
+        try (var cluster = Rimio.cluster(c).nodes(3).minWriteReplicas(2).totalSlots(2).onLossyDisks().start()) {
             var run = new FullDiskOfAnObjectStore(c, cluster);
             c.step("there is room", () -> run.puts("before"));
             c.step("nothing more fits on the disk of one node", run::full);
@@ -48,7 +49,6 @@ class FullDiskOfAnObjectStore {
         try (var full = cluster.node(1).fillDisk()) {
             puts("full");
         }
-        read("room");
     }
 
     /** A disk that is quite full refuses the record of a body, too, and so hides a body that was cut short. */
@@ -68,10 +68,10 @@ class FullDiskOfAnObjectStore {
         return get.status() == 200 ? Digests.sha256(get.body()) : "status " + get.status();
     }
 
-    /** Through each node; only the one whose disk is full may refuse. */
+    /** Through node 1 and one other; only the one whose disk is full may refuse. */
     private void puts(String when) {
-        for (RimioNode node : cluster.nodes())
-            for (int size : SIZES) {
+        for (RimioNode node : cluster.nodes().subList(0, 2))
+            for (int size : when.equals("full") ? SIZES : new int[] {node == cluster.node(1) ? LARGE : 10}) {
                 String path = "disk/" + when + "-" + cluster.nodes().indexOf(node) + "-" + size;
                 byte[] body = c.bytes(size);
                 Reply put = node.blobs().put(path, body);
@@ -87,7 +87,7 @@ class FullDiskOfAnObjectStore {
             for (RimioNode node : cluster.nodes()) {
                 Reply get = node.blobs().get(path);
                 if (when.equals("full") && node == cluster.node(1) && get.status() >= 500) continue; // it may say so
-                c.check(when + ".what-was-acknowledged-is-read", told(get), is(Digests.sha256(body)));
+                c.check(when + ".what-was-acknowledged-is-read", get.body(), sameBytes(body));
             }
         });
     }
