@@ -1584,6 +1584,14 @@ rows:
     got: 'was "1: first"'
     since: 7a82d65
     reproduce: ./jbang cases/055_every_operation_in_every_state.java --binary RIMIO
+  - check: 056/put.beside-repeat-is-right
+    clause: "7"
+    seen: "A PUT that is repeated through another node is done again, and takes the generation before that of the write beside it."
+    got: 'was "201 g3"'
+    since: 7a82d65
+    reproduce: ./jbang cases/056_beside_a_write.java --binary RIMIO
+    sometimes: true
+    about: 0.2
   - check: 056/repeat.is-right
     clause: "7"
     seen: "A write id is remembered by the node that coordinated the write alone: the same PUT through another node is done again."
@@ -1592,8 +1600,8 @@ rows:
     reproduce: ./jbang cases/056_beside_a_write.java --binary RIMIO
   - check: 056/repeat.leaves-one-value
     clause: "17"
-    seen: "A repeated PUT and a write beside it take the same generation: the nodes keep different bodies, or the body of one under the head of the other."
-    got: 'was "{text} or {text}"'
+    seen: "A repeated PUT and a write beside it take the same generation: the nodes keep different bodies, or the repeated one wins on all."
+    got: ['was "{text} or {text}"', 'was "first"']
     since: 7a82d65
     reproduce: ./jbang cases/056_beside_a_write.java --binary RIMIO
     sometimes: true
