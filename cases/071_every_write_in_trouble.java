@@ -189,9 +189,9 @@ class EveryWriteInTrouble {
         }
 
         private boolean judgeDone(String kind, Reply reply) {
-            c.checkWithin(COPIED, kind + ".is-refused-or-done-in-full", this::stored, is(IN_FULL));
+            c.requireWithin(COPIED, kind + ".is-refused-or-done-in-full", this::stored, is(IN_FULL));
             if (!reply.json().has("committed_replicas")) return true;
-            c.checkWithin(COPIED, kind + ".counts-no-more-replicas-than-have-it", () -> (long) holders().size(),
+            c.requireWithin(COPIED, kind + ".counts-no-more-replicas-than-have-it", () -> (long) holders().size(),
                 greaterThanOrEqualTo(reply.number("committed_replicas")));
             if (!has("by", "write-id")) return true;
             Reply repeat = send();

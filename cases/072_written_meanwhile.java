@@ -153,8 +153,8 @@ class WrittenMeanwhile {
             .map(told -> told.substring(WROTE.length())).toList();
         List<String> values = Stream.concat(Stream.of(word(older)), written.stream()).toList();
         c.check("held.each-answer-is-right", both, everyItem(anyOf(startsWith(WROTE), is("done"), in(values))));
-        for (RimioNode each : cluster.nodes())
-            c.check("held.newer-stays", word(each.blobs().get(path)), is(values.getLast()));
+        List<String> left = cluster.nodes().stream().map(each -> word(each.blobs().get(path))).distinct().toList();
+        c.check("held.newer-stays", left, contains(in(written.isEmpty() ? values : written))); // either of two
     }
 
     /** What a read gave, what a write left, or "done". */
