@@ -6,11 +6,11 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketException;
-import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import javax.net.SocketFactory;
+import kit.Patience;
 import okhttp3.OkHttpClient;
 import tls.ClientTls;
 
@@ -28,10 +28,10 @@ final class Connections extends SocketFactory implements Closeable {
     }
 
     /** @param raw whether okhttp is to be left out */
-    Answer exchange(RawRequest request, boolean raw, Duration limit) throws IOException {
+    Answer exchange(RawRequest request, boolean raw, Patience patience) throws IOException {
         var ordinary = raw ? Optional.<OkHttpRequest>empty() : OkHttpRequest.like(request, address);
-        if (ordinary.isPresent()) return ordinary.get().send(okhttp, limit);
-        return request.send(createSocket(), address, limit);
+        if (ordinary.isPresent()) return ordinary.get().send(okhttp, patience);
+        return request.send(createSocket(), address, patience);
     }
 
     @Override public ClientSocket createSocket() throws IOException {

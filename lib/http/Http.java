@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
-import kit.Processors;
+import kit.Patience;
 import kit.Unchecked;
 import kit.UsageError;
 import tls.ClientTls;
@@ -186,7 +186,7 @@ public final class Http implements AutoCloseable {
             var all = new ArrayList<>(List.of("host", base.substring(base.indexOf("//") + 2)));
             all.addAll(headers);
             if (content != null) all.addAll(List.of("content-length", String.valueOf(content.length)));
-            return connections.exchange(new RawRequest(method, rawPath, all, content), raw, Processors.stretched(within));
+            return connections.exchange(new RawRequest(method, rawPath, all, content), raw, Patience.of(within));
         }
     }
 }

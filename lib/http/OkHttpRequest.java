@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import kit.Patience;
 import okhttp3.Call;
 import okhttp3.ConnectionPool;
 import okhttp3.ConnectionSpec;
@@ -80,24 +81,25 @@ final class OkHttpRequest {
         return lines;
     }
 
-    Answer send(OkHttpClient client, Duration limit) throws IOException {
-        long endNanos = System.nanoTime() + limit.toNanos();
+    Answer send(OkHttpClient client, Patience patience) throws IOException {
         while (true) {
             Call call = client.newCall(request);
-            call.timeout().timeout(Math.max(1, endNanos - System.nanoTime()), TimeUnit.NANOSECONDS);
+            var alarm = patience.whenOver(call::cancel);
             try {
                 call.execute().close();
                 return answer;
             } catch (IOException e) {
-                if (!unheard || call.isCanceled()) throw reason(e);
+                if (!unheard || call.isCanceled()) throw reason(e, call.isCanceled());
+            } finally {
+                alarm.cancel(false);
             }
         }
     }
 
     /** Without the sentence that okhttp puts before it. */
-    private IOException reason(IOException e) {
+    private IOException reason(IOException e, boolean late) {
         String missing = socket == null ? ClientSocket.NO_CONNECTION : socket.missing();
-        if (e instanceof InterruptedIOException) return new SocketTimeoutException(missing);
+        if (late || e instanceof InterruptedIOException) return new SocketTimeoutException(missing);
         if (e.getCause() instanceof EOFException) return new EOFException("the server closed the connection");
         return e.getCause() instanceof ConnectException refused ? refused : e;
     }

@@ -8,12 +8,10 @@ import java.net.ProtocolException;
 import java.net.SocketTimeoutException;
 import java.net.http.HttpHeaders;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
+import kit.Patience;
 import kit.Unchecked;
-import okio.AsyncTimeout;
 import okio.Buffer;
 import okio.BufferedSource;
 import okio.Okio;
@@ -28,22 +26,18 @@ import okio.Okio;
 record RawRequest(String method, String path, List<String> headers, byte[] body) {
     private static final int LINE_LIMIT_BYTES = 64 << 10;
 
-    Answer send(ClientSocket socket, InetSocketAddress to, Duration limit) throws IOException {
-        var deadline = new AsyncTimeout() {
-            @Override protected void timedOut() { socket.close(); }
-        };
-        deadline.timeout(limit.toNanos(), TimeUnit.NANOSECONDS);
-        deadline.enter();
+    Answer send(ClientSocket socket, InetSocketAddress to, Patience patience) throws IOException {
+        var alarm = patience.whenOver(socket::close);
         try (socket) {
             socket.connect(to, ClientSocket.CONNECT_LIMIT_MS);
             OutputStream out = socket.getOutputStream();
             Thread.ofVirtual().start(() -> write(out));
             return read(Okio.buffer(Okio.source(socket.getInputStream())));
         } catch (IOException e) {
-            boolean late = deadline.exit() || e instanceof SocketTimeoutException;
+            boolean late = patience.isOver() || e instanceof SocketTimeoutException;
             throw late ? new SocketTimeoutException(socket.missing()) : e;
         } finally {
-            deadline.exit();
+            alarm.cancel(false);
         }
     }
 

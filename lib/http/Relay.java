@@ -17,6 +17,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import java.util.function.UnaryOperator;
+import kit.Patience;
 import kit.Unchecked;
 import tls.ClientTls;
 
@@ -107,7 +108,7 @@ public final class Relay implements AutoCloseable {
         }));
         ClientTls tls = target.startsWith("https:") ? ClientTls.ofThisJvm() : ClientTls.PLAIN;
         var request = new RawRequest(asked.method(), asked.target(), headers, asked.body());
-        Answer said = request.send(new ClientSocket(tls), Http.addressOf(target, tls.scheme()), LIMIT);
+        Answer said = request.send(new ClientSocket(tls), Http.addressOf(target, tls.scheme()), Patience.of(LIMIT));
         List<String> lines = new ArrayList<>();
         said.headers().map().forEach((name, values) -> values.forEach(value -> lines.add(name + ": " + value)));
         return new Upstream.Answer(said.status(), lines, said.body());

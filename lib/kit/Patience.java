@@ -1,6 +1,9 @@
 package kit;
 
 import java.time.Duration;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.DoubleSupplier;
 import java.util.function.Predicate;
@@ -15,6 +18,8 @@ public final class Patience {
     private static final long LOOK_NANOS = 100_000_000;
     private static final int SHORTEST_PAUSE_MS = 10;
     private static final int LONGEST_PAUSE_MS = 50;
+    private static final ScheduledThreadPoolExecutor ALARMS =
+        new ScheduledThreadPoolExecutor(1, Thread.ofPlatform().daemon().name("alarms").factory());
     private final long limit;
     private final DoubleSupplier slowdown;
     private long looked = System.nanoTime();
@@ -38,7 +43,7 @@ public final class Patience {
     private double pace() { return 1 / Math.clamp(slowdown.getAsDouble(), 1, MOST); }
 
     /** To be asked again and again. */
-    public boolean isOver() {
+    public synchronized boolean isOver() {
         long now = System.nanoTime();
         if (passed + (now - looked) * pace >= limit) return true;
         if (now - looked >= LOOK_NANOS) {
@@ -47,6 +52,12 @@ public final class Patience {
             pace = pace();
         }
         return false;
+    }
+
+    /** Ends a blocking call: runs the action when the time is over, and again until the result is cancelled. */
+    public Future<?> whenOver(Runnable act) {
+        long period = Math.max(0, limit) / Math.max(1, limit / LOOK_NANOS) + 1; // so that a look falls on the end
+        return ALARMS.scheduleAtFixedRate(() -> { if (isOver()) act.run(); }, period, period, TimeUnit.NANOSECONDS);
     }
 
     /** Sleeps between two questions, longer on a starved machine: answers take time from a server that has little. */

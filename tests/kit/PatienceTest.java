@@ -4,7 +4,11 @@ import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.*;
 
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.DoubleSupplier;
 import org.junit.jupiter.api.Test;
 
 /** Bounds stretch as others slow the servers down. */
@@ -22,6 +26,23 @@ class PatienceTest {
         assertThat(waitedMs(0.5), allOf(greaterThanOrEqualTo(300L), lessThan(590L)));
         assertThat(waitedMs(2), greaterThanOrEqualTo(595L));
         assertThat(waitedMs(100), allOf(greaterThanOrEqualTo(2390L), lessThan(6000L)));
+    }
+
+    private static long alarmedMs(Duration limit, DoubleSupplier slowdown) {
+        long start = System.nanoTime();
+        var rang = new CompletableFuture<Long>();
+        var alarm = Patience.of(limit, slowdown).whenOver(() -> rang.complete(System.nanoTime()));
+        long ms = (rang.orTimeout(1, TimeUnit.MINUTES).join() - start) / 1_000_000;
+        alarm.cancel(false);
+        return ms;
+    }
+
+    @Test void aSlowMomentDelaysAnAlarmOnlyByItself() {
+        var looks = new AtomicInteger();
+        assertThat(alarmedMs(Duration.ofSeconds(1), () -> looks.getAndIncrement() == 0 ? 8 : 1),
+            allOf(greaterThan(1000L), lessThan(4000L)));
+        assertThat("slow throughout", alarmedMs(LIMIT, () -> 4), greaterThanOrEqualTo(1200L));
+        assertThat("over already", alarmedMs(LIMIT.negated(), () -> 1), lessThan(4000L));
     }
 
     @Test void aStarvedServerIsAskedLessOften() {
