@@ -43,6 +43,7 @@ final class Room {
     }
 
     void give(Header h) {
+        if (lanesTaken > lanes) spare.freed();
         lanesTaken -= lanesOf(h);
         memoryTakenMib -= h.memoryMib();
     }

@@ -45,6 +45,8 @@ final class Run {
     private final Room room;
     private final List<Turn> waiting = new ArrayList<>();
     private int round;
+    /** Lanes that wait with a worker. While there is one, no other lane starts a new worker. */
+    private int idle;
     private final List<Lane> lanes = new ArrayList<>();
     private final long startNanos = System.nanoTime();
     private boolean stopped;
@@ -107,14 +109,16 @@ final class Run {
         while (!stopped) {
             if (waiting.isEmpty() && round < asked.rounds()) beginRound();
             if (waiting.isEmpty()) return null;
-            boolean pays = hasWorker || room.isWorthAnother(leftMs());
+            boolean pays = hasWorker || idle == 0 && room.isWorthAnother(leftMs());
             Optional<Turn> fitting = waiting.stream().filter(t -> pays && t.file().header().map(room::fits).orElse(true)).findFirst();
             if (fitting.isPresent()) {
                 waiting.remove(fitting.get());
                 fitting.get().file().header().ifPresent(room::take);
                 return fitting.get();
             }
-            Unchecked.run(() -> wait(Spare.LOOK_MS)); // until a case ends, or the processors may have time to spare
+            if (hasWorker) idle++;
+            Unchecked.run(() -> wait(Spare.GLANCE_MS)); // until a case ends, or the processors may have time to spare
+            if (hasWorker) idle--;
         }
         return null;
     }

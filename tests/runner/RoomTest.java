@@ -22,11 +22,11 @@ class RoomTest {
 
     private static Room room(int lanes) { return new Room(lanes, 0, 1000, new Spare(() -> 0, () -> 0)); }
 
-    /** Each look is half a second after the one before. */
+    /** Each look is one period after the one before. */
     @Test void furtherLanesAreThereWhileTheProcessorsAreCalm() {
         double[] load = {0.9};
         long[] clock = {0};
-        var room = new Room(1, 1, 1000, new Spare(() -> load[0], () -> clock[0] += Spare.LOOK_MS * 1_000_000L));
+        var room = new Room(1, 2, 1000, new Spare(() -> load[0], () -> clock[0] += Spare.LOOK_MS * 1_000_000L));
         room.take(header());
         for (int i = 0; i < 9; i++) assertThat(room.fits(header()), is(false));
         load[0] = 0.3;
@@ -34,8 +34,20 @@ class RoomTest {
         assertThat(room.fits(header()), is(true));
         assertThat(room.fits(header("//WEIGHT alone")), is(false));
         room.take(header());
-        room.give(header());
         assertThat("what the last one needs has not shown yet", room.fits(header()), is(false));
+    }
+
+    @Test void aFurtherLaneGoesOnAfterAGlanceUnlessTheProcessorsAreFull() {
+        for (double load : new double[] {0.7, 0.95, -1}) {
+            long[] clock = {0};
+            var room = new Room(1, 1, 1000, new Spare(() -> load, () -> clock[0]));
+            room.take(header());
+            room.take(header());
+            room.give(header());
+            assertThat("before the glance", room.fits(header()), is(false));
+            clock[0] += Spare.GLANCE_MS * 1_000_000L;
+            assertThat("at a load of " + load, room.fits(header()), is(load > 0 && load < 0.8));
+        }
     }
 
     @Test void anotherWorkerPaysWhileMuchIsLeftForEachLane() {
