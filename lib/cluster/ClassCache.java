@@ -60,14 +60,15 @@ public record ClassCache(Path file) {
         File uses = file.resolveSibling("uses").toFile();
         if (log().exists() || uses.length() < Script.A_FEW_USES || uses.lastModified() < ms) return false;
         Optional<Path> list = list();
-        if (list.isPresent()) write(before, command, "-XX:+AOTClassLinking", list.get());
+        if (list.isPresent()) write(before, command, list.get());
         return list.isPresent();
     }
 
     /** Makes it. A writer that a time-out or the next command ends is no attempt. @param before such as nice */
-    public void write(List<String> before, List<String> command, String option, Path list) throws IOException {
+    public void write(List<String> before, List<String> command, Path list) throws IOException {
         Path fresh = Path.of(file + ".fresh");
-        var dump = List.of("-Xshare:dump", option, "-XX:SharedClassListFile=" + list, "-XX:SharedArchiveFile=" + fresh);
+        var dump = List.of("-Xshare:dump", "-XX:+AOTClassLinking", "-XX:SharedClassListFile=" + list,
+            "-XX:SharedArchiveFile=" + fresh);
         List<String> line = new Program(before).with(command);
         line.addAll(before.size() + 1, dump);
         Process writer = Lifeline.get().start(ChildProcess.of(line).redirectErrorStream(true).redirectOutput(log()));

@@ -86,10 +86,9 @@ public final class TraceReplay {
      * TLC opens a port. Its own modules are unpacked to java.io.tmpdir, where parallel runs would meet.
      */
     private static ProcessBuilder tlc(Path home, Path tlcJar, int steps) {
-        return ChildProcess.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-            "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx256m", "-XX:-UsePerfData", "-Djava.io.tmpdir=" + home,
+        return ChildProcess.of(ChildProcess.java("-Xmx256m", "-Djava.io.tmpdir=" + home,
             "-cp", tlcJar.toAbsolutePath().toString(), "tlc2.TLC",
-            "-simulate", "num=1", "-depth", "" + steps, "-nowarning", RULES).directory(home.toFile());
+            "-simulate", "num=1", "-depth", "" + steps, "-nowarning", RULES)).directory(home.toFile());
     }
 
     private static int run(ProcessBuilder program, Path log, Duration timeout) throws IOException {

@@ -28,6 +28,13 @@ public final class ChildProcess {
 
     private ChildProcess() {}
 
+    /** The line of a helper on this JDK. It lives too briefly for the optimizing compiler or a verifier to pay. */
+    public static List<String> java(String... words) {
+        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+        return Stream.concat(Stream.of(java, "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-XX:-UsePerfData",
+            "-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote"), Stream.of(words)).toList();
+    }
+
     public static ProcessBuilder of(List<String> line) { return prepared(new ProcessBuilder(line)); }
 
     static ProcessBuilder prepared(ProcessBuilder builder) {

@@ -35,8 +35,7 @@ public final class Lifeline {
     private boolean isCut;
 
     private Lifeline() {
-        this(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx32m", "-XX:-UsePerfData",
-            "-cp", System.getProperty("java.class.path"), Reaper.class.getName()));
+        this(ChildProcess.java("-Xmx32m", "-cp", System.getProperty("java.class.path"), Reaper.class.getName()));
     }
 
     /** @param command that starts a reaper when the tag is added */

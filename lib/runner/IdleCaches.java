@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import kit.ChildProcess;
 import kit.Repository;
 
 /**
@@ -28,9 +29,8 @@ final class IdleCaches {
             if (server.cache().writeIfUsedSince(sinceMs, NICE, server.words())) return;
         Path classes = Path.of(KIT + ".classes");
         if (!ofKit || !Files.exists(classes)) return;
-        var command = List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-XX:+UseSerialGC",
-            "--enable-native-access=ALL-UNNAMED", "-Xlog:disable", "-cp", System.getProperty("java.class.path"));
-        new ClassCache(Path.of(KIT)).write(NICE, command, "-XX:TieredStopAtLevel=1", classes);
+        new ClassCache(Path.of(KIT)).write(NICE, ChildProcess.java("--enable-native-access=ALL-UNNAMED",
+            "-Xlog:disable", "-cp", System.getProperty("java.class.path")), classes);
         Files.deleteIfExists(classes);
     }
 }

@@ -46,8 +46,7 @@ final class WorkerProcess {
         String tag = UUID.randomUUID().toString();
         String temporary = Path.of(System.getProperty("java.io.tmpdir"), "casebook-worker-" + tag).toString(); // made by the worker, once its reaper knows
         List<String> line = new ArrayList<>(ownSession());
-        line.addAll(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-            "-XX:TieredStopAtLevel=1", "--enable-native-access=ALL-UNNAMED", "-XX:+UseSerialGC", "-XX:-UsePerfData", "-Xmx1g", "-Xlog:disable",
+        line.addAll(ChildProcess.java("--enable-native-access=ALL-UNNAMED", "-Xmx1g", "-Xlog:disable",
             "-D" + Lifeline.TAG_PROPERTY + "=" + tag,
             "-Djava.io.tmpdir=" + temporary, "-D" + CaseLeftovers.OWN_TEMPORARY + "=" + temporary));
         line.addAll(SqliteLibrary.options(repository));
