@@ -85,9 +85,10 @@ class ArchiveLifecycle {
             c.check("late.still-the-same-value", get.body(), sameBytes(body));
             c.check("late.still-the-same-generation", cluster.node(2).blobs().generation(get), is(1L));
         });
-        c.checkWithin(LIFECYCLE_LIMIT, "late.many-are-archived",
-            () -> many.stream().filter(path -> cluster.archive().value(path, 1) == null).findFirst().orElse("all"),
-            is("all"));
+        c.checkWithin(LIFECYCLE_LIMIT, "late.many-are-archived", () -> {
+            List<String> keys = cluster.archive().keys();
+            return many.stream().filter(p -> !keys.contains(cluster.archive().key(p, 1))).findFirst().orElse("all");
+        }, is("all"));
         c.check("archive.one-copy-of-each", cluster.archive().keys(), hasSize(late.size() + MANY));
     }
 }

@@ -92,7 +92,9 @@ public final class Leaks {
     }
 
     private static Stream<String> piles(Case c, Node node) {
-        var counts = new TreeMap<>(OperatingSystem.here().descriptors(node.pid()));
+        var counts = new TreeMap<String, Long>();
+        var system = OperatingSystem.here();
+        if (sum(node, system::openFiles) >= PILE) counts.putAll(system.descriptors(node.pid())); // the costly look
         List<String> files = temporary(c, node).filter(f -> TEMPORARY.test(f.replaceFirst(".*/", ""))).toList();
         if (!files.isEmpty()) counts.put("temporary files, such as " + files.getFirst(), (long) files.size());
         return counts.entrySet().stream().filter(count -> count.getValue() >= PILE)

@@ -7,9 +7,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import kit.Digests;
+import java.util.zip.CRC32;
 import kit.NoWitness;
 import kit.SetupError;
 import kit.Unchecked;
@@ -20,7 +21,6 @@ final class DiskFile {
     static final Duration LIMIT = Duration.ofSeconds(30);
     /** The folder of all data of a case. */
     private static final Pattern DATA = Pattern.compile("casebook-\\w{1,3}-.*");
-    static final String NONE = "none, as there is no such file";
 
     private DiskFile() {}
 
@@ -50,13 +50,18 @@ final class DiskFile {
         }
     }
 
-    static String sha256(Path file) { return Files.exists(file) ? Digests.sha256(read(file)) : NONE; }
+    /** A CRC names the content: a SHA-256 of each part took longer than the reads that the fault is for. */
+    static String described(byte[] content) {
+        var crc = new CRC32();
+        crc.update(content);
+        return "%d bytes with CRC-32 %08x".formatted(content.length, crc.getValue());
+    }
 
     static String restored(Path file, byte[] good) {
         write(file, good);
-        String now = sha256(file);
-        if (!now.equals(Digests.sha256(good))) throw new NoWitness(shortName(file) + " was written back, but its sha-256 is " + now);
-        return "sha-256 is " + now + " again";
+        byte[] now = read(file);
+        if (Arrays.equals(now, good)) return "has " + described(now) + " again";
+        throw new NoWitness(shortName(file) + " was written back, but has " + described(now));
     }
 
     /** Its path below the folder that holds all data of the case, so that it begins with the node. */

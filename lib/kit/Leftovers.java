@@ -1,6 +1,7 @@
 package kit;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -23,7 +24,7 @@ public final class Leftovers {
     public static List<Path> entries(Path folder) {
         try (var all = Files.list(folder)) {
             return all.toList();
-        } catch (IOException e) {
+        } catch (IOException | UncheckedIOException e) {
             return List.of();
         }
     }

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Linux, also in a container, which keeps all in files. */
 final class Linux extends OperatingSystem {
@@ -55,6 +56,18 @@ final class Linux extends OperatingSystem {
         }
     }
 
+    /** Asks the threads of the process, where the kernel lists their children: Java reads every process there is. */
+    @Override Stream<ProcessHandle> descendants(ProcessHandle p) {
+        if (!Files.exists(proc.resolve("thread-self/children")) || !p.isAlive()) return p.descendants();
+        return tasks(p.pid()).stream().flatMap(task -> Stream.of(words(task.resolve("children"))))
+            .filter(pid -> !pid.isEmpty()).flatMap(pid -> ProcessHandle.of(Long.parseLong(pid)).stream())
+            .flatMap(child -> Stream.concat(Stream.of(child), descendants(child)));
+    }
+
+    private List<Path> tasks(long pid) { return Leftovers.entries(proc.resolve(pid + "/task")); }
+
+    private static String[] words(Path file) { return Unchecked.orElse("", () -> TextFile.of(file)).split(" "); }
+
     @Override Set<Integer> listening(long pid) throws IOException { return sockets.listening(pid); }
 
     @Override int established(String address) throws IOException { return sockets.established(address); }
@@ -80,8 +93,7 @@ final class Linux extends OperatingSystem {
 
     @Override public Map<String, long[]> threads(long pid) {
         Map<String, long[]> all = new HashMap<>();
-        for (Path task : Unchecked.orElse(List.<Path>of(), () -> Leftovers.entries(proc.resolve(pid + "/task"))))
-            all.put(task.toString(), ranAndWaited(task.resolve("schedstat"))); // none if it has just ended
+        for (Path task : tasks(pid)) all.put(task.toString(), ranAndWaited(words(task.resolve("schedstat"))));
         return all;
     }
 
@@ -93,8 +105,7 @@ final class Linux extends OperatingSystem {
     }
 
     /** Zeros if the thread has just ended, or this kernel does not count. */
-    private static long[] ranAndWaited(Path file) {
-        String[] words = Unchecked.orElse("", () -> TextFile.of(file)).split(" ");
+    private static long[] ranAndWaited(String[] words) {
         return words.length < 3 ? new long[2] : new long[] {Long.parseLong(words[0]), Long.parseLong(words[1])};
     }
 

@@ -38,6 +38,8 @@ public abstract class OperatingSystem {
     /** Processes that were started with this text in their environment, where each variable ends with a zero byte; those that the system shows to us. */
     abstract List<Long> startedWith(String text) throws IOException;
 
+    Stream<ProcessHandle> descendants(ProcessHandle p) { return p.descendants(); }
+
     /** TCP ports on which a process listens. */
     abstract Set<Integer> listening(long pid) throws IOException;
 

@@ -22,8 +22,10 @@ public final class ProcessTable {
 
     public static boolean isGone(ProcessHandle p) { return !p.isAlive() || state(p.pid()).equals(GONE); }
 
-    /** A process and all that it started and that those started, the first ones first. */
-    public static List<ProcessHandle> withDescendants(ProcessHandle p) { return Stream.concat(Stream.of(p), p.descendants()).toList(); }
+    /** A process and all that it started and that those started, parents before their children. */
+    public static List<ProcessHandle> withDescendants(ProcessHandle p) {
+        return Stream.concat(Stream.of(p), OperatingSystem.here().descendants(p)).toList();
+    }
 
     /** Live processes that were started with this text in their environment, this one excepted; none where the system does not tell. */
     public static List<ProcessHandle> startedWith(String text) {

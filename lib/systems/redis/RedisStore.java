@@ -15,6 +15,8 @@ import kit.Lifeline;
 import kit.Removal;
 import kit.SetupError;
 import kit.Unchecked;
+import org.apache.commons.pool2.impl.GenericObjectPoolConfig;
+import redis.clients.jedis.Connection;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.JedisPooled;
 import redis.clients.jedis.exceptions.JedisConnectionException;
@@ -88,7 +90,9 @@ public record RedisStore(String url, String origin) {
 
     /** All keys that match a pattern as in SCAN MATCH. */
     public List<String> keys(String pattern) {
-        try (var redis = new JedisPooled(URI.create(url), PROBE_MS)) {
+        var pool = new GenericObjectPoolConfig<Connection>();
+        pool.setJmxEnabled(false); // its start takes a tenth of a second
+        try (var redis = new JedisPooled(pool, URI.create(url), PROBE_MS)) {
             return List.copyOf(redis.scanIteration(1000, pattern).collect(new ArrayList<>()));
         }
     }

@@ -94,7 +94,9 @@ public final class S3Sdk implements AutoCloseable {
     private static SdkHttpClient client(S3Bucket server) {
         var tls = server.tls();
         var builder = UrlConnectionHttpClient.builder().proxyConfiguration(ProxyConfiguration.builder().useSystemPropertyValues(false).useEnvironmentVariablesValues(false).build());
-        return (tls.on() ? builder.tlsTrustManagersProvider(() -> new TrustManager[] {tls.trust()}) : builder).build();
+        // with none named, even a client of plain HTTP reads all authorities of the JDK
+        TrustManager[] trusted = tls.on() ? new TrustManager[] {tls.trust()} : new TrustManager[0];
+        return builder.tlsTrustManagersProvider(() -> trusted).build();
     }
 
     /** Any call of the SDK, such as {@code s3 -> s3.headBucket(r -> r.bucket("b"))}. */
