@@ -83,11 +83,11 @@ final class CaseRun {
         Thread worker = new Thread(() -> execute(body), "case-" + header.id());
         worker.start();
         awaitEnd(worker, options.limit(header));
-        if (abandoned) JvmEnd.await();
+        if (abandoned) CommandEnd.await();
         if (options.keepRunning()) hold();
         Result result = conclude();
         finished = true;
-        JvmEnd.forget(atExit);
+        CommandEnd.removeHook(atExit);
         console.end(result);
         if (hold != null) hold.over();
         return result;

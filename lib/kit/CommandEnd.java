@@ -34,5 +34,13 @@ public final class CommandEnd extends Error {
     /** Called by a JVM that stays. */
     public static void forget() { FORGETTING.forEach(Runnable::run); }
 
+    /** Waits for the end of a JVM that shuts down: its hook concludes, which this thread must not do a second time. */
+    public static void await() { Unchecked.await(Thread.currentThread()::join); }
+
+    /** Does nothing while the JVM shuts down. */
+    public static void removeHook(Thread hook) {
+        Unchecked.orElse(false, IllegalStateException.class, () -> Runtime.getRuntime().removeShutdownHook(hook));
+    }
+
     public int exitCode() { return exitCode; }
 }

@@ -137,8 +137,7 @@ public final class Lifeline {
         var builder = ChildProcess.of(Stream.concat(command.stream(), Stream.of(tag)).toList()).redirectErrorStream(true);
         builder.environment().remove(TAG_VARIABLE); // the reaper is nobody's leftover
         return Unchecked.get("cannot start the reaper, without which servers could outlive this process", () -> {
-            process = builder.start();
-            Process started = process;
+            Process started = process = builder.start();
             hearing = Thread.ofVirtual().name("reaper-starts").start(() -> hear(started));
             return new PrintWriter(process.getOutputStream(), true, StandardCharsets.UTF_8);
         });

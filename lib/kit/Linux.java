@@ -109,11 +109,10 @@ final class Linux extends OperatingSystem {
         return words.length < 3 ? new long[2] : new long[] {Long.parseLong(words[0]), Long.parseLong(words[1])};
     }
 
-    @Override public int firstPortOfConnections() throws IOException { return Integer.parseInt(setting("net/ipv4/ip_local_port_range").strip().split("\\s+")[0]); }
-
     /** Only the first read of such a file gives anything, and {@link Files#readAllBytes} begins with a single byte. */
-    private String setting(String name) throws IOException {
-        return Files.readAllLines(proc.resolve("sys/" + name), StandardCharsets.ISO_8859_1).getFirst();
+    @Override public int firstPortOfConnections() throws IOException {
+        String range = Files.readAllLines(proc.resolve("sys/net/ipv4/ip_local_port_range")).getFirst();
+        return Integer.parseInt(range.strip().split("\\s+")[0]);
     }
 
     @Override String commandFor(String loopback) { return "sudo ip link set lo up; sudo ip address replace 127.0.0.1/8 dev lo"; }

@@ -9,7 +9,6 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 
@@ -73,12 +72,11 @@ public final class Reaper {
         if (alive.isEmpty() && folders.isEmpty() && made.isEmpty()) return;
         end(alive);
         end(Leftovers.tagged(tag));
-        Optional<Thread> clearing = made.isEmpty() ? Optional.empty()
-            : Optional.of(Thread.ofPlatform().start(() -> made.forEach(Reaper::remove)));
+        Thread clearing = Thread.ofPlatform().start(() -> made.forEach(Reaper::remove));
         end(Leftovers.tagged(tag));
         for (Path mount : mounts) Leftovers.unmount(mount);
         deleteFolders();
-        if (clearing.isPresent()) clearing.get().join();
+        clearing.join();
         for (var late = Leftovers.tagged(tag); !late.isEmpty(); late = Leftovers.tagged(tag)) {
             end(late); // begun by a JVM that was just dying, on a busy machine
             deleteFolders();

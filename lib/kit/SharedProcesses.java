@@ -7,7 +7,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /** Processes that serve several cases of this JVM, such as an embedded Redis: they end with the JVM and are nobody's leftover. */
 public final class SharedProcesses {
-    private static final Map<Long, Runnable> ENDINGS = new ConcurrentHashMap<>();
+    private static final Map<ProcessHandle, Runnable> ENDINGS = new ConcurrentHashMap<>();
     private static final Set<Path> FOLDERS = ConcurrentHashMap.newKeySet();
     private static boolean endsWithJvm;
 
@@ -16,12 +16,12 @@ public final class SharedProcesses {
     /** @param folder what it keeps; @param end ends the process and removes the folder */
     public static synchronized void add(ProcessHandle p, Path folder, Runnable end) {
         FOLDERS.add(folder);
-        ENDINGS.put(p.pid(), end);
+        ENDINGS.put(p, end);
         if (!endsWithJvm) Runtime.getRuntime().addShutdownHook(new Thread(SharedProcesses::endAll, "shared-processes-end"));
         endsWithJvm = true;
     }
 
-    static boolean contains(ProcessHandle p) { return ENDINGS.containsKey(p.pid()); }
+    static boolean contains(ProcessHandle p) { return ENDINGS.containsKey(p); }
 
     static boolean contains(Path folder) { return FOLDERS.contains(folder); }
 
@@ -29,10 +29,8 @@ public final class SharedProcesses {
     public static void endAll() { ENDINGS.keySet().forEach(SharedProcesses::end); }
 
     /** Ends this one before its time. */
-    public static void end(ProcessHandle p) { end(p.pid()); }
-
-    private static void end(long pid) {
-        Runnable end = ENDINGS.remove(pid);
+    public static void end(ProcessHandle p) {
+        Runnable end = ENDINGS.remove(p);
         if (end != null) end.run();
     }
 }

@@ -77,13 +77,8 @@ final class CaseCompiler {
     void rehearse(Path file) throws IOException {
         if (!canKeep()) return;
         Path folder = Files.createTempDirectory(cache, ".building-");
-        try {
-            compiled(file, List.of(), folder);
-        } catch (CompileError e) {
-            // the next command tells what is wrong
-        } finally {
-            Leftovers.deleteTree(folder);
-        }
+        Unchecked.orElse(folder, CompileError.class, () -> compiled(file, List.of(), folder)); // a command reports it
+        Leftovers.deleteTree(folder);
     }
 
     private Path folder(Path file, List<Path> jars) throws IOException {

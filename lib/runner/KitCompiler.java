@@ -18,6 +18,7 @@ import kit.Leftovers;
 import kit.Lifeline;
 import kit.Repository;
 import kit.TestedSystems;
+import kit.Unchecked;
 
 /**
  * Compiles edits of lib/ inside this JVM, for a watch, into folders that go before the kit's jar: the edited files
@@ -50,11 +51,8 @@ final class KitCompiler {
 
     /** Lets the compiler run hot, which takes some seconds; beside {@link #compile}, in a compiler of its own. */
     void warmUp() {
-        try {
-            if (Files.exists(lib)) compiled(new Javac(), sources(), ownClassPath);
-        } catch (CompileError e) {
-            // the first edit finds it cold, and tells what is wrong
-        }
+        if (Files.exists(lib)) // the first edit reports a mistake
+            Unchecked.orElse(lib, CompileError.class, () -> compiled(new Javac(), sources(), ownClassPath));
     }
 
     private static Path compiled(Javac by, Collection<Path> sources, String classPath) {

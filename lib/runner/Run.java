@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
@@ -16,10 +17,10 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import kit.CommandEnd;
 import kit.FailureText;
 import kit.Gate;
 import kit.Hold;
-import kit.JvmEnd;
 import kit.Options;
 import kit.Result;
 import kit.Together;
@@ -47,7 +48,7 @@ final class Run {
     private int round;
     /** Lanes that wait with a worker. While there is one, no other lane starts a new worker. */
     private int idle;
-    private final List<Lane> lanes = new ArrayList<>();
+    private final List<Lane> lanes = new CopyOnWriteArrayList<>();
     private final long startNanos = System.nanoTime();
     private boolean stopped;
     private boolean interrupted;
@@ -76,7 +77,7 @@ final class Run {
         lanes.forEach(Lane::start);
         if (lanes.isEmpty()) selected.forEach(f -> notRunnable(new Turn(f, 1)).ifPresent(this::ended));
         lanes.forEach(lane -> lane.join(Duration.ofDays(1)));
-        if (endingBySignal) JvmEnd.await();
+        if (endingBySignal) CommandEnd.await();
         return finish();
     }
 
@@ -95,11 +96,6 @@ final class Run {
         return gate.get().shutReason(options).map(why -> unrun(t, 0, Verdict.SKIP, why));
     }
 
-    private void beginRound() {
-        round++;
-        selected.forEach(f -> waiting.add(new Turn(f, round)));
-    }
-
     /**
      * The next turn that there is room for, or null when all are taken or the run was stopped. Waits while nothing fits.
      *
@@ -107,7 +103,7 @@ final class Run {
      */
     synchronized Turn next(boolean hasWorker) {
         while (!stopped) {
-            if (waiting.isEmpty() && round < asked.rounds()) beginRound();
+            if (waiting.isEmpty() && round < asked.rounds()) turns(++round).forEach(waiting::add);
             if (waiting.isEmpty()) return null;
             boolean pays = hasWorker || idle == 0 && room.isWorthAnother(leftMs());
             Optional<Turn> fitting = waiting.stream().filter(t -> pays && t.file().header().map(room::fits).orElse(true)).findFirst();
@@ -209,22 +205,20 @@ final class Run {
 
     /** Hands out no more and ends the workers; a case that is held is over, and let go. Returns when the lanes have ended. */
     void supersede() {
-        List<Lane> open;
         synchronized (this) {
             if (reported) return;
             stop();
             interrupted = hold == null;
-            open = List.copyOf(lanes);
         }
-        if (hold == null) open.forEach(Lane::stop);
+        if (hold == null) lanes.forEach(Lane::stop);
         else hold.release();
         long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(STOP_LIMIT_MS);
-        for (Lane lane : open) lane.join(Duration.ofNanos(Math.max(1, deadline - System.nanoTime())));
-        open.forEach(lane -> lane.worker().ifPresent(WorkerProcess::kill));
+        for (Lane lane : lanes) lane.join(Duration.ofNanos(Math.max(1, deadline - System.nanoTime())));
+        lanes.forEach(lane -> lane.worker().ifPresent(WorkerProcess::kill));
     }
 
     /** At once, from any thread, whatever else is going on. */
-    void killWorkers() { for (Lane lane : List.copyOf(lanes)) lane.worker().ifPresent(WorkerProcess::cut); }
+    void killWorkers() { for (Lane lane : lanes) lane.worker().ifPresent(WorkerProcess::cut); }
 
     private RunResult finish() {
         RunResult result;
@@ -240,11 +234,11 @@ final class Run {
     private synchronized RunResult result() {
         List<CaseOutcome> ordered = outcomes.stream().sorted(Comparator.comparing(CaseOutcome::name).thenComparing(o -> o.turn().round())).toList();
         Set<Turn> ended = outcomes.stream().map(CaseOutcome::turn).collect(Collectors.toSet());
-        List<String> notRun = begun().filter(t -> !ended.contains(t)).map(Turn::label).toList();
+        List<String> notRun = IntStream.rangeClosed(1, Math.max(1, round)).boxed().flatMap(this::turns)
+            .filter(t -> !ended.contains(t)).map(Turn::label).toList();
         long tookMs = (System.nanoTime() - startNanos) / 1_000_000;
         return nothingYet.with(tookMs, interrupted, ordered, notRun);
     }
 
-    /** All turns of the rounds that were begun. */
-    private Stream<Turn> begun() { return IntStream.rangeClosed(1, Math.max(1, round)).boxed().flatMap(r -> selected.stream().map(f -> new Turn(f, r))); }
+    private Stream<Turn> turns(int ofRound) { return selected.stream().map(f -> new Turn(f, ofRound)); }
 }

@@ -11,7 +11,6 @@ import kit.CommandEnd;
 import kit.Commands;
 import kit.Ink;
 import kit.Judged;
-import kit.JvmEnd;
 import kit.Repository;
 import kit.Secrets;
 import kit.StatusLine;
@@ -66,7 +65,7 @@ public final class RunAll {
                 return asked.shell == null ? select(asked, args) : shell(asked);
             });
         } finally {
-            JvmEnd.forget(onSignal);
+            CommandEnd.removeHook(onSignal);
         }
     }
 

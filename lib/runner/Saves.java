@@ -15,16 +15,14 @@ import kit.Leftovers;
 import kit.Unchecked;
 
 /** Tells which files below some folders were written, moved there or deleted. */
-final class Saves {
+record Saves(Predicate<Path> wanted, WatchService service) {
     /** One save is several events: an editor truncates, writes and renames. */
     private static final int QUIET_MS = 20;
     private static final int GATHER_LIMIT_MS = 500;
-    private final WatchService service;
-    private final Predicate<Path> wanted;
 
     Saves(Predicate<Path> wanted) {
-        this.wanted = wanted;
-        service = Unchecked.get("this system does not tell of saved files", () -> FileSystems.getDefault().newWatchService());
+        this(wanted, Unchecked.get("this system does not tell of saved files",
+            FileSystems.getDefault()::newWatchService));
     }
 
     /** Watches one folder, without those in it; one that does not exist is passed over. */

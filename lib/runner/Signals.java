@@ -3,6 +3,7 @@ package runner;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import kit.Unchecked;
 import sun.misc.Signal;
 import sun.misc.SignalHandler;
 
@@ -11,7 +12,7 @@ import sun.misc.SignalHandler;
  * reapers end the servers. Other ways to end a JVM lead to its shutdown hooks only.
  */
 final class Signals {
-    private static final List<String> HANDLED = List.of("INT", "TERM");
+    private static final List<Signal> HANDLED = List.of(new Signal("INT"), new Signal("TERM"));
     private static final int BY_SIGNAL = 128;
     private static final Map<Signal, SignalHandler> USUAL = new HashMap<>();
     private final Runnable atOnce;
@@ -22,14 +23,9 @@ final class Signals {
     /** @param atOnce what to do at the second signal, before this JVM halts; it must be quick */
     static void handle(Runnable atOnce) {
         var signals = new Signals(atOnce);
-        for (String name : HANDLED) {
-            try {
-                Signal signal = new Signal(name);
-                USUAL.putIfAbsent(signal, Signal.handle(signal, signals::came));
-            } catch (IllegalArgumentException e) {
-                // -Xrs leaves signals to the system, which ends this JVM at the first
-            }
-        }
+        for (Signal signal : HANDLED) // -Xrs leaves signals to the system, which ends this JVM at the first
+            Unchecked.orElse(null, IllegalArgumentException.class,
+                () -> USUAL.putIfAbsent(signal, Signal.handle(signal, signals::came)));
     }
 
     /** For a JVM that goes on when the run is over. */

@@ -73,8 +73,7 @@ final class Watch {
                 if (affected.isEmpty()) continue;
                 end();
                 out.println("\n" + saved.stream().map(this::shown).collect(Collectors.joining(", ")) + " saved");
-                boolean ready = prepareKit(saved);
-                if (ready) begin(affected, false);
+                if (prepareKit(saved)) begin(affected, false);
             } catch (CompileError e) {
                 out.println(e.getMessage());
                 waiting();

@@ -34,15 +34,11 @@ final class WorkerOutput implements Runnable {
         reports.add(Optional.empty());
     }
 
-    private void take(String line) {
+    private synchronized void take(String line) {
         Optional<Wire.Report> report = Wire.report(line);
         if (report.isPresent()) reports.add(report);
-        else if (!line.isBlank() && !line.startsWith(NO_FOLDER_YET)) keep(line);
-    }
-
-    private synchronized void keep(String line) {
-        if (others.size() == LINES_KEPT) others.removeFirst();
-        others.addLast(line);
+        else if (!line.isBlank() && !line.startsWith(NO_FOLDER_YET)) others.addLast(line);
+        if (others.size() > LINES_KEPT) others.removeFirst();
     }
 
     /** What the JVM itself or a child with inherited output wrote last. */

@@ -87,7 +87,7 @@ final class WorkerProcess {
     private Wire.Report report(long limitMs, Consumer<Wire.Report> progress) throws WorkerLost {
         long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(limitMs);
         while (true) {
-            Optional<Wire.Report> report = next(deadline);
+            var report = Unchecked.get(() -> reports.poll(deadline - System.nanoTime(), TimeUnit.NANOSECONDS));
             if (report == null) {
                 kill();
                 throw new WorkerLost("gave no result within " + limitMs / 1000 + " s" + where() + ", so its worker was killed");
@@ -103,11 +103,6 @@ final class WorkerProcess {
 
     /** What the JVM itself, or a child with inherited output, printed last. */
     List<String> lastLines() { return output.others(); }
-
-    /** The next report, an empty one at the end, or null when the time is over. */
-    private Optional<Wire.Report> next(long deadlineNanos) {
-        return Unchecked.get(() -> reports.poll(deadlineNanos - System.nanoTime(), TimeUnit.NANOSECONDS));
-    }
 
     /** A child that inherited the output would keep the stream open for ever; what the worker wrote last comes within a moment. */
     private void exited() {
@@ -131,10 +126,7 @@ final class WorkerProcess {
     /** Between runs: lets the worker end what cases share. Returns whether it can take more of them. */
     boolean rest() {
         orders.println(Json.line(Wire.Order.of(Wire.Order.Kind.REST)));
-        Optional<Wire.Report> report;
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(BYE_LIMIT_SECONDS);
-        do report = next(deadline); while (report != null && report.isPresent() && report.get().kind() != Wire.Report.Kind.BYE);
-        return report != null && report.isPresent();
+        return Unchecked.orElse(false, () -> report(BYE_LIMIT_SECONDS * 1000L, _ -> {}).kind() == Wire.Report.Kind.BYE);
     }
 
     /** In mid-case: asks the worker to close servers, keep the partial result and end. */

@@ -137,11 +137,9 @@ public record RedisStore(String url, String origin) {
 
     /** Numbers of the databases that hold keys. */
     private List<Integer> databases() {
-        try (Jedis redis = connect()) {
-            return Pattern.compile("(?m)^db(\\d+):").matcher(redis.info("keyspace")).results().map(m -> Integer.valueOf(m.group(1))).toList();
-        } catch (JedisConnectionException e) {
-            return List.of(); // Ctrl-C ended it, too
-        }
+        String info = Unchecked.orElse("", JedisConnectionException.class, // Ctrl-C ended it, too
+            () -> asked(redis -> redis.info("keyspace")));
+        return Pattern.compile("(?m)^db(\\d+):").matcher(info).results().map(m -> Integer.valueOf(m.group(1))).toList();
     }
 
     private List<String> taken(String pattern) {

@@ -12,6 +12,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import javax.net.ssl.TrustManager;
 import kit.Case;
+import kit.Unchecked;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.AwsCredentials;
 import software.amazon.awssdk.auth.credentials.AwsSessionCredentials;
@@ -178,12 +179,9 @@ public final class S3Sdk implements AutoCloseable {
 
     /** As far as the server tells the time, by the second. */
     private Clock clock() {
-        try {
-            Instant there = DateTimeFormatter.RFC_1123_DATE_TIME.parse(ask(S3Client::listBuckets).header("date"), Instant::from);
-            return Clock.offset(Clock.systemUTC(), Duration.between(Instant.now(), there));
-        } catch (DateTimeParseException e) {
-            return Clock.systemUTC();
-        }
+        String date = ask(S3Client::listBuckets).header("date");
+        return Unchecked.orElse(Clock.systemUTC(), DateTimeParseException.class, () -> Clock.offset(Clock.systemUTC(),
+            Duration.between(Instant.now(), DateTimeFormatter.RFC_1123_DATE_TIME.parse(date, Instant::from))));
     }
 
     @Override public void close() {

@@ -46,7 +46,7 @@ public final class SpreadBucket {
         first = server.served().orElseThrow();
         nodes = OTHERS.stream().map(this::prepare).toList();
         links = Links.open(c, wanted);
-        c.settingUp(this::joined);
+        c.setUp(this::join);
         bucket = JudgedBucket.made(c, server);
     }
 
@@ -70,7 +70,7 @@ public final class SpreadBucket {
         return Unchecked.get("cannot prepare " + name, () -> start.node(name, own, c.workspace().file("nodes").resolve(name + ".log"), start.program().with(product.joining(first.place(), own, known))));
     }
 
-    private boolean joined() {
+    private void join() {
         var others = c.closeAtEnd(new Cluster(nodes));
         others.startAll();
         for (Node node : nodes) Wait.until(node.id() + " serves", START_LIMIT, node, () -> answers(node) ? Seen.done(true) : Seen.notYet("no answer"));
@@ -80,7 +80,6 @@ public final class SpreadBucket {
                 return status == 200 ? Seen.done(true) : Seen.notYet("status " + status);
             });
         }
-        return true;
     }
 
     private boolean answers(Node node) { return Http.probe(node.address(), product.health(), LOOK_LIMIT).isPresent(); }
