@@ -43,7 +43,7 @@ public final class StartTimes {
         var all = new StartTimes(args[0], args[1], python);
         Path edited = Files.createDirectories(ROOT.resolve("runs")).resolve(CASE); // finds the kit as cases/ does
         try {
-            for (int round = 1; round <= ROUNDS; round++) all.round(edited, round);
+            for (int round = 1; round <= ROUNDS; round++) all.round(edited);
         } finally {
             Files.deleteIfExists(edited);
         }
@@ -53,11 +53,11 @@ public final class StartTimes {
             median(found.stream().mapToDouble(Time::processors).toArray())));
     }
 
-    private void round(Path edited, int round) throws IOException, InterruptedException {
+    private void round(Path edited) throws IOException, InterruptedException {
         Time python = time(script);
         timed(Map.of("CASEBOOK_WARM", "no"), List.of("./jbang", "cases/" + CASE, "--help")); // ends the JVM that waits
         for (String row : List.of("first start", "second start", "third start")) add(row, python, "cases/" + CASE);
-        Files.writeString(edited, Files.readString(ROOT.resolve("cases").resolve(CASE)) + "// edit " + round + "\n");
+        Files.writeString(edited, Files.readString(ROOT.resolve("cases").resolve(CASE)) + "// " + System.nanoTime());
         TimeUnit.SECONDS.sleep(EDIT_SECONDS);
         add("after an edit", python, edited.toString());
     }
