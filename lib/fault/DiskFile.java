@@ -50,7 +50,7 @@ final class DiskFile {
         }
     }
 
-    /** A CRC names the content: a SHA-256 of each part took longer than the reads that the fault is for. */
+    /** A CRC names the content: a case may damage hundreds of large parts, and SHA-256 is slow in its JVM. */
     static String described(byte[] content) {
         var crc = new CRC32();
         crc.update(content);

@@ -6,8 +6,8 @@ import java.util.function.DoubleSupplier;
 import java.util.function.LongSupplier;
 
 /**
- * Whether the processors have had time to spare for a while. Most cases wait most of the time, for an election or until a lease is over, and one more does
- * not disturb them then. Guarded by its {@link Run}.
+ * Whether the processors have had time to spare for a while. Most cases wait most of the time, for an election or
+ * until a lease is over, and one more does not disturb them then. Guarded by its {@link Run}.
  */
 final class Spare {
     static final int LOOK_MS = 300;
