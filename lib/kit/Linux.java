@@ -111,8 +111,8 @@ final class Linux extends OperatingSystem {
 
     /** Only the first read of such a file gives anything, and {@link Files#readAllBytes} begins with a single byte. */
     @Override public int firstPortOfConnections() throws IOException {
-        String range = Files.readAllLines(proc.resolve("sys/net/ipv4/ip_local_port_range")).getFirst();
-        return Integer.parseInt(range.strip().split("\\s+")[0]);
+        var range = Files.readAllLines(proc.resolve("sys/net/ipv4/ip_local_port_range"), StandardCharsets.ISO_8859_1);
+        return Integer.parseInt(range.getFirst().strip().split("\\s+")[0]);
     }
 
     @Override String commandFor(String loopback) { return "sudo ip link set lo up; sudo ip address replace 127.0.0.1/8 dev lo"; }

@@ -45,7 +45,7 @@ final class Spare {
 
     /** A case on a further lane has ended. A glance at the load without it decides whether the next one follows. */
     void freed() {
-        load.getAsDouble();
+        var _ = load.getAsDouble(); // the next reading counts from here
         lookedNanos = clockNanos.getAsLong();
         vacant = true;
     }
