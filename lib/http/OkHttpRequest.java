@@ -82,7 +82,7 @@ final class OkHttpRequest {
     }
 
     Answer send(OkHttpClient client, Patience patience) throws IOException {
-        while (true) {
+        for (; ; unheard = false) { // an attempt that gets no connection is the last one
             Call call = client.newCall(request);
             var alarm = patience.whenOver(call::cancel);
             try {
