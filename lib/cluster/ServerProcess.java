@@ -75,7 +75,11 @@ final class ServerProcess {
         return listening == null ? first.pid() : listening.pid();
     }
 
-    private ProcessHandle listening(List<ProcessHandle> among) { return among.stream().filter(this::listens).findFirst().orElse(null); }
+    /** None of a process that is alone: there is no choice, and the system's table of sockets is slow to read. */
+    private ProcessHandle listening(List<ProcessHandle> among) {
+        if (among.equals(List.of(first.toHandle()))) return null;
+        return among.stream().filter(this::listens).findFirst().orElse(null);
+    }
 
     private boolean listens(ProcessHandle p) {
         var open = Sockets.listeningIfKnown(p.pid());
@@ -85,7 +89,7 @@ final class ServerProcess {
     /** By its name as {@code kill} knows it. Who listens gets it; while nobody does, all: then no server is there yet whose exit code would count. */
     void signal(String name) {
         List<ProcessHandle> all = all();
-        ProcessHandle server = all.size() > 1 ? listening(all) : null;
+        ProcessHandle server = listening(all);
         send(name, server == null ? all : List.of(server));
     }
 

@@ -11,6 +11,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
 /**
@@ -20,12 +21,18 @@ import java.util.stream.Collectors;
  * @param value a text, a list or a map of such values; null for none
  */
 public record Handwritten(int line, String key, Object value) {
+    /** By format and text: each case reads its ledger, and parsing that of Rimio takes 20 ms. */
+    private static final Map<String, Handwritten> PARSED = new ConcurrentHashMap<>();
+
     /** Of an empty file the value is none. */
     public static Handwritten read(Path file, JsonFactory format) throws IOException {
-        try (JsonParser in = format.createParser(TextFile.typed(file))) {
+        String text = TextFile.typed(file), both = format.getFormatName() + text;
+        if (PARSED.containsKey(both)) return PARSED.get(both);
+        try (JsonParser in = format.createParser(text)) {
             if (in.nextToken() == null) return new Handwritten(1, "the file", null);
             Handwritten all = next(in, in.currentTokenLocation().getLineNr(), "the file");
             if (in.nextToken() != null) throw new Handwritten(in.currentTokenLocation().getLineNr(), "the file", null).wrong("goes on after its end");
+            PARSED.put(both, all);
             return all;
         }
     }
