@@ -7,6 +7,7 @@
 //SYSTEM rimio
 //NEEDS redis
 //TAGS join embed
+//WEIGHT 0
 //CLAUSES 43 refused.bootstrap-stays 44 *.exits-2 45 by-join.serves 50 *.one-port-listens
 
 import static kit.SameBytes.sameBytes;

@@ -7,6 +7,7 @@
 //SYSTEM rimio
 //NEEDS redis
 //TAGS quorum faults
+//WEIGHT 0
 //CLAUSES 1 still-paused.get-current-value-in-time 3 resumed.* 4 one-paused.*-201-in-time 11 one-paused.get-in-time one-paused.head-in-time
 //TIMEOUT 240
 

@@ -7,6 +7,7 @@
 //SYSTEM rimio
 //NEEDS redis
 //TAGS healing faults disk
+//WEIGHT 0
 //CLAUSES 18 restarted.*
 
 import static org.hamcrest.Matchers.*;

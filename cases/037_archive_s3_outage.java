@@ -7,6 +7,7 @@
 //SYSTEM rimio
 //NEEDS redis
 //TAGS archive s3
+//WEIGHT 0
 //CLAUSES 23 unreadable.is-5xx 26 failing.* 28 readable-again.same-bytes
 
 import static kit.SameBytes.sameBytes;

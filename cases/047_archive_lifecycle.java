@@ -7,6 +7,7 @@
 //SYSTEM rimio
 //NEEDS redis
 //TAGS archive lifecycle
+//WEIGHT 0
 //CLAUSES 29 late.*
 
 import static kit.SameBytes.sameBytes;

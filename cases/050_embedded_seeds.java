@@ -7,6 +7,7 @@
 //SYSTEM rimio
 //NEEDS redis
 //TAGS embed seeds
+//WEIGHT 0
 //CLAUSES 43 by-seeds.bootstrap-is-the-first 49 by-seeds.serves own-seed.serves
 
 import static kit.SameBytes.sameBytes;

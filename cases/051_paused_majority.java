@@ -7,6 +7,7 @@
 //SYSTEM rimio
 //NEEDS redis
 //TAGS quorum faults
+//WEIGHT 0
 //CLAUSES 4 two-paused.*-503-in-time 6 resumed.refused-*
 
 import static kit.SameBytes.sameBytes;

@@ -7,6 +7,7 @@
 //SYSTEM rimio
 //NEEDS redis
 //TAGS concurrency quorum faults
+//WEIGHT 0
 //CLAUSES 1 history.is-linearizable 3 history.is-linearizable 4 two-killed.writes-are-refused 6 refused.is-never-read 11 *.clients-are-served 17 settled.nodes-agree
 //TIMEOUT 300
 

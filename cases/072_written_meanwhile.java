@@ -7,6 +7,7 @@
 //SYSTEM rimio
 //NEEDS redis
 //TAGS archive healing concurrency random
+//WEIGHT 0
 //CLAUSES 1 *.newer-stays import.read-* held.* crowd.* 29 archiving.newer-has-its-own-copy
 //TIMEOUT 240
 

@@ -7,6 +7,7 @@
 //SYSTEM rimio
 //NEEDS redis
 //TAGS archive lifecycle faults
+//WEIGHT 0
 //CLAUSES 7 repeat.* 29 failed.* idle.* untold.*
 //CLAUSES 54 record.* 56 old.* quiet.* 57 record.*
 //TIMEOUT 240

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  * What a case says of itself before it is compiled: the leading comment lines of its file (docs/writing-cases.md#the-header).
  *
  * @param number    of a case of the collection; 0 for one of the user's own that has none
- * @param weight    lanes that the case takes while it runs; {@link #ALONE} for one that nothing else may disturb
+ * @param weight    lanes that the case keeps busy; 0 if it mostly waits, {@link #ALONE} if nothing may disturb it
  * @param memoryMib what its servers need together, in MiB; 0 for next to nothing
  * @param longBecause why it takes more than a minute; empty where it does not
  * @param misspelt  a sentence for each line that does nothing, and was meant to
@@ -94,7 +94,7 @@ public record Header(Path file, int number, String name, String description, Str
     private static int weight(Path file, Map<String, List<String>> keys) {
         if (words(keys, "WEIGHT").equals(List.of("alone"))) return ALONE;
         int lanes = numbers(file, keys, "WEIGHT").stream().findFirst().orElse(1);
-        if (lanes < 1) throw new Broken(file, "//WEIGHT " + lanes + " is neither a number of lanes nor 'alone'");
+        if (lanes < 0) throw new Broken(file, "//WEIGHT " + lanes + " is neither a number of lanes nor 'alone'");
         return lanes;
     }
 

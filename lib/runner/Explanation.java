@@ -41,7 +41,10 @@ record Explanation(Repository repository, Options options, List<PastRuns> pasts,
         return name + gate.get().shutReason(options).map(why -> " is shut: " + why).orElse(" is open");
     }
 
-    private static String lanes(Header h) { return h.weight() == Header.ALONE ? "runs alone" : h.weight() == 1 ? "1 lane" : h.weight() + " lanes"; }
+    private static String lanes(Header h) {
+        if (h.weight() == 0) return "mostly waits";
+        return h.weight() == Header.ALONE ? "runs alone" : h.weight() == 1 ? "1 lane" : h.weight() + " lanes";
+    }
 
     /** What each clause promises; its number alone where no contract is at hand. */
     private Stream<String> clauses(Header h) {

@@ -113,7 +113,7 @@ final class Run {
                 return fitting.get();
             }
             if (hasWorker) idle++;
-            Unchecked.run(() -> wait(Spare.GLANCE_MS)); // until a case ends, or the processors may have time to spare
+            Unchecked.run(() -> wait(Spare.LOOK_MS)); // until a case ends, or the processors may have time to spare
             if (hasWorker) idle--;
         }
         return null;

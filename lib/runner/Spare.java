@@ -11,17 +11,13 @@ import java.util.function.LongSupplier;
  */
 final class Spare {
     static final int LOOK_MS = 300;
-    static final int GLANCE_MS = 100;
     private static final int LOOKS = 4;
     /** Of all processors; what is left has to do for an election. */
     private static final double BUSY = 0.65;
-    /** The load from which a lane that a case has left stays empty. */
-    private static final double FULL = 0.85;
     private final DoubleSupplier load;
     private final LongSupplier clockNanos;
     private long lookedNanos;
     private int calm;
-    private boolean vacant;
 
     /** @param load of all processors since it was last asked for, from 0 to 1 */
     Spare(DoubleSupplier load, LongSupplier clockNanos) {
@@ -34,20 +30,11 @@ final class Spare {
 
     boolean isThere() {
         long now = clockNanos.getAsLong();
-        if (now - lookedNanos < (vacant ? GLANCE_MS : LOOK_MS) * 1_000_000L) return calm >= LOOKS;
+        if (now - lookedNanos < LOOK_MS * 1_000_000L) return calm >= LOOKS;
         lookedNanos = now;
         double busy = load.getAsDouble();
         calm = busy >= 0 && busy < BUSY ? calm + 1 : 0; // less than nothing is what a system says that does not know
-        if (vacant && busy >= 0 && busy < FULL) calm = LOOKS;
-        vacant = false;
         return calm >= LOOKS;
-    }
-
-    /** A case on a further lane has ended. A glance at the load without it decides whether the next one follows. */
-    void freed() {
-        var _ = load.getAsDouble(); // the next reading counts from here
-        lookedNanos = clockNanos.getAsLong();
-        vacant = true;
     }
 
     /** Somebody takes it; what that one needs shows in some seconds. */

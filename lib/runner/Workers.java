@@ -9,7 +9,8 @@ import kit.Repository;
 final class Workers {
     /** They end with this JVM. */
     private static final Deque<WorkerProcess> RESTING = new ConcurrentLinkedDeque<>();
-    private static final int RESTING_MOST = Runtime.getRuntime().availableProcessors();
+    /** With a few of further lanes: a new worker computes for seconds until it is as quick. */
+    private static final int RESTING_MOST = Runtime.getRuntime().availableProcessors() + 4;
     private volatile String classPath = System.getProperty("java.class.path");
     private volatile boolean watches;
 

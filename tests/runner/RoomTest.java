@@ -37,17 +37,26 @@ class RoomTest {
         assertThat("what the last one needs has not shown yet", room.fits(header()), is(false));
     }
 
-    @Test void aFurtherLaneGoesOnAfterAGlanceUnlessTheProcessorsAreFull() {
-        for (double load : new double[] {0.7, 0.95, -1}) {
-            long[] clock = {0};
-            var room = new Room(1, 1, 1000, new Spare(() -> load, () -> clock[0]));
-            room.take(header());
-            room.take(header());
-            room.give(header());
-            assertThat("before the glance", room.fits(header()), is(false));
-            clock[0] += Spare.GLANCE_MS * 1_000_000L;
-            assertThat("at a load of " + load, room.fits(header()), is(load > 0 && load < 0.8));
-        }
+    @Test void casesThatMostlyWaitTakeFurtherLanesOnFullProcessors() {
+        var room = new Room(1, 2, 1000, new Spare(() -> 1, () -> 0));
+        Header waits = header("//WEIGHT 0");
+        room.take(waits);
+        assertThat(room.fits(header("//WEIGHT alone")), is(false));
+        room.take(waits);
+        assertThat("the last lane is for one that computes", room.fits(waits), is(false));
+        assertThat(room.fits(header()), is(true));
+        room.take(header());
+        room.give(waits);
+        assertThat(room.fits(header()), is(false));
+        assertThat(room.fits(waits), is(true));
+    }
+
+    @Test void givenJobsCountCasesThatMostlyWaitToo() {
+        var room = room(2);
+        room.take(header("//WEIGHT 0"));
+        assertThat(room.fits(header("//WEIGHT 0")), is(true));
+        room.take(header("//WEIGHT 0"));
+        assertThat(room.fits(header()), is(false));
     }
 
     @Test void anotherWorkerPaysWhileMuchIsLeftForEachLane() {
@@ -85,7 +94,7 @@ class RoomTest {
         assertThat(room.fits(header()), is(false));
     }
 
-    @Property(tries = 200) boolean whatWasTakenIsGivenBack(@ForAll @Size(max = 8) List<@IntRange(min = 1, max = 5) Integer> weights) {
+    @Property(tries = 200) boolean whatWasTakenIsGivenBack(@ForAll @Size(max = 8) List<@IntRange(min = 0, max = 5) Integer> weights) {
         var room = room(2);
         List<Header> taken = new ArrayList<>();
         for (int w : weights) {
