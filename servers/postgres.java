@@ -4,7 +4,7 @@
 //DEPS io.zonky.test.postgres:embedded-postgres-binaries-${postgres.machine:linux-amd64}:${postgres.version:18.6.0}
 //DEPS org.apache.commons:commons-compress:1.28.0
 //DEPS org.tukaani:xz:1.10
-//RUNTIME_OPTIONS -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx256m -Duser.language=en -Duser.country=US
+//RUNTIME_OPTIONS -XX:+UseSerialGC -Xmx256m -Duser.language=en -Duser.country=US
 
 import java.io.File;
 import java.io.IOException;
