@@ -12,8 +12,6 @@
 //SOURCES common/Json.java
 // Without that provider all locales of the JDK are read for one calendar, which Jackson makes.
 //RUNTIME_OPTIONS -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx192m --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Djava.locale.providers=FALLBACK -Duser.language=en -Duser.country=US
-// A class cache with linked classes has no lambdas, and Ratis makes 800 at each start, which costs more than linking.
-//RUNTIME_OPTIONS -XX:-AOTClassLinking
 
 /**
  * One node of a replicated key-value store: HTTP for clients and other nodes, gRPC for clients, Apache Ratis on a port of its own.

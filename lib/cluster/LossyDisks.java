@@ -54,7 +54,8 @@ public final class LossyDisks implements AutoCloseable {
         List<Path> folders = names.stream().map(c.workspace()::newDataFolder).toList();
         folders.forEach(Lifeline.get()::mounted);
         Path log = c.workspace().file("nodes").resolve(kept.getFileName() + ".log");
-        List<String> line = new ArrayList<>(Script.of("servers/lossydisk.java", c.repository(), Map.of()).command());
+        var script = Script.of("servers/lossydisk.java", c.repository(), Map.of());
+        List<String> line = new ArrayList<>(script.command(Script.A_FEW_USES));
         line.add(kept.toString());
         folders.forEach(folder -> line.add(folder.toString()));
         return Unchecked.get("cannot start the FUSE disk", () -> {

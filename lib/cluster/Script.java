@@ -1,6 +1,6 @@
 package cluster;
 
-import compile.Jbang;
+import compile.ClassPath;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -65,7 +65,7 @@ public record Script(List<String> words, ClassCache cache) {
     }
 
     /** Its own first, then those of its libraries. */
-    public List<Path> jars() { return Jbang.paths(words.get(words.lastIndexOf("-cp") + 1)); }
+    public List<Path> jars() { return ClassPath.in(words); }
 
     private boolean isUsable() {
         return Files.exists(Path.of(words.getFirst())) && jars().stream().allMatch(Files::exists);

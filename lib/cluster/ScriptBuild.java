@@ -1,11 +1,12 @@
 package cluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import compile.ClassPath;
 import compile.CompileError;
 import compile.Javac;
 import compile.Jbang;
 import compile.MainClass;
-import java.io.File;
+import compile.Source;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,7 +51,7 @@ record ScriptBuild(Path file, Repository repository, Map<String, String> propert
         return script.path(field).valueStream().map(JsonNode::asText);
     }
 
-    private static String libraries(JsonNode script) { return String.join(File.pathSeparator, texts(script, "resolvedDependencies").toList()); }
+    private static List<String> libraries(JsonNode script) { return texts(script, "resolvedDependencies").toList(); }
 
     /** Returns the main class. */
     private String compile(JsonNode script) throws IOException {
@@ -58,8 +59,8 @@ record ScriptBuild(Path file, Repository repository, Map<String, String> propert
             .map(source -> Path.of(source.path("backingResource").asText())).toList();
         Case.prepares("compiling " + file.getFileName());
         Path classes = Files.createDirectories(folder.resolve("classes"));
-        try (var javac = new Javac()) {
-            javac.compile(sources, libraries(script), classes);
+        try {
+            Javac.SHARED.compile(Source.all(sources), ClassPath.of(libraries(script)), classes);
             // class caches of the JVM take classes from jars, not from folders
             String[] pack = {"cfM", folder.resolve("server.jar").toString(), "-C", classes.toString(), "."};
             if (ToolProvider.findFirst("jar").orElseThrow().run(System.out, System.err, pack) != 0)
@@ -75,8 +76,7 @@ record ScriptBuild(Path file, Repository repository, Map<String, String> propert
     private static List<String> command(JsonNode script, Path jar, String mainClass) {
         List<String> words = new ArrayList<>(List.of(Path.of(script.path("availableJdkPath").asText(System.getProperty("java.home")), "bin", "java").toString()));
         texts(script, "runtimeOptions").forEach(words::add);
-        String libraries = libraries(script);
-        words.addAll(List.of("-cp", libraries.isEmpty() ? jar.toString() : jar + File.pathSeparator + libraries, mainClass));
+        words.addAll(List.of("-cp", ClassPath.of(jar, libraries(script)), mainClass));
         return words;
     }
 

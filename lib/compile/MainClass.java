@@ -2,12 +2,12 @@ package compile;
 
 import java.io.IOException;
 import java.lang.classfile.ClassFile;
-import java.lang.classfile.ClassModel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
+import kit.Leftovers;
 import kit.TextFile;
+import kit.Unchecked;
 
 /** Which class of a script starts it. */
 public final class MainClass {
@@ -21,19 +21,11 @@ public final class MainClass {
         String script = file.getFileName().toString().replaceFirst("\\.java$", "");
         if (named.isPresent()) return named.get().substring(LINE.length()).strip();
         if (Files.exists(classes.resolve(script + ".class"))) return script;
-        List<String> found = withMain(classes);
+        List<String> found = Leftovers.entries(classes).stream().filter(Files::isRegularFile)
+            .map(type -> Unchecked.get(() -> ClassFile.of().parse(type)))
+            .filter(type -> type.methods().stream().anyMatch(m -> m.methodName().equalsString("main")))
+            .map(type -> type.thisClass().asInternalName()).toList();
         if (found.size() != 1) throw new CompileError(file.getFileName() + " has " + (found.isEmpty() ? "no class with a main method" : "several, " + found + ": //MAIN must name one"));
         return found.getFirst();
-    }
-
-    private static List<String> withMain(Path folder) throws IOException {
-        List<String> found = new ArrayList<>();
-        try (var classes = Files.newDirectoryStream(folder, "*.class")) {
-            for (Path file : classes) {
-                ClassModel c = ClassFile.of().parse(Files.readAllBytes(file));
-                if (c.methods().stream().anyMatch(m -> m.methodName().equalsString("main"))) found.add(c.thisClass().asInternalName());
-            }
-        }
-        return found;
     }
 }

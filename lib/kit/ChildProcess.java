@@ -17,6 +17,7 @@ import java.util.stream.Stream;
  * of the options that the user has for theirs, but for what concerns the network.
  */
 public final class ChildProcess {
+    public static final String OWN_JAVA = Path.of(System.getProperty("java.home"), "bin", "java").toString();
     private static final List<String> OPTIONS_OF_JVMS = List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS");
     private static final List<String> NOT_BY_PROXY = List.of("no_proxy", "NO_PROXY");
     private static final List<String> LOOPBACK = List.of("localhost", "127.0.0.1", "127.0.0.0/8", "::1");
@@ -30,8 +31,7 @@ public final class ChildProcess {
 
     /** The line of a helper on this JDK. It lives too briefly for the optimizing compiler or a verifier to pay. */
     public static List<String> java(String... words) {
-        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        return Stream.concat(Stream.of(java, "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-XX:-UsePerfData",
+        return Stream.concat(Stream.of(OWN_JAVA, "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-XX:-UsePerfData",
             "-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote"), Stream.of(words)).toList();
     }
 

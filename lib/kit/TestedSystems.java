@@ -1,11 +1,11 @@
 package kit;
 
+import compile.ClassPath;
 import java.io.IOException;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -52,13 +52,8 @@ public final class TestedSystems {
 
     /** The kit, and what stands before it on the class path: a script's own classes, and those that a watch has compiled anew. Libraries behind it have no systems, and looking into each takes time. */
     private static List<Path> places() {
-        List<Path> places = new ArrayList<>();
-        Path kit = kit();
-        for (String entry : System.getProperty("java.class.path").split(Pattern.quote(System.getProperty("path.separator")))) {
-            places.add(Path.of(entry).toAbsolutePath());
-            if (places.getLast().equals(kit)) return places;
-        }
-        return List.of(kit);
+        List<Path> all = ClassPath.paths(ClassPath.OWN).stream().map(Path::toAbsolutePath).toList();
+        return all.contains(kit()) ? all.subList(0, all.indexOf(kit()) + 1) : List.of(kit());
     }
 
     /** The jar, or folder, of the kit as it was when this JVM started. */

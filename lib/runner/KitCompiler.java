@@ -1,8 +1,9 @@
 package runner;
 
+import compile.ClassPath;
 import compile.CompileError;
 import compile.Javac;
-import java.io.File;
+import compile.Source;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
@@ -12,7 +13,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.spi.ToolProvider;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kit.Leftovers;
 import kit.Lifeline;
@@ -26,11 +26,9 @@ import kit.Unchecked;
  */
 final class KitCompiler {
     private final Path lib;
-    private final Javac javac = new Javac();
-    private final String ownClassPath = System.getProperty("java.class.path");
     /** Edited files that are not compiled yet, as one of them has a mistake. */
     private final Set<Path> pending = new TreeSet<>();
-    private String classPath = ownClassPath;
+    private String classPath = ClassPath.OWN;
 
     KitCompiler(Path lib) { this.lib = lib; }
 
@@ -41,10 +39,10 @@ final class KitCompiler {
     boolean compile(Set<Path> edited) {
         pending.addAll(edited);
         boolean deleted = !pending.stream().allMatch(Files::exists);
-        Path few = deleted ? null : compiled(javac, pending, classPath);
+        Path few = deleted ? null : compiled(Javac.SHARED, pending, classPath);
         boolean alike = !deleted && declarations(few, few.toString()).equals(declarations(few, classPath));
-        Path fresh = alike ? few : compiled(javac, sources(), deleted ? withoutKit() : ownClassPath);
-        classPath = fresh + File.pathSeparator + (alike ? classPath : ownClassPath);
+        Path fresh = alike ? few : compiled(Javac.SHARED, sources(), deleted ? withoutKit() : ClassPath.OWN);
+        classPath = ClassPath.of(fresh, alike ? classPath : ClassPath.OWN);
         pending.clear();
         return !alike;
     }
@@ -52,13 +50,11 @@ final class KitCompiler {
     /** Lets the compiler run hot, which takes some seconds; beside {@link #compile}, in a compiler of its own. */
     void warmUp() {
         if (Files.exists(lib)) // the first edit reports a mistake
-            Unchecked.orElse(lib, CompileError.class, () -> compiled(new Javac(), sources(), ownClassPath));
+            Unchecked.orElse(lib, CompileError.class, () -> compiled(new Javac(), sources(), ClassPath.OWN));
     }
 
     private static Path compiled(Javac by, Collection<Path> sources, String classPath) {
-        Path into = Lifeline.get().newFolder("casebook-watch-");
-        by.compile(sources, classPath, into);
-        return into;
+        return by.compile(Source.all(sources), classPath, Lifeline.get().newFolder("casebook-watch-"));
     }
 
     /** The members and constants that other files see of the classes in a folder, as a class path has them. */
@@ -76,7 +72,7 @@ final class KitCompiler {
 
     /** The libraries alone: a deleted class would still be found in the kit's jar. */
     private String withoutKit() {
-        return Stream.of(ownClassPath.split(File.pathSeparator)).filter(p -> !Path.of(p).equals(TestedSystems.kit()))
-            .collect(Collectors.joining(File.pathSeparator));
+        Path kit = TestedSystems.kit();
+        return ClassPath.of(ClassPath.paths(ClassPath.OWN).stream().filter(p -> !p.equals(kit)).toList());
     }
 }

@@ -1,15 +1,18 @@
 package runner;
 
+import compile.CaseCompiler;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
@@ -40,7 +43,7 @@ final class Run {
     private final RunOptions asked;
     private final List<RunListener> listeners;
     private final CaseCompiler compiler;
-    private Map<CaseFile, Future<List<Path>>> builds;
+    private final Map<CaseFile, Future<List<Path>>> builds = new HashMap<>();
     final Workers workers;
     private final List<CaseOutcome> outcomes = new ArrayList<>();
     private final Room room;
@@ -73,7 +76,9 @@ final class Run {
         tell(l -> l.runBegins(nothingYet, selected));
         List<CaseFile> runnable = selected.stream().filter(f -> notRunnable(new Turn(f, 1)).isEmpty()).toList();
         openLanes((int) Math.min(asked.lanes() + asked.furtherLanes(), (long) runnable.size() * asked.rounds()));
-        builds = compiler.ahead(runnable);
+        var ahead = Executors.newSingleThreadExecutor(Thread.ofPlatform().daemon().name("builds").factory());
+        for (CaseFile f : runnable) builds.put(f, ahead.submit(() -> compiler.compile(f.header().orElseThrow())));
+        ahead.shutdown();
         lanes.forEach(Lane::start);
         if (lanes.isEmpty()) selected.forEach(f -> notRunnable(new Turn(f, 1)).ifPresent(this::ended));
         lanes.forEach(lane -> lane.join(Duration.ofDays(1)));

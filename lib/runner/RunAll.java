@@ -1,5 +1,6 @@
 package runner;
 
+import compile.CaseCompiler;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,12 +1,12 @@
 package runner;
 
+import compile.CaseCompiler;
+import compile.ClassPath;
 import compile.CompileError;
 import compile.MainClass;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
-import java.net.URL;
-import java.net.URLClassLoader;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
@@ -14,7 +14,6 @@ import java.util.stream.Stream;
 import kit.CommandEnd;
 import kit.Repository;
 import kit.ScriptFile;
-import kit.Unchecked;
 
 /**
  * Runs a script of one file that needs the kit: {@code ./jbang} starts this class in place of JBang, which would start itself, a compiler and an
@@ -34,8 +33,8 @@ public final class ScriptStart {
         Path file = script.toAbsolutePath().normalize();
         System.setProperty(ScriptFile.PROPERTY, file.toString());
         try {
-            Path classes = compiler.classes(file, List.of());
-            var loader = loader("script", List.of(classes)); // open as long as this JVM
+            Path classes = compiler.compile(List.of(file), List.of()).getFirst();
+            var loader = ClassPath.loader(List.of(classes), ScriptStart.class.getClassLoader()); // stays open
             callMain(loader.loadClass(MainClass.of(file, classes)), arguments);
         } catch (CompileError e) {
             System.err.println(e.whole());
@@ -43,11 +42,6 @@ public final class ScriptStart {
         } catch (InvocationTargetException e) {
             throw e.getCause();
         }
-    }
-
-    static URLClassLoader loader(String name, List<Path> classPath) {
-        URL[] urls = classPath.stream().map(path -> Unchecked.get(() -> path.toUri().toURL())).toArray(URL[]::new);
-        return new URLClassLoader(name, urls, ScriptStart.class.getClassLoader());
     }
 
     /** Calls the main method; the one with arguments, if there are two. */

@@ -1,5 +1,6 @@
 package runner;
 
+import compile.CaseCompiler;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -9,7 +10,6 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import kit.CommandEnd;
 import kit.Ink;
 import kit.Leftovers;
@@ -30,8 +30,8 @@ public final class WarmJvm {
     private static final long IDLE_MOST_NANOS = TimeUnit.MINUTES.toNanos(5);
     private static final int LOOK_SECONDS = 15;
     private static final int MEMORY_LEAST_MIB = 1024;
-    /** An archive costs as much as it spares four commands that begin without this JVM. */
-    private static final int COMMANDS_UNTIL_IMAGE = 3;
+    /** The second compilation takes a third of the first, the sixth a fifth. */
+    private static final int REHEARSALS = 6;
     private static final int COMMAND_GONE = 137;
     private static final int BROKEN = 1; // as of a JVM whose main method throws
     /** A shell changes these from command to command. */
@@ -40,19 +40,16 @@ public final class WarmJvm {
 
     private final Desk desk;
     private final CaseCompiler compiler;
-    private final Repository repository;
     private final long startMs = System.currentTimeMillis();
     private String surroundings;
     private volatile Path script;
-    private boolean rehearsed;
+    private int rehearsed;
     private volatile boolean serves = true;
-    private final AtomicInteger commands = new AtomicInteger();
     private volatile long idleSinceNanos = System.nanoTime();
 
     private WarmJvm(Path root, Path desk) throws IOException {
         this.desk = new Desk(desk);
-        repository = new Repository(root);
-        compiler = new CaseCompiler(repository);
+        compiler = new CaseCompiler(new Repository(root));
     }
 
     /** @param args the checkout, and the folder of the desk */
@@ -68,7 +65,7 @@ public final class WarmJvm {
     private boolean serve() throws IOException {
         Request request = desk.next();
         serves = true;
-        commands.incrementAndGet();
+        IdleCaches.kitIsUsed();
         script = request.script().toAbsolutePath();
         SharedProcesses.endAll();
         new FileOutputStream(FileDescriptor.out).close(); // pipes of the first command, which would never end
@@ -115,15 +112,13 @@ public final class WarmJvm {
 
     /** The next command may follow an edit, and later JVMs begin with what is written here. A failure costs speed. */
     private void prepare() {
-        if (!rehearsed) Unchecked.quietly(() -> compiler.rehearse(script));
-        rehearsed = true;
-        boolean ofKit = commands.get() >= COMMANDS_UNTIL_IMAGE;
-        if (!serves) Unchecked.quietly(() -> IdleCaches.writeOne(repository, startMs, ofKit));
+        for (; rehearsed < REHEARSALS && !serves; rehearsed++) Unchecked.quietly(() -> compiler.rehearse(script));
+        if (!serves) Unchecked.quietly(() -> IdleCaches.writeOne(compiler.repository(), startMs));
     }
 
     /** Whether the kit is another one than this JVM has. */
     private boolean edited() {
-        Path lib = repository.root().resolve("lib");
+        Path lib = compiler.repository().root().resolve("lib");
         return !Files.exists(lib) || Leftovers.tree(lib).anyMatch(file -> file.toFile().lastModified() > startMs);
     }
 

@@ -1,5 +1,6 @@
 package runner;
 
+import compile.CaseCompiler;
 import compile.CompileError;
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -44,7 +45,7 @@ final class Watch {
         this.out = out;
         lib = repository.root().resolve("lib");
         kit = new KitCompiler(lib);
-        cases = new CaseCompiler(repository, kit.classPath());
+        cases = new CaseCompiler(repository);
         this.workers = workers;
         workers.useKit(kit.classPath());
         saves = new Saves(this::counts).in(repository.cases()).below(lib).below(repository.root().resolve("reference")).in(repository.root().resolve("expected"));

@@ -1,5 +1,6 @@
 package runner;
 
+import compile.ClassPath;
 import compile.CompileError;
 import java.io.BufferedReader;
 import java.io.FileDescriptor;
@@ -103,7 +104,8 @@ public final class Worker implements Case.Host {
 
     /** Runs the case's main. Returns what stopped it from giving a result, or null. */
     private static String call(Header header, Wire.Order order) {
-        try (var loader = ScriptStart.loader(header.name(), order.classPath().stream().map(Path::of).toList())) {
+        List<Path> classes = order.classPath().stream().map(Path::of).toList();
+        try (var loader = ClassPath.loader(classes, Worker.class.getClassLoader())) {
             ScriptStart.callMain(loader.loadClass(header.mainClass()), order.args().toArray(String[]::new));
             return null;
         } catch (InvocationTargetException e) {

@@ -3,6 +3,8 @@ package cluster;
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.*;
 
+import compile.Javac;
+import compile.Source;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.FutureTask;
+import java.util.spi.ToolProvider;
 import kit.ChildProcess;
 import kit.SharedProcesses;
 import org.junit.jupiter.api.Test;
@@ -49,6 +52,28 @@ class ClassCacheTest {
         assertThat(cache.writeIfUsedSince(0, List.of(), List.of(JAVA)), is(true));
         assertThat(cache.options(), hasItem(endsWith("server.jsa")));
         assertThat("made already", cache.writeIfUsedSince(0, List.of(), List.of(JAVA)), is(false));
+    }
+
+    @Test void theArchiveHasTheLambdasOfAllRunsThoughTheyWereKilled() throws IOException {
+        Path source = Files.writeString(folder.resolve("Killed.java"), """
+            class One { static Runnable work = () -> {}; }
+            class Two { static Runnable work = () -> {}; }
+            class Killed {
+                static void main(String[] names) throws Exception {
+                    for (String name : names) Class.forName(name);
+                    new ProcessBuilder("sh", "-c", "kill -9 " + ProcessHandle.current().pid()).start().waitFor();
+                }
+            }""");
+        Path classes = Javac.SHARED.compile(Source.all(List.of(source)), "", folder.resolve("classes"));
+        String jar = folder.resolve("killed.jar").toString();
+        ToolProvider.findFirst("jar").orElseThrow().run(System.out, System.err, "cf", jar, "-C", "" + classes, ".");
+        var script = new Script(List.of(JAVA, "-Xlog:class+load", "-cp", jar, "Killed"),
+            new ClassCache(folder.resolve("server.jsa")));
+        String said = "";
+        for (var names : List.of(List.of("One"), List.of("Two"), List.of("One", "Two")))
+            said = ChildProcess.run(ChildProcess.of(new Program(script.command(2)).with(names))).text();
+        assertThat(said.lines().filter(line -> line.matches(".* (One|Two)\\$\\$Lambda.*")).toList(),
+            contains(endsWith("shared objects file"), endsWith("shared objects file")));
     }
 
     @Test void aWriterThatACommandEndsWasNoAttempt() throws Exception {

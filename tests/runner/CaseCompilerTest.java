@@ -4,15 +4,18 @@ import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.*;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import compile.CaseCompiler;
 import compile.CompileError;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import javax.tools.ToolProvider;
 import kit.Header;
 import kit.Repository;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class CaseCompilerTest {
     @Test void compilesOnceUntilTheFileChanges() throws Exception {
@@ -37,6 +40,18 @@ class CaseCompilerTest {
                 assertThat(list.toList(), is(empty()));
             }
         }
+    }
+
+    @Test void aScriptCompilesAlikeWithAByteOrderMarkAndNamesALineInLatin1(@TempDir Path root) throws Exception {
+        var compiler = new CaseCompiler(new Repository(root));
+        String text = "class Script {\n    String name = \"José\";\n}";
+        List<Path> files = List.of(Files.writeString(root.resolve("Script.java"), text));
+        List<Path> plain = compiler.compile(files, List.of());
+        Files.writeString(files.getFirst(), text, StandardCharsets.UTF_16);
+        assertThat(compiler.compile(files, List.of()), is(plain));
+        Files.writeString(files.getFirst(), text, StandardCharsets.ISO_8859_1);
+        var error = assertThrows(CompileError.class, () -> compiler.compile(files, List.of()));
+        assertThat(error.whole(), containsString("Script.java: line 2 is no UTF-8"));
     }
 
     @Test void theWholeErrorIsWhatJavacPrints() throws Exception {

@@ -4,6 +4,7 @@ import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.*;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import compile.CaseCompiler;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Set;

@@ -242,7 +242,6 @@ class WarmJvmTest {
         assertWaits(locked.jvm());
     }
 
-    /** With a nice that is none: else a busy machine never gets to it. */
     /** Beside other tests, a process that gives way to all would not get done. */
     private Map<String, String> withoutNice() throws IOException {
         Path nice = Files.createDirectories(root.resolve("bin")).resolve("nice");
@@ -253,7 +252,7 @@ class WarmJvmTest {
 
     @Test void aJvmThatWaitsWritesTheArchiveWithWhichLaterOnesBegin() throws Exception {
         Map<String, String> environment = withoutNice();
-        Path archive = root.resolve(".cache/start/kit.jsa");
+        Path archive = root.resolve(".cache/start/kit.cache/kit.jsa");
         String first = "";
         for (int i = 0; i < 3; i++) first = run(environment, "./jbang", "cases/001_a.java").jvm();
         await(LIMIT_SECONDS, () -> Files.exists(archive));
@@ -276,8 +275,9 @@ class WarmJvmTest {
     @Test void theCompilerIsReadyForAnEdit() throws Exception {
         runCase();
         run(Map.of("CASEBOOK_WARM", "no"), "./jbang", "cases/001_a.java", "--help");
-        assertThat("what is compiled is not compiled again", runCase().exitCode(), is(0));
-        Path loaded = root.resolve(".cache/start/kit.jsa.classes");
+        Said second = runCase();
+        assertThat("what is compiled is not compiled again", second.exitCode(), is(0));
+        Path loaded = root.resolve(".cache/start/kit.cache/pid" + second.jvm() + ".classes");
         String javac = "com/sun/tools/javac/main/JavaCompiler ";
         assertThat(Files.readString(loaded), not(containsString(javac)));
         await(LIMIT_SECONDS, () -> Files.readString(loaded).contains(javac));

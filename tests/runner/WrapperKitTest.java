@@ -3,7 +3,7 @@ package runner;
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.*;
 
-import compile.Jbang;
+import compile.ClassPath;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -71,7 +71,7 @@ class WrapperKitTest {
         manifest.getMainAttributes().putValue("Manifest-Version", "1.0");
         String jars = Files.readString(Path.of(checkout.places().get("JBANG_BOOT_DIR"), "cp")).strip();
         manifest.getMainAttributes().putValue("Class-Path",
-            String.join(" ", Jbang.paths(jars).stream().map(jar -> jar.toUri().toString()).toList()));
+            String.join(" ", ClassPath.paths(jars).stream().map(jar -> jar.toUri().toString()).toList()));
         new JarOutputStream(Files.newOutputStream(root.resolve("bin/jbang.jar")), manifest).close();
         assertThat(checkout.said(environment, "cases/a.java"), is(byTheKit("one", "")));
         assertThat("a second JBang was fetched", Files.exists(root.resolve("boot/cp")), is(false));

@@ -3,9 +3,9 @@ package systems.hosts;
 import static java.util.stream.Collectors.joining;
 import static kit.Typed.quoted;
 
+import compile.ClassPath;
 import driver.Order;
 import driver.Place;
-import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -18,7 +18,6 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import kit.ChildProcess;
 import kit.ChildProcess.Said;
 import kit.SetupError;
@@ -146,7 +145,7 @@ final class SshNode extends HostedNode {
             }
 
             @Override public List<String> java() {
-                var files = Stream.of(plan.libraries().split(File.pathSeparator)).map(Path::of);
+                var files = ClassPath.paths(plan.libraries()).stream();
                 return List.of("java", "-cp", files.map(SshNode.this::shipped).collect(joining(":")));
             }
 

@@ -1,13 +1,14 @@
 package systems.own;
 
+import compile.ClassPath;
 import driver.Certificate;
 import driver.Place;
-import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import kit.Case;
+import kit.ChildProcess;
 import kit.UsageError;
 
 /** The addresses and the folder of a local node. @param detours addresses in place of ports, by their names */
@@ -29,8 +30,7 @@ record OwnPlace(Case c, int id, Path folder, Path hosts, String libraries, OwnNo
     }
 
     @Override public List<String> java() {
-        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        return List.of(java, "-cp", libraries + File.pathSeparator + System.getProperty("java.class.path"));
+        return List.of(ChildProcess.OWN_JAVA, "-cp", ClassPath.of(libraries, ClassPath.OWN));
     }
 
     @Override public String at(String port) {

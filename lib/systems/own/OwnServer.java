@@ -1,37 +1,28 @@
 package systems.own;
 
+import compile.CaseCompiler;
+import compile.ClassPath;
 import compile.CompileError;
-import compile.Javac;
 import compile.Jbang;
 import driver.Server;
-import java.io.File;
 import java.io.IOException;
-import java.net.URL;
-import java.net.URLClassLoader;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kit.Case;
-import kit.Digests;
-import kit.Leftovers;
 import kit.Repository;
 import kit.TextFile;
 import kit.Typed;
-import kit.Unchecked;
 import kit.UsageError;
 import systems.hosts.Site;
 
 /**
- * The class of a file that {@code --driver} names, compiled against the kit and its own {@code //DEPS}. What is unchanged is taken from {@code .cache/drivers/}.
+ * The class of a file that {@code --driver} names, compiled against the kit and its own {@code //DEPS}.
  *
  * @param name of the file, without its suffix: reports and the ledger call the server so
  * @param fingerprint changes with the file, its libraries and the kit
@@ -56,16 +47,16 @@ public record OwnServer<T extends Server>(T server, String name, String fingerpr
         if (!Files.isRegularFile(file)) throw new UsageError("--driver " + file + ": no such file; " + Typed.script("new_driver.java") + " writes one to begin with");
         try {
             String text = TextFile.typed(file);
-            List<Path> classes = compiled(file.toAbsolutePath(), sources(file, text), repository);
+            List<Path> classes = compiled(file.toAbsolutePath(), text, repository);
             var packaged = PACKAGE.matcher(text);
             String main = (packaged.find() ? packaged.group(1) + "." : "") + name;
-            Class<?> own = Class.forName(main, true, new URLClassLoader(classes.stream().map(OwnServer::url).toArray(URL[]::new), OwnServer.class.getClassLoader()));
+            Class<?> own = Class.forName(main, true, ClassPath.loader(classes, OwnServer.class.getClassLoader()));
             if (!kind.isAssignableFrom(own)) throw new UsageError("--driver " + file + ": " + name + " does not implement " + kind.getName());
             var constructor = own.getDeclaredConstructor();
             constructor.setAccessible(true);
             T server = kind.cast(constructor.newInstance());
             if (server.ports().isEmpty()) throw new UsageError("--driver " + file + ": ports() is empty, and clients need one");
-            return new OwnServer<>(server, name, classes.getFirst().getFileName().toString(), classes.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator)));
+            return new OwnServer<>(server, name, classes.getFirst().getFileName().toString(), ClassPath.of(classes));
         } catch (CompileError e) {
             throw new UsageError("--driver " + file + " " + e.getMessage());
         } catch (ClassNotFoundException e) {
@@ -82,40 +73,16 @@ public record OwnServer<T extends Server>(T server, String name, String fingerpr
     /** What reports and the ledger call the server of this file. */
     public static String nameOf(Path file) { return file.getFileName().toString().replaceFirst("\\.java$", ""); }
 
-    /** The texts of a driver's file and of those that its {@code //SOURCES} name. */
-    private static Map<Path, String> sources(Path file, String text) throws IOException {
-        Map<Path, String> all = new TreeMap<>(Map.of(file, text));
+    /** The classes of a driver's file and of those that its {@code //SOURCES} name, then the jars of all. */
+    private static List<Path> compiled(Path file, String text, Repository repository) throws IOException {
+        Map<Path, String> all = new LinkedHashMap<>(Map.of(file, text));
         for (String name : SOURCES.matcher(text).results().flatMap(m -> Stream.of(m.group(1).split("\\s+"))).toList()) {
             Path other = file.resolveSibling(name);
             if (!Files.isRegularFile(other)) throw new CompileError("names //SOURCES " + name + ", which is no file");
             all.put(other, TextFile.typed(other));
         }
-        return all;
+        List<String> deps = all.values().stream().flatMap(String::lines).map(DEPS::matcher).filter(m -> m.matches())
+            .map(m -> m.group(1).strip()).toList();
+        return new CaseCompiler(repository).compile(List.copyOf(all.keySet()), new Jbang(repository).jars(file, deps));
     }
-
-    private static List<Path> compiled(Path file, Map<Path, String> sources, Repository repository) throws IOException {
-        String text = String.join("\n", sources.values());
-        List<String> deps = text.lines().map(DEPS::matcher).filter(m -> m.matches()).map(m -> m.group(1).strip()).toList();
-        List<Path> jars = new Jbang(repository).jars(file, deps);
-        String classPath = System.getProperty("java.class.path") + jars.stream().map(jar -> File.pathSeparator + jar).collect(Collectors.joining());
-        Path all = Files.createDirectories(repository.cache().resolve("drivers"));
-        Path folder = all.resolve(nameOf(file) + "-" + Digests.sha256((text + classPath + Runtime.version()).getBytes(StandardCharsets.UTF_8)).substring(0, 16));
-        if (!Files.isDirectory(folder)) {
-            Path aside = Files.createTempDirectory(all, ".building-");
-            try {
-                List<Path> copies = new ArrayList<>(); // without a byte-order mark, which compilers refuse
-                for (var source : sources.entrySet())
-                    copies.add(Files.writeString(aside.resolve(source.getKey().getFileName()), source.getValue()));
-                new Javac().compile(copies, classPath, aside);
-                Files.move(aside, folder, StandardCopyOption.ATOMIC_MOVE);
-            } catch (IOException e) {
-                if (!Files.isDirectory(folder)) throw e; // else a run beside this one was faster
-            } finally {
-                Leftovers.deleteTree(aside);
-            }
-        }
-        return Stream.concat(Stream.of(folder), jars.stream()).toList();
-    }
-
-    private static URL url(Path path) { return Unchecked.get(() -> path.toUri().toURL()); }
 }

@@ -1,6 +1,7 @@
 package systems.service;
 
 import cluster.Port;
+import compile.ClassPath;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -9,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import kit.Case;
+import kit.ChildProcess;
 import kit.OperatingSystem;
 import kit.SetupError;
 import kit.Unchecked;
@@ -93,8 +95,7 @@ public final class ServicePlace implements AutoCloseable {
 
     /** A command line for a class on the class path of the case, by the JVM that runs it. */
     public List<String> java(String mainClass, String... arguments) {
-        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        var line = List.of(java, "-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path"), mainClass);
+        var line = List.of(ChildProcess.OWN_JAVA, "-XX:TieredStopAtLevel=1", "-cp", ClassPath.OWN, mainClass);
         return Stream.concat(line.stream(), Stream.of(arguments)).toList();
     }
 

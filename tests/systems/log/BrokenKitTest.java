@@ -3,7 +3,9 @@ package systems.log;
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.*;
 
+import compile.ClassPath;
 import compile.Javac;
+import compile.Source;
 import fault.Injected;
 import history.LogHistory;
 import history.LogRule;
@@ -38,9 +40,7 @@ class BrokenKitTest {
 
     @BeforeEach void compileTheCase() throws Exception {
         Path into = Files.createDirectory(folder.resolve("classes"));
-        try (var compiler = new Javac()) {
-            compiler.compile(List.of(Repository.find().root().resolve(CASE)), System.getProperty("java.class.path"), into);
-        }
+        Javac.SHARED.compile(Source.all(List.of(Repository.find().root().resolve(CASE))), ClassPath.OWN, into);
         classes = new URLClassLoader(new URL[] {into.toUri().toURL()}, getClass().getClassLoader());
         story = classes.loadClass("FrameworkSelfTest").getDeclaredConstructor(Case.class, LogCluster.class, LogCluster.class);
         story.setAccessible(true);
