@@ -13,7 +13,7 @@ import javax.tools.JavaFileObject;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
 
-/** The Java compiler inside this JVM; it keeps the jars open, so that it is fast from the second time on. */
+/** The Java compiler inside this JVM; it keeps the kit's jars open, so that it is fast from the second time on. */
 public final class Javac {
     public static final Javac SHARED = new Javac();
     private static final int ERRORS_SHOWN = 5;
@@ -26,7 +26,8 @@ public final class Javac {
         if (files == null) files = compiler.getStandardFileManager(null, Locale.ROOT, StandardCharsets.UTF_8);
         var options = List.of("-g", "-parameters", "-nowarn", "-proc:none", "-d", into.toString(), "-cp", classPath);
         var said = new DiagnosticCollector<JavaFileObject>();
-        if (compiler.getTask(null, files, said, options, null, sources).call()) return into;
+        var open = classPath.endsWith(ClassPath.OWN) ? files : null; // a user's library may be built anew
+        if (compiler.getTask(null, open, said, options, null, sources).call()) return into;
         throw new CompileError("does not compile: " + said.getDiagnostics().stream().filter(d -> d.getKind() == Diagnostic.Kind.ERROR)
             .limit(ERRORS_SHOWN).map(Javac::shown).collect(Collectors.joining("\n")), () -> asOnACommandLine(sources, options));
     }

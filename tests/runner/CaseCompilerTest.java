@@ -54,6 +54,20 @@ class CaseCompilerTest {
         assertThat(error.whole(), containsString("Script.java: line 2 is no UTF-8"));
     }
 
+    @Test void aLibraryThatWasBuiltAnewIsReadAnew(@TempDir Path root) throws Exception {
+        var compiler = new CaseCompiler(new Repository(root));
+        Path jar = root.resolve("client.jar");
+        for (String name : List.of("Old", "New")) {
+            Path library = Files.writeString(root.resolve(name + ".java"), "class " + name + " {}");
+            String classes = compiler.compile(List.of(library), List.of()).getFirst().toString();
+            java.util.spi.ToolProvider.findFirst("jar").orElseThrow()
+                .run(System.out, System.err, "cf", jar.toString(), "-C", classes, ".");
+            Path driver = Files.writeString(root.resolve("Driver.java"), "class Driver extends " + name + " {}");
+            Path built = compiler.compile(List.of(driver), List.of(jar)).getFirst();
+            assertThat(built.toFile().list(), arrayContaining("Driver.class"));
+        }
+    }
+
     @Test void theWholeErrorIsWhatJavacPrints() throws Exception {
         try (var synthetic = new SyntheticRepository().with("001_wrong", "", "int x = y; String s = 1;")) {
             var repository = new Repository(synthetic.root);

@@ -29,7 +29,7 @@ import systems.hosts.Site;
  * @param libraries its own classes and {@code //DEPS}, as a class path
  */
 public record OwnServer<T extends Server>(T server, String name, String fingerprint, String libraries) {
-    private static final Pattern DEPS = Pattern.compile("//DEPS\\s+(.*)");
+    private static final Pattern DEPS = Pattern.compile("(?m)^//DEPS\\h+(.*)");
     private static final Pattern SOURCES = Pattern.compile("(?m)^//SOURCES\\s+(.*)");
     private static final Pattern PACKAGE = Pattern.compile("(?m)^\\s*package\\s+([\\w.]+)\\s*;");
 
@@ -81,8 +81,7 @@ public record OwnServer<T extends Server>(T server, String name, String fingerpr
             if (!Files.isRegularFile(other)) throw new CompileError("names //SOURCES " + name + ", which is no file");
             all.put(other, TextFile.typed(other));
         }
-        List<String> deps = all.values().stream().flatMap(String::lines).map(DEPS::matcher).filter(m -> m.matches())
-            .map(m -> m.group(1).strip()).toList();
+        var deps = DEPS.matcher(String.join("\n", all.values())).results().map(m -> m.group(1).strip()).toList();
         return new CaseCompiler(repository).compile(List.copyOf(all.keySet()), new Jbang(repository).jars(file, deps));
     }
 }
