@@ -3,7 +3,6 @@ package cluster;
 import static java.nio.file.StandardOpenOption.APPEND;
 import static java.nio.file.StandardOpenOption.CREATE;
 
-import compile.ClassPath;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -12,6 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import kit.Case;
 import kit.ChildProcess;
+import kit.ClassPath;
 import kit.Lifeline;
 import kit.Patience;
 import kit.SharedProcesses;

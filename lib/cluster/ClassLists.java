@@ -1,6 +1,5 @@
 package cluster;
 
-import compile.ClassPath;
 import java.io.File;
 import java.io.IOException;
 import java.lang.classfile.ClassFile;
@@ -11,6 +10,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import kit.ClassPath;
 import kit.Leftovers;
 import kit.TextFile;
 

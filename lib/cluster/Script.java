@@ -1,6 +1,5 @@
 package cluster;
 
-import compile.ClassPath;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -9,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import kit.ClassPath;
 import kit.Digests;
 import kit.Json;
 import kit.Leftovers;

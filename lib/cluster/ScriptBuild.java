@@ -1,7 +1,6 @@
 package cluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import compile.ClassPath;
 import compile.CompileError;
 import compile.Javac;
 import compile.Jbang;
@@ -18,6 +17,7 @@ import java.util.TreeMap;
 import java.util.spi.ToolProvider;
 import java.util.stream.Stream;
 import kit.Case;
+import kit.ClassPath;
 import kit.Json;
 import kit.Leftovers;
 import kit.Repository;

@@ -8,6 +8,7 @@ import java.nio.file.StandardCopyOption;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
+import kit.ClassPath;
 import kit.Digests;
 import kit.Header;
 import kit.Leftovers;

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import kit.Case;
 import kit.ChildProcess;
+import kit.ClassPath;
 import kit.Digests;
 import kit.Header;
 import kit.Repository;

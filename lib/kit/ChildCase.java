@@ -28,7 +28,7 @@ public final class ChildCase implements AutoCloseable {
         Path run = c.workspace().file(name);
         Path temporary = c.workspace().newDataFolder(name);
         List<String> line = new ArrayList<>(List.of(ProcessHandle.current().info().command().orElse("java"), "-XX:TieredStopAtLevel=1", "--enable-native-access=ALL-UNNAMED", "--sun-misc-unsafe-memory-access=allow",
-            "-Djava.io.tmpdir=" + temporary, "-cp", System.getProperty("java.class.path"), file.toString(), "--run-folder", run.toString()));
+            "-Djava.io.tmpdir=" + temporary, "-cp", ClassPath.OWN, file.toString(), "--run-folder", run.toString()));
         line.addAll(List.of(options));
         return Unchecked.get("cannot start case " + number, () -> {
             Files.createDirectories(run);

@@ -35,7 +35,7 @@ public final class Lifeline {
     private boolean isCut;
 
     private Lifeline() {
-        this(ChildProcess.java("-Xmx32m", "-cp", System.getProperty("java.class.path"), Reaper.class.getName()));
+        this(ChildProcess.java("-Xmx32m", "-cp", ClassPath.OWN, Reaper.class.getName()));
     }
 
     /** @param command that starts a reaper when the tag is added */

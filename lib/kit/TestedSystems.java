@@ -1,6 +1,5 @@
 package kit;
 
-import compile.ClassPath;
 import java.io.IOException;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
@@ -9,8 +8,6 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -39,9 +36,8 @@ public final class TestedSystems {
 
     /** All, in the order of their numbers. */
     public static List<TestedSystem> all() {
-        Set<String> names = new TreeSet<>();
-        for (Path place : places()) names.addAll(Unchecked.get(() -> in(place)));
-        return names.stream().flatMap(name -> named(name).stream()).sorted(Comparator.comparing(s -> s.numbers().from())).toList();
+        return places().stream().flatMap(place -> Unchecked.get(() -> in(place)).stream()).distinct().sorted()
+            .flatMap(name -> named(name).stream()).sorted(Comparator.comparing(s -> s.numbers().from())).toList();
     }
 
     /** As {@link #named}, or by the name of a product; {@link UsageError} that lists them for an unknown one. */

@@ -2,13 +2,13 @@ package runner;
 
 import cluster.ClassCache;
 import cluster.Script;
-import compile.ClassPath;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import kit.ChildProcess;
+import kit.ClassPath;
 import kit.Repository;
 import kit.Unchecked;
 

@@ -1,6 +1,5 @@
 package runner;
 
-import compile.ClassPath;
 import compile.CompileError;
 import compile.Javac;
 import compile.Source;
@@ -14,6 +13,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.spi.ToolProvider;
 import java.util.stream.Stream;
+import kit.ClassPath;
 import kit.Leftovers;
 import kit.Lifeline;
 import kit.Repository;

@@ -1,7 +1,6 @@
 package runner;
 
 import compile.CaseCompiler;
-import compile.ClassPath;
 import compile.CompileError;
 import compile.MainClass;
 import java.lang.reflect.InvocationTargetException;
@@ -11,6 +10,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
+import kit.ClassPath;
 import kit.CommandEnd;
 import kit.Repository;
 import kit.ScriptFile;

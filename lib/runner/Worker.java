@@ -1,6 +1,5 @@
 package runner;
 
-import compile.ClassPath;
 import compile.CompileError;
 import java.io.BufferedReader;
 import java.io.FileDescriptor;
@@ -21,6 +20,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kit.Case;
+import kit.ClassPath;
 import kit.CommandEnd;
 import kit.Header;
 import kit.Hold;

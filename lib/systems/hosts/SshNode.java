@@ -3,7 +3,6 @@ package systems.hosts;
 import static java.util.stream.Collectors.joining;
 import static kit.Typed.quoted;
 
-import compile.ClassPath;
 import driver.Order;
 import driver.Place;
 import java.io.IOException;
@@ -20,6 +19,7 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import kit.ChildProcess;
 import kit.ChildProcess.Said;
+import kit.ClassPath;
 import kit.SetupError;
 import kit.Unchecked;
 import kit.UsageError;

@@ -1,6 +1,5 @@
 package systems.own;
 
-import compile.ClassPath;
 import driver.Certificate;
 import driver.Place;
 import java.nio.file.Files;
@@ -9,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import kit.Case;
 import kit.ChildProcess;
+import kit.ClassPath;
 import kit.UsageError;
 
 /** The addresses and the folder of a local node. @param detours addresses in place of ports, by their names */

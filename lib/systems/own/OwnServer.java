@@ -1,7 +1,6 @@
 package systems.own;
 
 import compile.CaseCompiler;
-import compile.ClassPath;
 import compile.CompileError;
 import compile.Jbang;
 import driver.Server;
@@ -15,6 +14,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import kit.Case;
+import kit.ClassPath;
 import kit.Repository;
 import kit.TextFile;
 import kit.Typed;

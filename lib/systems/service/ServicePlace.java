@@ -1,7 +1,6 @@
 package systems.service;
 
 import cluster.Port;
-import compile.ClassPath;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -11,6 +10,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import kit.Case;
 import kit.ChildProcess;
+import kit.ClassPath;
 import kit.OperatingSystem;
 import kit.SetupError;
 import kit.Unchecked;

@@ -3,7 +3,6 @@ package systems.log;
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.*;
 
-import compile.ClassPath;
 import compile.Javac;
 import compile.Source;
 import fault.Injected;
@@ -21,6 +20,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import kit.Case;
+import kit.ClassPath;
 import kit.Repository;
 import kit.Result;
 import kit.TestCase;

@@ -1,4 +1,4 @@
-package compile;
+package kit;
 
 import java.io.File;
 import java.net.URL;
@@ -6,7 +6,6 @@ import java.net.URLClassLoader;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
-import kit.Unchecked;
 
 /** Jars and folders of classes: as the text of {@code -cp}, as a list, and as a class loader. */
 public final class ClassPath {
