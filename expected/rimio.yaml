@@ -553,7 +553,7 @@ rows:
     seen: "By cluster:// nobody asks whether the id is active: join says it succeeded and ends only when it cannot bind the port."
     since: 7a82d65
     reproduce: ./jbang cases/022_embedded_start_join.java --binary RIMIO
-    got: "was \"runs on\""
+    got: ["was \"runs on\"", "was \"exit 1\""]
   - check: 022/active-forced.says-why
     clause: "44"
     seen: "By cluster:// nobody asks whether the id is active: join says it succeeded and ends only when it cannot bind the port."
@@ -564,7 +564,7 @@ rows:
     seen: "By cluster:// nobody asks whether the id is active: join says it succeeded and ends only when it cannot bind the port."
     since: 7a82d65
     reproduce: ./jbang cases/022_embedded_start_join.java --binary RIMIO
-    got: "was \"runs on\""
+    got: ["was \"runs on\"", "was \"exit 1\""]
   - check: 022/active.says-why
     clause: "44"
     seen: "By cluster:// nobody asks whether the id is active: join says it succeeded and ends only when it cannot bind the port."
