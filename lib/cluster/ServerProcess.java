@@ -75,7 +75,7 @@ final class ServerProcess {
         return listening == null ? first.pid() : listening.pid();
     }
 
-    /** None of a process that is alone: there is no choice, and the system's table of sockets is slow to read. */
+    /** The process that listens, or null. A lone first process gives null, as the table of sockets is slow to read. */
     private ProcessHandle listening(List<ProcessHandle> among) {
         if (among.equals(List.of(first.toHandle()))) return null;
         return among.stream().filter(this::listens).findFirst().orElse(null);

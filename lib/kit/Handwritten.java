@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
  * @param value a text, a list or a map of such values; null for none
  */
 public record Handwritten(int line, String key, Object value) {
-    /** By format and text: each case reads its ledger, and parsing that of Rimio takes 20 ms. */
+    /** Parsed files, by format and text. Each case reads its ledger, and Rimio's takes 20 ms to parse. */
     private static final Map<String, Handwritten> PARSED = new ConcurrentHashMap<>();
 
     /** Of an empty file the value is none. */

@@ -2,6 +2,7 @@ package runner;
 
 import java.util.Deque;
 import java.util.concurrent.ConcurrentLinkedDeque;
+import kit.ClassPath;
 import kit.CommandEnd;
 import kit.Repository;
 
@@ -9,9 +10,9 @@ import kit.Repository;
 final class Workers {
     /** They end with this JVM. */
     private static final Deque<WorkerProcess> RESTING = new ConcurrentLinkedDeque<>();
-    /** With a few of further lanes: a new worker computes for seconds until it is as quick. */
+    /** Workers of a few further lanes rest, too: a new one computes for seconds until it is as quick. */
     private static final int RESTING_MOST = Runtime.getRuntime().availableProcessors() + 4;
-    private volatile String classPath = System.getProperty("java.class.path");
+    private volatile String classPath = ClassPath.OWN;
     private volatile boolean watches;
 
     WorkerProcess next() {

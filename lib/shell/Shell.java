@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 import jdk.jshell.tool.JavaShellToolBuilder;
 import kit.ByHand;
 import kit.Case;
+import kit.ClassPath;
 import kit.Header;
 import kit.Ink;
 import kit.Judged;
@@ -88,6 +89,6 @@ public final class Shell {
         var tool = JavaShellToolBuilder.builder().out(out).persistence(new HashMap<>()); // else each start and each setting is a remark of java.util.prefs
         boolean typed = System.console() != null && System.console().isTerminal();
         if (!typed) tool.in(System.in, null).interactiveTerminal(false);
-        tool.start("--execution", "local", "--class-path", System.getProperty("java.class.path"), "--startup", "DEFAULT", "--startup", startup.toString(), "--feedback", "concise");
+        tool.start("--execution", "local", "--class-path", ClassPath.OWN, "--startup", "DEFAULT", "--startup", startup.toString(), "--feedback", "concise");
     }
 }
