@@ -79,20 +79,22 @@ final class KillTable {
 
     synchronized boolean hasTampered(CaseFile f) { return seen.casesTampered.contains(f.id()); }
 
-    /** @param last the trial that noticed the defect, or the last that did not */
-    synchronized void defect(SeededDefect defect, Trial.Outcome last) {
-        seen.defects.put(defect.name(), new Noticed(defect.clause(), last.noticed() ? last.killer() : "", defect.text()));
+    /** @param trials all that ran under the defect; a survivor is listed with their verdicts, as SKIP proves nothing */
+    synchronized void defect(SeededDefect defect, List<Trial.Outcome> trials) {
+        String killer = trials.stream().filter(Trial.Outcome::noticed).findFirst().map(Trial.Outcome::killer).orElse("");
+        List<String> verdicts = trials.stream().map(t -> t.trial().file().id() + " " + t.verdict()).toList();
+        seen.defects.put(NoticedBy.key(defect), new Noticed(defect.clause(), killer, defect.text() + " " + verdicts));
         save();
     }
 
-    synchronized boolean has(SeededDefect defect) { return seen.defects.containsKey(defect.name()); }
+    synchronized boolean has(SeededDefect defect) { return seen.defects.containsKey(NoticedBy.key(defect)); }
 
     /** A defect whose clause no case judges yet. */
     synchronized void unowned(SeededDefect defect) { unowned.add(defect); }
 
     synchronized String line(SeededDefect defect) {
-        Noticed noticed = seen.defects.get(defect.name());
-        return "%-40s clause %-6s %s".formatted(defect.name(), defect.clause(), noticed.survived() ? "SURVIVED: " + defect.text() : noticed.killer());
+        Noticed noticed = seen.defects.get(NoticedBy.key(defect));
+        return "%-40s clause %-6s %s".formatted(defect.name(), defect.clause(), noticed.survived() ? "SURVIVED: " + noticed.text() : noticed.killer());
     }
 
     /** How many defects were noticed, and the names of the others. */

@@ -6,6 +6,7 @@ import static org.hamcrest.Matchers.*;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import kit.Repository;
 import kit.SeededDefect;
 import kit.Verdict;
 import org.junit.jupiter.api.Test;
@@ -27,17 +28,28 @@ class KillTableTest {
         table.evaluated(outcome(Trial.plain(CASE), Verdict.PASS));
         Trial.Outcome red = outcome(Trial.defect(CASE, NOTICED), Verdict.FAIL, "007/get.value");
         table.add(red);
-        table.defect(NOTICED, red);
+        table.defect(NOTICED, List.of(red));
         return table;
     }
 
     @Test void survivorsAndChecksThatWereNeverRedAreNamed() {
         KillTable table = begun();
-        table.defect(SURVIVOR, outcome(Trial.defect(CASE, SURVIVOR), Verdict.PASS));
-        assertThat(table.lines(), hasItems("Defects noticed: 1 of 2", "  survived: loses-names (clause 4): a name is lost", "Checks seen red: 1 of 3", "  never red: 007/get.name", "  never red: 007/cluster.lives"));
+        table.defect(SURVIVOR, List.of(outcome(Trial.defect(CASE, SURVIVOR), Verdict.SKIP)));
+        assertThat(table.lines(), hasItems("Defects noticed: 1 of 2",
+            "  survived: rimio loses-names (clause 4): a name is lost [007 SKIP]",
+            "Checks seen red: 1 of 3", "  never red: 007/get.name", "  never red: 007/cluster.lives"));
         assertThat(table.closing(), is("2 passed, 3 failed"));
         assertThat(table.good(), is(false));
         assertThat(table.neverRed("007"), contains("007/get.name"));
+    }
+
+    @Test void aDefectDoesNotStandForItsNamesakeInAnotherSystem() {
+        assertThat(begun().has(new SeededDefect("ferrium", NOTICED.name(), "K3", NOTICED.text())), is(false));
+    }
+
+    @Test void aTrialOpensTheGateOfItsCase() {
+        CaseFile gated = CaseFile.all(Repository.find()).stream().filter(f -> f.id().equals("315")).findAny().get();
+        assertThat(Trial.plain(gated).arguments(), hasItem("--integration"));
     }
 
     @Test void aCaseThatDoesNotPassAsItIsProvesNothing() {

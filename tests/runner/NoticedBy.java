@@ -27,7 +27,8 @@ final class NoticedBy {
         }
     }
 
-    private static String key(SeededDefect defect) { return defect.system() + " " + defect.name(); }
+    /** Two systems may have defects of the same name. */
+    static String key(SeededDefect defect) { return defect.system() + " " + defect.name(); }
 
     /** The case that noticed it comes first, and the others keep their order. */
     synchronized List<CaseFile> order(SeededDefect defect, List<CaseFile> all) {

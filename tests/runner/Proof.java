@@ -105,13 +105,12 @@ public final class Proof {
     }
 
     private void firstToNotice(TrialLanes.Lane lane, SeededDefect defect, List<CaseFile> inOrder) {
-        Trial.Outcome last = null;
-        for (CaseFile f : noticedBy.order(defect, inOrder)) {
-            if (!brokenIn(defect, f) || last != null && last.noticed()) continue;
-            last = lane.judgeUntilRed(Trial.defect(f, defect));
-        }
-        noticedBy.add(defect, last);
-        table.defect(defect, last);
+        List<Trial.Outcome> outcomes = new ArrayList<>();
+        for (CaseFile f : noticedBy.order(defect, inOrder))
+            if (brokenIn(defect, f) && outcomes.stream().noneMatch(Trial.Outcome::noticed))
+                outcomes.add(lane.judgeUntilRed(Trial.defect(f, defect)));
+        noticedBy.add(defect, outcomes.getLast());
+        table.defect(defect, outcomes);
         out.println("  " + table.line(defect));
     }
 
@@ -146,7 +145,7 @@ public final class Proof {
             outcomes.add(lane.judge(Trial.defect(f, defect)));
             table.add(outcomes.getLast());
         }
-        table.defect(defect, outcomes.stream().filter(Trial.Outcome::noticed).findFirst().orElseGet(outcomes::getLast));
+        table.defect(defect, outcomes);
         out.println("  " + table.line(defect));
     }
 }

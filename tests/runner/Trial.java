@@ -2,6 +2,7 @@ package runner;
 
 import java.util.ArrayList;
 import java.util.List;
+import kit.Gate;
 import kit.Result;
 import kit.SeededDefect;
 import kit.Verdict;
@@ -14,10 +15,12 @@ record Trial(CaseFile file, List<String> flags) {
 
     static Trial tamper(CaseFile file, String kind) { return new Trial(file, List.of("--tamper", kind)); }
 
-    /** What any trial of this case is given besides: a random one is run twice, and only its failure matters. */
+    /** What any trial is given besides: its gate is open; a random case runs twice, and only its failure matters. */
     List<String> arguments() {
         List<String> words = new ArrayList<>(List.of("--max-nodes", "7"));
         if (file.header().orElseThrow().tags().contains("random")) words.addAll(List.of("--runs", "2", "--shrink-minutes", "0"));
+        file.header().orElseThrow().gate().filter(gate -> !gate.equals(Gate.FIND_MAX.name()))
+            .ifPresent(gate -> words.add("--" + gate));
         words.addAll(flags);
         return words;
     }
