@@ -8,13 +8,14 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
+import java.util.stream.Collectors;
 import kit.ResultFile;
 import kit.SeededDefect;
 
@@ -29,7 +30,8 @@ final class KillTable {
     /** What trials have shown so far. A defect that survived has an empty killer. */
     private static final class Seen {
         private final Set<String> evaluated = new TreeSet<>();
-        private final Map<String, String> redBy = new TreeMap<>();
+        /** The checks that were red under each defect; under the empty name, those that need none. */
+        private final Map<String, Set<String>> redUnder = new TreeMap<>();
         private final Set<String> notPassing = new TreeSet<>();
         private final Set<String> casesRun = new TreeSet<>();
         private final Set<String> casesTampered = new TreeSet<>();
@@ -69,7 +71,13 @@ final class KillTable {
 
     synchronized boolean hasRun(CaseFile f) { return seen.casesRun.contains(f.id()); }
 
-    synchronized void add(Trial.Outcome handicapped) { Stream.concat(handicapped.red().stream(), handicapped.known().stream()).forEach(id -> seen.redBy.putIfAbsent(id, String.join(" ", handicapped.trial().flags()))); }
+    /** A trial without a defect. */
+    synchronized void add(Trial.Outcome trial) { add("", trial); }
+
+    private void add(String defect, Trial.Outcome trial) {
+        seen.redUnder.computeIfAbsent(defect, _ -> new TreeSet<>()).addAll(trial.red());
+        seen.redUnder.computeIfAbsent("", _ -> new TreeSet<>()).addAll(trial.known());
+    }
 
     /** All ways of tampering with this case that were due are done. */
     synchronized void tampered(CaseFile f) {
@@ -81,7 +89,8 @@ final class KillTable {
 
     /** @param trials all that ran under the defect; a survivor is listed with their verdicts, as SKIP proves nothing */
     synchronized void defect(SeededDefect defect, List<Trial.Outcome> trials) {
-        String killer = trials.stream().filter(Trial.Outcome::noticed).findFirst().map(Trial.Outcome::killer).orElse("");
+        trials.forEach(trial -> add(NoticedBy.key(defect), trial));
+        String killer = trials.stream().filter(Trial.Outcome::noticed).map(t -> t.killer()).findFirst().orElse("");
         List<String> verdicts = trials.stream().map(t -> t.trial().file().id() + " " + t.verdict()).toList();
         seen.defects.put(NoticedBy.key(defect), new Noticed(defect.clause(), killer, defect.text() + " " + verdicts));
         save();
@@ -114,7 +123,24 @@ final class KillTable {
         if (!unowned.isEmpty()) lines.add("Defects of clauses that no case judges yet: " + unowned.size() + ": " + String.join(", ", unowned.stream().map(SeededDefect::name).toList()));
         lines.add("Checks seen red: " + (seen.evaluated.size() - neverRed().size()) + " of " + seen.evaluated.size());
         neverRed().forEach(id -> lines.add("  never red: " + id));
+        spare().forEach(name -> lines.add("  no check needs: " + name));
         return lines;
+    }
+
+    /** Defects that can go together, and every check of this proof was still red once. The narrowest go first. */
+    private List<String> spare() {
+        Map<String, Set<String>> kept = new TreeMap<>(seen.redUnder);
+        List<String> names = seen.defects.keySet().stream().filter(name -> !seen.defects.get(name).survived())
+            .sorted(Comparator.comparing(name -> kept.get(name).size())).toList();
+        for (String name : names) {
+            Set<String> its = kept.remove(name);
+            if (!red(kept).containsAll(its)) kept.put(name, its);
+        }
+        return names.stream().filter(name -> !kept.containsKey(name)).sorted().toList();
+    }
+
+    private static Set<String> red(Map<String, Set<String>> under) {
+        return under.values().stream().flatMap(Set::stream).collect(Collectors.toSet());
     }
 
     synchronized String closing() {
@@ -132,10 +158,12 @@ final class KillTable {
 
     private static boolean isShared(String id) { return SHARED.matcher(id).matches(); }
 
-    private List<String> neverRed() { return seen.evaluated.stream().filter(id -> !seen.redBy.containsKey(id) && !isSharedAndRed(id)).toList(); }
-
-    /** What the kit checks in every case, such as that no node ended by itself, or the rules of a history, is one check: it need be red in one case. */
-    private boolean isSharedAndRed(String id) { return isShared(id) && seen.redBy.keySet().stream().anyMatch(red -> red.endsWith(id.substring(3))); }
+    /** What the kit checks in every case, such as the rules of a history, is one check: it need be red in one case. */
+    private List<String> neverRed() {
+        Set<String> red = red(seen.redUnder);
+        return seen.evaluated.stream().filter(id -> !red.contains(id))
+            .filter(id -> !isShared(id) || red.stream().noneMatch(other -> other.endsWith(id.substring(3)))).toList();
+    }
 
     /** Whole or not at all: a proof may end at any moment. */
     private void save() {

@@ -27,7 +27,6 @@ class KillTableTest {
         KillTable table = KillTable.fresh(temp.resolve("proof.json"));
         table.evaluated(outcome(Trial.plain(CASE), Verdict.PASS));
         Trial.Outcome red = outcome(Trial.defect(CASE, NOTICED), Verdict.FAIL, "007/get.value");
-        table.add(red);
         table.defect(NOTICED, List.of(red));
         return table;
     }
@@ -45,6 +44,19 @@ class KillTableTest {
 
     @Test void aDefectDoesNotStandForItsNamesakeInAnotherSystem() {
         assertThat(begun().has(new SeededDefect("ferrium", NOTICED.name(), "K3", NOTICED.text())), is(false));
+    }
+
+    @Test void ofTwoDefectsThatFailTheSameCheckOneIsSpareAndBothOnceTamperingFailsIt() {
+        KillTable table = begun();
+        assertThat(spare(table), empty());
+        table.defect(SURVIVOR, List.of(outcome(Trial.defect(CASE, SURVIVOR), Verdict.FAIL, "007/get.value")));
+        assertThat(spare(table), contains("  no check needs: rimio loses-names"));
+        table.add(outcome(Trial.tamper(CASE, "body"), Verdict.FAIL, "007/get.value"));
+        assertThat(spare(table), hasSize(2));
+    }
+
+    private static List<String> spare(KillTable table) {
+        return table.lines().stream().filter(line -> line.contains("no check needs")).toList();
     }
 
     @Test void aTrialOpensTheGateOfItsCase() {

@@ -143,7 +143,6 @@ public final class Proof {
             boolean killed = outcomes.stream().anyMatch(Trial.Outcome::noticed);
             if (!brokenIn(defect, f) || killed && table.neverRed(f.id()).isEmpty()) continue;
             outcomes.add(lane.judge(Trial.defect(f, defect)));
-            table.add(outcomes.getLast());
         }
         table.defect(defect, outcomes);
         out.println("  " + table.line(defect));
