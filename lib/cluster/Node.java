@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
@@ -119,8 +120,13 @@ public class Node implements AutoCloseable, Running, Wait.Server {
     /** TCP ports on which its process listens; {@link kit.Skipped} where the system does not tell. */
     public Set<Integer> listeningPorts() { return Sockets.listening(pid()); }
 
-    /** As {@link Sockets#elsewhere}. */
-    public Set<Integer> listensElsewhere() { return Sockets.elsewhere(pid(), ports.stream().map(Port::number).toList()); }
+    /** The ports that it took in place of its own, as "80, 81". One that opens its ports in turn has none. */
+    public Optional<String> listensElsewhere() {
+        Set<Integer> open = Sockets.listeningIfKnown(pid());
+        if (open.contains(ports.getFirst().number())) return Optional.empty();
+        return open.stream().filter(port -> ports.stream().noneMatch(own -> own.number() == port)).sorted()
+            .map(String::valueOf).reduce((a, b) -> a + ", " + b);
+    }
 
     /** Spawns the process; it is not ready yet. */
     public synchronized void start() { start(command, folder); }

@@ -3,9 +3,7 @@ package kit;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
-import java.util.List;
 import java.util.Set;
-import java.util.TreeSet;
 
 /** Addresses and connections. Those of other processes are {@link Skipped} where the system does not tell them. */
 public final class Sockets {
@@ -21,17 +19,6 @@ public final class Sockets {
     public static int established(String address) {
         return Unchecked.orThrow(() -> OperatingSystem.here().established(address),
             e -> new Skipped("cannot list the connections to " + address + ": " + e.getMessage()));
-    }
-
-    /**
-     * TCP ports on which a process listens though it was given others; none once it listens on the first of its own, or where the
-     * system does not tell.
-     */
-    public static Set<Integer> elsewhere(long pid, List<Integer> own) {
-        Set<Integer> open = new TreeSet<>(listeningIfKnown(pid));
-        if (open.contains(own.getFirst())) return Set.of();
-        own.forEach(open::remove);
-        return open;
     }
 
     /** As {@link #listening}; none where it has just ended, or the system does not tell. */

@@ -142,20 +142,13 @@ class OwnNodes extends Nodes {
         try {
             Wait.until("tell() answers for node " + id, limit, process::requireAlive, () -> Seen.done(tell(id)));
         } catch (SetupError e) {
-            if (process instanceof HostedNode && process.isAlive())
-                throw new DriverCheck.Wrong("node " + id + " at " + address(id) + ": " + e.getMessage() + notFormed
-                    + "; the node's last log lines:\n" + process.logTail());
             if (!process.isAlive()) throw e;
-            throw new DriverCheck.Wrong(
-                e.getMessage() + notFormed + elsewhere(id) + "; the node's last log lines:\n" + process.logTail());
+            String why = e.getMessage() + notFormed;
+            if (process instanceof HostedNode) why = "node " + id + " at " + address(id) + ": " + why;
+            else why += process.listensElsewhere().map(port -> "; it listens on port " + port + ", and not where"
+                + " command() has to send it: node.at(\"" + clientPort() + "\") is " + address(id)).orElse("");
+            throw new DriverCheck.Wrong(why + "; the node's last log lines:\n" + process.logTail());
         }
-    }
-
-    /** A server that took an address of its own is waited for in vain; one that opens its ports in turn is not. */
-    private String elsewhere(int id) {
-        Set<Integer> ports = process(id).listensElsewhere();
-        return ports.isEmpty() ? "" : "; it listens on port " + ports.toString().replaceAll("[\\[\\]]", "")
-            + ", and not where command() has to send it: node.at(\"" + clientPort() + "\") is " + address(id);
     }
 
     /** Why the nodes are no cluster, as the end of a sentence; empty where nothing hinders them. */

@@ -9,8 +9,9 @@ import http.Reply;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
-import java.util.Set;
+import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.UnaryOperator;
 import kit.Case;
 import kit.SetupError;
@@ -102,28 +103,20 @@ public class ServiceNode extends Machine {
     }
 
     @Override protected void awaitAnswer() {
-        boolean[] hinted = {false};
+        var hinted = new AtomicBoolean();
         long start = System.nanoTime();
         c.settingUp(() -> Wait.until(name() + " serves", startLimit, new Waited(), () -> {
             if (ready.is(this)) return Seen.done(true);
-            if (!hinted[0] && System.nanoTime() - start > HINT_AFTER.toNanos()) hinted[0] = hint();
+            if (System.nanoTime() - start > HINT_AFTER.toNanos() && !hinted.getAndSet(true))
+                elsewhere().ifPresent(hint -> c.note("still waiting: " + hint));
             return Seen.notYet("it is not ready");
         }));
         isBack();
     }
 
-    /** A server that took an address of its own is waited for in vain; one that opens its ports in turn is not. */
-    private boolean hint() {
-        String elsewhere = elsewhere();
-        if (!elsewhere.isEmpty()) c.note("still waiting: " + elsewhere);
-        return true;
-    }
-
-    /** Empty where it listens as it was told. */
-    private String elsewhere() {
-        Set<Integer> ports = process.listensElsewhere();
-        return ports.isEmpty() ? "" : name() + " listens on port " + ports.toString().replaceAll("[\\[\\]]", "")
-            + ", and not where its command line has to send it: address() is " + address();
+    private Optional<String> elsewhere() {
+        return process.listensElsewhere().map(port -> name() + " listens on port " + port
+            + ", and not where its command line has to send it: address() is " + address());
     }
 
     /** The process that is waited for, with the remedy when it is late. */
@@ -131,9 +124,7 @@ public class ServiceNode extends Machine {
         @Override public void requireAlive() { process.requireAlive(); }
 
         @Override public SetupError late(String message) {
-            String elsewhere = elsewhere();
-            String remedy = elsewhere.isEmpty() ? "one that needs longer gets it by startsWithin()" : elsewhere;
-            return process.late(message + "; " + remedy);
+            return process.late(message + "; " + elsewhere().orElse("one that needs longer gets it by startsWithin()"));
         }
     }
 
