@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.function.BooleanSupplier;
 import kit.NoWitness;
 import kit.ProcessTable;
+import kit.Unchecked;
 
 /** What the system says of a process: the witness of faults that end or stop one. */
 final class ProcessState {
@@ -42,10 +43,8 @@ final class ProcessState {
 
     /** A server that goes on and does not answer breaks more than the fault. */
     private static String answers(Node node, BooleanSupplier answers) {
-        try {
-            return Witness.of("it answers", ANSWER_LIMIT, () -> answers.getAsBoolean() ? "it answers" : "no answer", "it answers"::equals);
-        } catch (NoWitness e) {
-            throw node.late(node.id() + ": " + e.getMessage());
-        }
+        return Unchecked.reword(NoWitness.class, () -> Witness.of("it answers", ANSWER_LIMIT,
+                () -> answers.getAsBoolean() ? "it answers" : "no answer", "it answers"::equals),
+            e -> node.late(node.id() + ": " + e.getMessage()));
     }
 }

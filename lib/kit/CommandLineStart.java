@@ -13,11 +13,9 @@ final class CommandLineStart {
     /** With a host, whatever is wrong is thrown to it: the JVM is not this case's to end. */
     static void hosted(String[] args, Case.Body body, Case.Host host) {
         Options options = new Options();
-        try {
-            options.given(commandLine(options, host.header()).parseArgs(args), List.of("--seed", "--run-folder"));
-        } catch (CommandLine.ParameterException e) {
-            throw new UsageError(e.getMessage());
-        }
+        options.given(Unchecked.reword(CommandLine.ParameterException.class,
+            () -> commandLine(options, host.header()).parseArgs(args), e -> new UsageError(e.getMessage())),
+            List.of("--seed", "--run-folder"));
         Case.run(options, host, body);
     }
 

@@ -163,10 +163,8 @@ public record Header(Path file, int number, String name, String description, Str
     }
 
     private static List<Integer> numbers(Path file, Map<String, List<String>> keys, String key) {
-        try {
-            return words(keys, key).stream().map(Integer::valueOf).toList();
-        } catch (NumberFormatException e) {
-            throw new Broken(file, "//" + key + " holds something that is no number: " + e.getMessage());
-        }
+        return Unchecked.reword(NumberFormatException.class,
+            () -> words(keys, key).stream().map(Integer::valueOf).toList(),
+            e -> new Broken(file, "//" + key + " holds something that is no number: " + e.getMessage()));
     }
 }

@@ -49,11 +49,7 @@ final class Linux extends OperatingSystem {
     }
 
     private boolean carries(long pid, String text) {
-        try {
-            return bytes(pid, "environ").contains(text);
-        } catch (IOException e) {
-            return false; // ended meanwhile, or not ours to read
-        }
+        return Unchecked.orElse(false, () -> bytes(pid, "environ").contains(text)); // ended, or not ours to read
     }
 
     /** Asks the threads of the process, where the kernel lists their children: Java reads every process there is. */

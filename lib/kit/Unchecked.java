@@ -78,6 +78,16 @@ public final class Unchecked {
         }
     }
 
+    /** Replaces this unchecked exception by one that says more. */
+    public static <T> T reword(Class<? extends RuntimeException> no, Call<T> call,
+        Function<RuntimeException, RuntimeException> instead) {
+        try {
+            return get(call);
+        } catch (RuntimeException e) {
+            throw no.isInstance(e) ? instead.apply(e) : e;
+        }
+    }
+
     /** For work that may be left undone: such a failure is ignored. */
     public static void quietly(Action action) { orElse(null, action::done); }
 }

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import kit.NoWitness;
+import kit.Unchecked;
 
 /**
  * Commands the proxies of a Toxiproxy or of this JVM, found by host and port of their {@link ToxiproxyServer}. A
@@ -50,11 +51,8 @@ public final class ProxyApi implements AutoCloseable {
     }
 
     private static <T> T call(String what, Supplier<T> call) {
-        try {
-            return call.get();
-        } catch (RuntimeException e) {
-            throw new NoWitness("toxiproxy: " + what + ": " + e.getMessage(), e);
-        }
+        return Unchecked.reword(RuntimeException.class, call::get,
+            e -> new NoWitness("toxiproxy: " + what + ": " + e.getMessage(), e));
     }
 
     @Override public void close() { proxies.disconnect(); }

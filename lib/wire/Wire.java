@@ -80,11 +80,8 @@ public final class Wire implements AutoCloseable {
     }
 
     private static InetSocketAddress address(String text) {
-        try {
-            return Sockets.address(text);
-        } catch (RuntimeException e) {
-            throw new SetupError("\"" + text + "\" is no host:port", e);
-        }
+        return Unchecked.reword(RuntimeException.class, () -> Sockets.address(text),
+            e -> new SetupError("\"" + text + "\" is no host:port", e));
     }
 
     /** All that a client says to the end of its first headers, and perhaps more; a {@link Dial} can choose by it. */

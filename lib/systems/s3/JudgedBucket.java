@@ -17,6 +17,7 @@ import kit.Case;
 import kit.Running;
 import kit.SetupError;
 import kit.Skipped;
+import kit.Unchecked;
 import software.amazon.awssdk.core.ResponseBytes;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.DeleteObjectRequest;
@@ -101,11 +102,8 @@ public final class JudgedBucket {
     }
 
     private static S3Bucket create(S3Bucket bucket) {
-        try {
-            return S3Objects.made(bucket);
-        } catch (SetupError e) {
-            throw new SetupError(e.getMessage() + "; where no bucket can be made, name one that is there by --s3-bucket", e);
-        }
+        return Unchecked.reword(SetupError.class, () -> S3Objects.made(bucket), e -> new SetupError(
+            e.getMessage() + "; where no bucket can be made, name one that is there by --s3-bucket", e));
     }
 
     /** A server that cannot delete has failed a check already. */

@@ -9,6 +9,7 @@ import kit.Repository;
 import kit.SeededDefect;
 import kit.SetupError;
 import kit.TestedSystem;
+import kit.Unchecked;
 import kit.UsageError;
 import systems.s3.planted.Defect;
 import systems.s3.products.S3Product;
@@ -54,11 +55,8 @@ public final class ThisSystem implements TestedSystem {
     private void requireProgram(Options options) {
         S3Product product = JudgedServer.product(options);
         if (product.isScript() || options.binary(this).isPresent()) return;
-        try {
-            S3Start.installed(product);
-        } catch (SetupError e) {
-            throw new UsageError("--target " + product.name() + ": " + e.getMessage());
-        }
+        Unchecked.reword(SetupError.class, () -> S3Start.installed(product),
+            e -> new UsageError("--target " + product.name() + ": " + e.getMessage()));
     }
 
     @Override public List<SeededDefect> defects(Repository repository) { return Defect.all(name()); }
