@@ -9,11 +9,8 @@
 //TAGS load
 //WEIGHT alone
 
-import static org.hamcrest.Matchers.*;
-
 import java.util.List;
 import kit.Case;
-import load.JudgedLoad;
 import systems.rimio.ObjectLoad;
 import systems.rimio.ObjectLoad.Api;
 import systems.rimio.Rimio;
@@ -26,12 +23,7 @@ class NativeMix {
 
     static void check(Case c) {
         try (var cluster = Rimio.cluster(c).nodes(3).minWriteReplicas(2).start()) {
-            var objects = ObjectLoad.on(c, cluster, List.of(1, 2, 3), Api.NATIVE);
-            var load = new JudgedLoad(c);
-            c.step("objects are put and got at a steady rate", () -> load.send(objects.start(), objects.span()));
-            c.step("each answer is right", load::onlyRightAnswers);
-            c.step("every node has what was acknowledged last", () -> c.check("read-back.is-right", objects.readBack(), everyItem(is("right"))));
-            c.step("the goals are kept", () -> load.keepsGoals(GOALS));
+            ObjectLoad.on(c, cluster, List.of(1, 2, 3), Api.NATIVE).judge(GOALS);
         }
     }
 }

@@ -9,11 +9,8 @@
 //TAGS load faults
 //WEIGHT alone
 
-import static org.hamcrest.Matchers.*;
-
 import java.util.List;
 import kit.Case;
-import load.JudgedLoad;
 import systems.rimio.ObjectLoad;
 import systems.rimio.ObjectLoad.Api;
 import systems.rimio.Rimio;
@@ -28,21 +25,12 @@ class MixAcrossAKill {
     private static final List<String> STRIKE = List.of("p50<500ms", "max<8s");
     /** Its start takes a core of a small machine. */
     private static final List<String> DURING = List.of("p50<500ms", "p99<3s", "max<8s");
-    /** A write that the killed node had a part in may be refused; W is 2 of 3, so that nothing else may. */
-    private static final double ERRORS_IN_THE_STRIKE = 0.1;
 
     static void check(Case c) {
         try (var cluster = Rimio.cluster(c).nodes(3).minWriteReplicas(2).start()) {
             var objects = ObjectLoad.on(c, cluster, List.of(1, 2), Api.NATIVE, Api.S3);
-            var load = new JudgedLoad(c);
             RimioNode node = cluster.node(3);
-            c.step("node 3 is killed under load, and comes back", () -> load.sendAcross(objects.start(), objects.span(), () -> killed(node)));
-            c.step("clients of the others got right answers", () -> {
-                load.onlyRightAnswers();
-                load.errorsOnlyInTheStrike(ERRORS_IN_THE_STRIKE);
-                load.rightReads();
-            });
-            c.step("every node has what was acknowledged last", () -> c.check("read-back.is-right", objects.readBack(), everyItem(is("right"))));
+            var load = objects.judgeAcross("node 3 is killed under load, and comes back", () -> killed(node));
             c.step("the goals are kept", () -> load.keepsGoals(GOALS, STRIKE, DURING));
         }
     }

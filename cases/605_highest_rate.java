@@ -41,7 +41,7 @@ class HighestRateOfAMix {
                 if (found.perSecond() == 0 && found.generatorsLimit()) throw new Inconclusive("the generator, or the servers, lacked a processor: " + found.told());
                 c.check("search.finds-a-rate", found.perSecond(), is(greaterThan(0.0)));
             });
-            c.step("every node has what was acknowledged last", () -> c.check("read-back.is-right", load.readBack(), everyItem(is("right"))));
+            load.judgeReadBack();
         }
     }
 }

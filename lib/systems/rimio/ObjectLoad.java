@@ -5,11 +5,13 @@ import http.Reply;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Gatherers;
 import kit.Case;
 import kit.SetupError;
 import load.Exchange;
+import load.JudgedLoad;
 import load.Load;
 import load.LoadResult;
 import load.ObjectMix;
@@ -17,6 +19,7 @@ import load.RunningLoad;
 import load.Schedule;
 import load.Span;
 import load.Stage;
+import org.hamcrest.Matchers;
 
 /**
  * A load on a cluster of the object store: PUT and GET of a few dozen objects at a steady rate, three in ten a PUT, bodies from 1 KB to
@@ -27,6 +30,7 @@ public final class ObjectLoad {
     public enum Api { NATIVE, S3 }
 
     private static final double RATE = 30;
+    private static final double ERRORS_IN_THE_STRIKE = 0.1;
     private static final int OBJECTS = 40;
     private static final int CONNECTIONS = 24;
     private static final int FILL_CONNECTIONS = 4;
@@ -86,6 +90,33 @@ public final class ObjectLoad {
 
     /** At the rate of the case, until it is ended. */
     public RunningLoad start() { return at("mix", c.options().load().rate(RATE)).start(); }
+
+    /** The steps of a case in which nothing is broken. */
+    public void judge(List<String> goals) {
+        var load = new JudgedLoad(c);
+        c.step("objects are put and got at a steady rate", () -> load.send(start(), span()));
+        c.step("each answer is right", load::onlyRightAnswers);
+        judgeReadBack();
+        c.step("the goals are kept", () -> load.keepsGoals(goals));
+    }
+
+    /** The steps of a case that breaks a node without clients, but for the goals. Writes under way may be refused. */
+    public JudgedLoad judgeAcross(String title, Supplier<AutoCloseable> fault) {
+        var load = new JudgedLoad(c);
+        c.step(title, () -> load.sendAcross(start(), span(), fault));
+        c.step("clients of the others got right answers", () -> {
+            load.onlyRightAnswers();
+            load.errorsOnlyInTheStrike(ERRORS_IN_THE_STRIKE);
+            load.rightReads();
+        });
+        judgeReadBack();
+        return load;
+    }
+
+    public void judgeReadBack() {
+        c.step("every node has what was acknowledged last",
+            () -> c.check("read-back.is-right", readBack(), Matchers.everyItem(Matchers.is("right"))));
+    }
 
     /** At another rate, to its end. */
     public LoadResult at(double otherRate, double otherSeconds) {
