@@ -27,8 +27,9 @@ public final class ChildCase implements AutoCloseable {
         Path file = c.repository().caseFiles().stream().filter(f -> f.getFileName().toString().startsWith(number + "_")).findFirst().orElseThrow(() -> new SetupError("there is no case " + number));
         Path run = c.workspace().file(name);
         Path temporary = c.workspace().newDataFolder(name);
-        List<String> line = new ArrayList<>(List.of(ProcessHandle.current().info().command().orElse("java"), "-XX:TieredStopAtLevel=1", "--enable-native-access=ALL-UNNAMED", "--sun-misc-unsafe-memory-access=allow",
-            "-Djava.io.tmpdir=" + temporary, "-cp", ClassPath.OWN, file.toString(), "--run-folder", run.toString()));
+        List<String> line = new ArrayList<>(ChildProcess.java("--enable-native-access=ALL-UNNAMED",
+            "--sun-misc-unsafe-memory-access=allow", "-Djava.io.tmpdir=" + temporary, "-cp", ClassPath.OWN,
+            file.toString(), "--run-folder", run.toString()));
         line.addAll(List.of(options));
         return Unchecked.get("cannot start case " + number, () -> {
             Files.createDirectories(run);

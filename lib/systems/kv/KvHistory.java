@@ -1,10 +1,7 @@
 package systems.kv;
 
 import history.linear.Action;
-import history.linear.Budget;
 import history.linear.History;
-import history.linear.Judgement;
-import history.linear.Linearizability;
 import history.linear.Recorder;
 import java.nio.file.Path;
 import java.util.Map;
@@ -67,8 +64,6 @@ final class KvHistory implements AutoCloseable {
     Set<String> keys() { return new TreeSet<>(keys); }
 
     History soFar() { return recorder.history(); }
-
-    static Judgement judge(History history) { return Linearizability.judge(history, Budget.standard()); }
 
     @Override public void close() { recorder.close(); }
 }
