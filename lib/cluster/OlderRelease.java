@@ -1,13 +1,11 @@
 package cluster;
 
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import kit.Options;
 import kit.Skipped;
-import kit.UsageError;
 
 /**
  * The release before the one that is judged, for cases that change nodes from the one to the other.
@@ -22,9 +20,10 @@ public record OlderRelease(UnaryOperator<List<String>> line) {
     }
 
     public static OlderRelease ofPrograms(Path older, Path newer) {
-        if (!Files.isExecutable(older) || Files.isDirectory(older)) throw new UsageError("--old-binary " + older + ": no such executable file");
+        String program = "" + Program.executable("--old-binary", older);
         Path replaced = newer.toAbsolutePath().normalize();
-        return new OlderRelease(words -> words.stream().map(word -> Path.of(word).toAbsolutePath().normalize().equals(replaced) ? older.toAbsolutePath().toString() : word).toList());
+        return new OlderRelease(words -> words.stream()
+            .map(word -> Path.of(word).toAbsolutePath().normalize().equals(replaced) ? program : word).toList());
     }
 
     /** What a node's process runs, with its arguments: two releases may have the same Java, Python or shell to run them. */

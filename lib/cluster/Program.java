@@ -18,10 +18,20 @@ public record Program(List<String> words) {
         Path path = file.toAbsolutePath().normalize();
         if (!Files.exists(path) && options.buildIfMissing()) build(path);
         if (!Files.exists(path)) throw new SetupError("--binary " + file + ": no such file" + (options.buildIfMissing() ? "" : " (--build-if-missing builds TREE/target/release/NAME with cargo)"));
-        if (Files.isDirectory(path)) throw new SetupError("--binary " + file + " is a folder");
-        if (path.toString().endsWith(".java")) return new Program(Script.of("" + path, repository, Map.of()).command());
-        if (!Files.isExecutable(path)) throw new SetupError("--binary " + file + " is not executable");
-        return new Program(List.of(path.toString()));
+        boolean script = path.toString().endsWith(".java") && Files.isRegularFile(path);
+        if (script) return new Program(Script.of("" + path, repository, Map.of()).command());
+        return new Program(List.of("" + executable("--binary", path)));
+    }
+
+    /** The whole path of the program that a flag names: a bare name would be looked for on the PATH. */
+    public static Path executable(String flag, Path file) {
+        if (Files.isRegularFile(file) && Files.isExecutable(file)) return file.toAbsolutePath();
+        throw new SetupError(flag + " " + whyNoProgram(file));
+    }
+
+    public static String whyNoProgram(Path file) {
+        if (!Files.exists(file)) return file + ": no such file";
+        return file + (Files.isDirectory(file) ? " is a folder" : " is not executable");
     }
 
     public List<String> with(List<String> arguments) {
@@ -32,9 +42,8 @@ public record Program(List<String> words) {
 
     /** {@code TREE/target/release/NAME} is built by {@code cargo build --release --bin NAME} in TREE. */
     private static void build(Path binary) {
-        Path release = binary.getParent();
-        Path tree = release == null || release.getParent() == null ? null : release.getParent().getParent();
-        if (tree == null || !release.endsWith("target/release") || !Files.exists(tree.resolve("Cargo.toml")))
+        Path tree = binary.resolve("../../..").normalize();
+        if (!binary.getParent().endsWith("target/release") || !Files.exists(tree.resolve("Cargo.toml")))
             throw new SetupError("--build-if-missing: " + binary + " is not TREE/target/release/NAME with a Cargo.toml in TREE");
         Unchecked.run("cannot run cargo in " + tree, () -> {
             Process cargo = ChildProcess.of("cargo", "build", "--release", "--bin", binary.getFileName().toString()).directory(tree.toFile()).redirectErrorStream(true).start();

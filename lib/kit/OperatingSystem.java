@@ -101,7 +101,8 @@ public abstract class OperatingSystem {
 
     /** The first program with this name on the PATH. */
     public static Optional<Path> onPath(String program) {
-        return Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator)).map(folder -> Path.of(folder, program)).filter(Files::isExecutable).findFirst();
+        return Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
+            .map(in -> Path.of(in, program)).filter(Files::isRegularFile).filter(Files::isExecutable).findFirst();
     }
 
     /** Whether a word of a command only says how the program after it begins. */

@@ -2,13 +2,13 @@ package toxiproxy;
 
 import cluster.Node;
 import cluster.Port;
+import cluster.Program;
 import cluster.Wait;
 import http.Http;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -44,7 +44,8 @@ public record ToxiproxyServer(int port, String origin, boolean shared, Optional<
 
     private static ToxiproxyServer found(Case c) {
         Optional<String> given = c.options().toxiproxyBin();
-        if (given.isPresent()) return given.get().equals(EMBEDDED) ? embedded(c) : started(c, executable(given.get()), "as given");
+        if (given.isPresent()) return given.get().equals(EMBEDDED) ? embedded(c)
+            : started(c, Program.executable("--toxiproxy-bin", Path.of(given.get())), "as given");
         Optional<Path> onPath = OperatingSystem.onPath("toxiproxy-server");
         if (onPath.isPresent()) return started(c, onPath.get(), "on the PATH");
         if (answers(USUAL_PORT) && reaches(USUAL_PORT)) return running(USUAL_PORT);
@@ -70,12 +71,6 @@ public record ToxiproxyServer(int port, String origin, boolean shared, Optional<
 
     /** One that others started and may use, too. */
     public static ToxiproxyServer running(int port) { return new ToxiproxyServer(port, "found running", true, Optional.empty()); }
-
-    private static Path executable(String file) {
-        Path path = Path.of(file).toAbsolutePath();
-        if (!Files.isRegularFile(path) || !Files.isExecutable(path)) throw new SetupError("--toxiproxy-bin " + file + ": no such executable file; leave it out, or give the word embedded");
-        return path;
-    }
 
     private static ToxiproxyServer embedded(Case c) {
         var server = c.closeAtEnd(new EmbeddedToxiproxy(0));

@@ -1,6 +1,7 @@
 package systems.chronik;
 
 import cluster.Node;
+import cluster.Program;
 import com.fasterxml.jackson.databind.JsonNode;
 import history.Entry;
 import http.Http;
@@ -43,8 +44,8 @@ public final class ChronikDriver extends Nodes implements Driver {
         var made = ChronikConfig.of(config, asked.chronikNodeIdBase(), asked.baseKafkaPort(), asked.baseRaftPort());
         super(c, made.addresses());
         files = made;
-        binary = c.options().chronikBinary().or(c.options()::binary).orElseThrow(() -> new Skipped("no Chronik binary; give --binary FILE or CHRONIK_BIN"));
-        if (!Files.isExecutable(binary)) throw new UsageError("--chronik-binary " + binary + ": no such executable file");
+        binary = Program.executable("Chronik's binary", c.options().chronikBinary().or(c.options()::binary)
+            .orElseThrow(() -> new Skipped("no Chronik binary; give --binary FILE or CHRONIK_BIN")));
         if (!c.options().defects().isEmpty()) throw new UsageError("--defect: the target chronik has none");
         if (c.options().baseHttpPort() != 0) c.note("--base-http-port: not mapped, Chronik derives the ports of HTTP from the ids of its nodes");
         if (config.links()) openLinks(addresses.between());

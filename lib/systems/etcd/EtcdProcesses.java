@@ -15,12 +15,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kit.Case;
 import kit.ChildProcess;
-import kit.SetupError;
 import kit.Skipped;
 import links.ByteRecorder;
 import links.Link;
 import links.Question;
 import systems.kv.Certificates;
+import systems.kv.Driver;
 import systems.kv.HttpDriver;
 import systems.kv.KvConfig;
 import systems.kv.TlsMode;
@@ -66,11 +66,9 @@ abstract class EtcdProcesses extends HttpDriver {
     }
 
     private static Path binary(Case c) {
-        Path found = c.options().targetVersion().map(Program.ETCD::of).or(c.options().kv()::etcdBinary).or(c.options()::binary).or(Etcd::onPath).orElse(null);
-        if (found != null && Files.isExecutable(found)) return found;
-        String why = found == null ? "etcd is not on the PATH; give --binary FILE" : "" + found + " is not executable";
-        if (c.options().kv().requireTarget()) throw new SetupError(why);
-        throw new Skipped(why);
+        var found = c.options().targetVersion().map(Program.ETCD::of).or(c.options().kv()::etcdBinary)
+            .or(c.options()::binary).or(Etcd::onPath);
+        return Driver.program(c, found, "etcd is not on the PATH; give --binary FILE");
     }
 
     private Node prepare(int id) {

@@ -16,12 +16,12 @@ import java.util.stream.Stream;
 import kit.Case;
 import kit.ChildProcess;
 import kit.Leftovers;
-import kit.SetupError;
 import kit.Skipped;
 import kit.TextFile;
 import kit.Unchecked;
 import systems.ReferenceServer;
 import systems.kv.Certificates;
+import systems.kv.Driver;
 import systems.kv.TlsMode;
 import tls.KeyKind;
 
@@ -60,11 +60,8 @@ public final class FerriumProgram {
     /** Empty for the reference server. */
     static Optional<Path> binary(Case c) {
         if (!c.options().target(c.header()).equals("ferrium")) return Optional.empty();
-        Optional<Path> found = ThisSystem.program(c.options()).filter(Files::isExecutable);
-        if (found.isPresent()) return found;
-        String why = "no ferrium-server: give --binary FILE or FERRIUM_BINARY; it is built by cargo build --release"
-            + " --bin ferrium-server";
-        throw c.options().kv().requireTarget() ? new SetupError(why) : new Skipped(why);
+        return Optional.of(Driver.program(c, ThisSystem.program(c.options()), "no ferrium-server: give --binary FILE"
+            + " or FERRIUM_BINARY; it is built by cargo build --release --bin ferrium-server"));
     }
 
     /**

@@ -1,7 +1,7 @@
 package systems.iggy;
 
 import cluster.Node;
-import java.nio.file.Files;
+import cluster.Program;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.UUID;
 import kit.Case;
 import kit.Secrets;
-import kit.SetupError;
 import systems.service.Service;
 import systems.service.ServiceNode;
 import systems.service.ServicePlace;
@@ -23,11 +22,10 @@ public record IggyServer(IggyAddress address, ServiceNode node) {
 
     /** Starts it and waits until it serves. It ends with the case. */
     public static IggyServer start(Case c, Path program) {
-        if (!Files.isExecutable(program))
-            throw new SetupError("--iggy-binary " + program + " is not an executable file");
+        var line = List.of("" + Program.executable("--iggy-binary", program));
         String password = UUID.randomUUID().toString();
         Secrets.keep(password);
-        ServiceNode node = Service.of(c, "log").command(n -> List.of(program.toAbsolutePath().toString()))
+        ServiceNode node = Service.of(c, "log").command(n -> line)
             .environment(n -> environment(n, password)).startsWithin(START_LIMIT).helper().start().node(1);
         return new IggyServer(IggyAddress.parse("iggy://" + USER + ":" + password + "@" + node.address()), node);
     }

@@ -1,12 +1,17 @@
 package systems.kv;
 
+import cluster.Program;
 import http.Http;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import kit.Case;
+import kit.SetupError;
 import kit.Skipped;
 import links.Link;
 import links.Links;
@@ -16,6 +21,13 @@ import tls.ClientTls;
 
 /** One kind of key-value server: how its nodes are prepared, started and asked (docs/contracts/key-value.md). */
 public interface Driver extends Processes {
+    /** The program of a target. Without one the case is skipped, or under {@code --require-target} an error. */
+    static Path program(Case c, Optional<Path> file, String remedy) {
+        if (file.filter(Files::isExecutable).isPresent()) return Program.executable("the program", file.get());
+        String why = file.map(Program::whyNoProgram).orElse(remedy);
+        throw c.options().kv().requireTarget() ? new SetupError(why) : new Skipped(why);
+    }
+
     /** Such as "etcd 3.4.23". */
     String target();
 

@@ -2,6 +2,7 @@ package systems.mariadb;
 
 import cluster.Node;
 import cluster.Port;
+import cluster.Program;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,9 +48,9 @@ public final class MariaDbDriver implements Driver {
         boolean mysql = c.options().targetGiven().equals(Optional.of("mysql"));
         String name = c.options().binary().map(Path::toString).orElse(mysql ? "mysqld" : "mariadbd");
         program = c.options().binary().filter(Files::isExecutable).or(() -> OperatingSystem.onPath(name))
-            .map(found -> Unchecked.get(() -> found.toRealPath())) // the server finds its plugins by its own path
-            .orElseThrow(() -> new Skipped("there is no " + name + ": install "
-                + (mysql ? "mysql-server" : "mariadb-server") + ", or name the program by --binary"));
+            .map(found -> Unchecked.get(() -> Program.executable("--binary", found).toRealPath())) // for its plugins
+            .orElseThrow(() -> new Skipped(c.options().binary().map(Program::whyNoProgram).orElse("there is no " + name
+                + ": install " + (mysql ? "mysql-server" : "mariadb-server") + ", or name the program by --binary")));
         version = ChildProcess.output(List.of(program.toString(), "--version"));
         isMariaDb = version.contains("MariaDB");
         if (mysql && isMariaDb) throw new Skipped(program + " is MariaDB: name a mysqld of MySQL by --binary");

@@ -1,15 +1,14 @@
 package systems.own;
 
+import cluster.Program;
 import driver.Certificate;
 import driver.Place;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import kit.Case;
 import kit.ChildProcess;
 import kit.ClassPath;
-import kit.UsageError;
 
 /** The addresses and the folder of a local node. @param detours addresses in place of ports, by their names */
 record OwnPlace(Case c, int id, Path folder, Path hosts, String libraries, OwnNodes all, Map<String, String> detours)
@@ -21,12 +20,8 @@ record OwnPlace(Case c, int id, Path folder, Path hosts, String libraries, OwnNo
 
     @Override public Place member(int other) { return all.place(other); }
 
-    /** Of a relative path, the file in this folder: without one, a system looks on its PATH. */
     @Override public String program(String usual) {
-        return c.options().binary().map(file -> {
-            if (!Files.isExecutable(file) || Files.isDirectory(file)) throw new UsageError("--binary " + file + ": no such executable file");
-            return file.toAbsolutePath().toString();
-        }).orElse(usual);
+        return c.options().binary().map(file -> "" + Program.executable("--binary", file)).orElse(usual);
     }
 
     @Override public List<String> java() {

@@ -1,9 +1,9 @@
 package systems.s3;
 
 import cluster.Node;
+import cluster.Program;
 import http.Http;
 import http.Listener;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -11,7 +11,6 @@ import java.util.Optional;
 import java.util.UUID;
 import kit.Case;
 import kit.CaseLeftovers;
-import kit.SetupError;
 import systems.rimio.S3Xml;
 import systems.s3.products.Minio;
 import systems.s3.products.S3Proxy;
@@ -22,8 +21,7 @@ public record LentS3(Case c, S3Start.Shared lent) implements AutoCloseable {
 
     /** The MinIO of {@code --minio-binary}, else S3Proxy. */
     public static LentS3 to(Case c) {
-        Optional<Path> minio = c.options().minioBinary();
-        minio.filter(program -> !Files.isExecutable(program)).ifPresent(program -> { throw new SetupError("--minio-binary " + program + " is not an executable file"); });
+        Optional<Path> minio = c.options().minioBinary().map(file -> Program.executable("--minio-binary", file));
         var lent = new S3Start(c, minio.isPresent() ? new Minio() : new S3Proxy(), minio).shared("lent");
         lent.node().lentTo(c);
         return new LentS3(c, lent);
