@@ -109,7 +109,7 @@ final class TrialLanes {
             if (worker == null) worker = workers.next();
             stopped = false;
             Trial.Outcome outcome;
-            try (var _ = stopsEarly ? earlyStop(worker, caseFolder) : null) {
+            try (var _ = stopsEarly ? earlyStop(trial, worker, caseFolder) : null) {
                 outcome = run(trial, order, caseFolder);
             }
             if (stopped) close();
@@ -117,8 +117,10 @@ final class TrialLanes {
             return outcome;
         }
 
-        private EarlyStop earlyStop(WorkerProcess running, Path caseFolder) {
-            return new EarlyStop(caseFolder.resolve("case.log"), EarlyStop.GRACE, () -> {
+        private EarlyStop earlyStop(Trial trial, WorkerProcess running, Path caseFolder) {
+            boolean pipeline = trial.file().header().orElseThrow().system().equals("fetchbox");
+            Duration grace = pipeline ? EarlyStop.PIPELINE_GRACE : EarlyStop.GRACE;
+            return new EarlyStop(caseFolder.resolve("case.log"), grace, () -> {
                 stopped = true;
                 running.stop();
             });
