@@ -33,6 +33,8 @@ class IngestOutages {
 
     private static final int ATTEMPTS = 3;
     private static final int POSTS = 5;
+    /** Of two equal pauses, or of none on a busy machine, the second is a little longer half of the time. */
+    private static final int GROWTH_MS = 20;
     private static final Duration HICCUP = Duration.ofSeconds(4);
     private static final Duration QUIET = Duration.ofSeconds(1);
     private final Case c;
@@ -68,7 +70,7 @@ class IngestOutages {
         IntStream.range(0, POSTS).forEach(i -> submit());
         box.watched().relay().passOn();
         List<Asked> puts = box.watched().relay().takeAsked().stream().filter(a -> a.method().equals("PUT")).toList();
-        c.check("store-away.pauses-grow", usualPauseMs(puts, 1), is(greaterThan(Math.max(usualPauseMs(puts, 0), 20))));
+        c.check("store-away.pauses-grow", usualPauseMs(puts, 1), is(greaterThan(usualPauseMs(puts, 0) + GROWTH_MS)));
     }
 
     /** The median, so that a moment in which the machine was busy is no pause. @param index of the pause, of those in a post */
