@@ -17,7 +17,8 @@ public record Program(List<String> words) {
     public static Program of(Path file, Options options, Repository repository) {
         Path path = file.toAbsolutePath().normalize();
         if (!Files.exists(path) && options.buildIfMissing()) build(path);
-        if (!Files.exists(path)) throw new SetupError("--binary " + file + ": no such file" + (options.buildIfMissing() ? "" : " (--build-if-missing builds TREE/target/release/NAME with cargo)"));
+        else if (!Files.exists(path)) throw new SetupError("--binary " + whyNoProgram(file)
+            + " (--build-if-missing builds TREE/target/release/NAME with cargo)");
         boolean script = path.toString().endsWith(".java") && Files.isRegularFile(path);
         if (script) return new Program(Script.of("" + path, repository, Map.of()).command());
         return new Program(List.of("" + executable("--binary", path)));

@@ -44,8 +44,8 @@ public record ToxiproxyServer(int port, String origin, boolean shared, Optional<
 
     private static ToxiproxyServer found(Case c) {
         Optional<String> given = c.options().toxiproxyBin();
-        if (given.isPresent()) return given.get().equals(EMBEDDED) ? embedded(c)
-            : started(c, Program.executable("--toxiproxy-bin", Path.of(given.get())), "as given");
+        if (given.isPresent()) return given.get().equals(EMBEDDED) ? embedded(c) : started(c,
+            Program.executable("--toxiproxy-bin takes a program or 'embedded';", Path.of(given.get())), "as given");
         Optional<Path> onPath = OperatingSystem.onPath("toxiproxy-server");
         if (onPath.isPresent()) return started(c, onPath.get(), "on the PATH");
         if (answers(USUAL_PORT) && reaches(USUAL_PORT)) return running(USUAL_PORT);

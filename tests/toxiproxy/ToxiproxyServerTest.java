@@ -51,7 +51,7 @@ class ToxiproxyServerTest {
     @Test void aFileThatIsNoneIsAnError() throws IOException {
         var result = found("--toxiproxy-bin", temp.resolve("none").toString());
         assertThat(result.verdict(), is(Verdict.ERROR));
-        assertThat(result.reason(), containsString("no such file"));
+        assertThat(result.reason(), containsString("or 'embedded'; " + temp.resolve("none") + ": no such file"));
     }
 
     /** Answers as a Toxiproxy does; what it is asked to create is there, or shut in with it, as in a container. */

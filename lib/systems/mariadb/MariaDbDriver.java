@@ -47,8 +47,9 @@ public final class MariaDbDriver implements Driver {
         this.settings = settings;
         boolean mysql = c.options().targetGiven().equals(Optional.of("mysql"));
         String name = c.options().binary().map(Path::toString).orElse(mysql ? "mysqld" : "mariadbd");
+        // the server finds its plugins by its real path
         program = c.options().binary().filter(Files::isExecutable).or(() -> OperatingSystem.onPath(name))
-            .map(found -> Unchecked.get(() -> Program.executable("--binary", found).toRealPath())) // for its plugins
+            .map(found -> Unchecked.get(() -> Program.executable("--binary", found).toRealPath()))
             .orElseThrow(() -> new Skipped(c.options().binary().map(Program::whyNoProgram).orElse("there is no " + name
                 + ": install " + (mysql ? "mysql-server" : "mariadb-server") + ", or name the program by --binary")));
         version = ChildProcess.output(List.of(program.toString(), "--version"));

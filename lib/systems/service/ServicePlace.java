@@ -117,10 +117,9 @@ public final class ServicePlace implements AutoCloseable {
     }
 
     private void requireProgram(String program, Path beside) {
-        boolean isPath = program.contains("/");
-        if (isPath ? Files.isExecutable(Path.of(program)) : OperatingSystem.onPath(program).isPresent()) return;
-        String reason = isPath && Files.isRegularFile(Path.of(program))
-            ? program + " is not executable: chmod +x, or name its interpreter first"
+        boolean isFile = program.contains("/") && Files.isRegularFile(Path.of(program));
+        if (isFile ? Files.isExecutable(Path.of(program)) : OperatingSystem.onPath(program).isPresent()) return;
+        String reason = isFile ? program + " is not executable: chmod +x, or name its interpreter first"
             : "there is no program " + program + ", neither on the PATH nor beside the case in " + beside;
         throw new SetupError("cannot start " + name + ": " + reason);
     }

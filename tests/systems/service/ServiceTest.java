@@ -167,6 +167,8 @@ class ServiceTest {
     @Test void aProgramThatIsNotThereIsNamed() throws Exception {
         assertThat(run(c -> Service.of(c).command(n -> List.of("no-such-server")).start()).reason(),
             startsWith("cannot start node: there is no program no-such-server, neither on the PATH nor beside"));
+        assertThat(run(c -> Service.of(c).command(n -> List.of(temp.toString())).start()).reason(),
+            startsWith("cannot start node: there is no program " + temp));
         Path text = Files.writeString(temp.resolve("server.sh"), "exit 0");
         assertThat(run(c -> Service.of(c).command(n -> List.of(text.toString())).start()).reason(),
             endsWith("is not executable: chmod +x, or name its interpreter first"));
