@@ -10,8 +10,6 @@ import kit.Unchecked;
 final class EarlyStop implements AutoCloseable {
     /** A stopped case takes its worker with it, and a new one costs about this much. */
     static final Duration GRACE = Duration.ofSeconds(4);
-    /** A worker of pipelines takes its broker and its S3 server with it, too. */
-    static final Duration PIPELINE_GRACE = Duration.ofSeconds(20);
     private static final Duration LOOK = Duration.ofMillis(500);
     private final Thread watch;
 

@@ -18,6 +18,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import kit.ResultFile;
 import kit.SeededDefect;
+import kit.UsageError;
 
 /** Which check noticed which defect, which checks were ever red, and what is left over by name. Kept in a file, so that a proof that was broken off can go on. */
 final class KillTable {
@@ -27,7 +28,7 @@ final class KillTable {
     private final Seen seen;
     private final List<SeededDefect> unowned = new ArrayList<>();
 
-    /** What trials have shown so far. A defect that survived has an empty killer. */
+    /** The findings of the trials so far. */
     private static final class Seen {
         private final Set<String> evaluated = new TreeSet<>();
         /** The checks that were red under each defect; under the empty name, those that need none. */
@@ -56,7 +57,7 @@ final class KillTable {
         try {
             return Files.exists(file) ? new KillTable(file, JSON.readValue(file.toFile(), Seen.class)) : fresh(file);
         } catch (IOException e) {
-            throw new UncheckedIOException(file + " is no table of a proof", e);
+            throw new UsageError(file + " is damaged or from another version; begin anew without " + Proof.RESUME);
         }
     }
 
@@ -103,7 +104,8 @@ final class KillTable {
 
     synchronized String line(SeededDefect defect) {
         Noticed noticed = seen.defects.get(NoticedBy.key(defect));
-        return "%-40s clause %-6s %s".formatted(defect.name(), defect.clause(), noticed.survived() ? "SURVIVED: " + noticed.text() : noticed.killer());
+        return "%-40s clause %-6s %s".formatted(defect.name(), defect.clause(),
+            noticed.survived() ? "SURVIVED: " + noticed.text() : noticed.killer());
     }
 
     /** How many defects were noticed, and the names of the others. */

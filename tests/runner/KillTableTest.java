@@ -2,12 +2,16 @@ package runner;
 
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.*;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import kit.Repository;
 import kit.SeededDefect;
+import kit.UsageError;
 import kit.Verdict;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -92,6 +96,12 @@ class KillTableTest {
         assertThat(resumed.has(SURVIVOR), is(false));
         assertThat(resumed.lines(), is(begun().lines()));
         assertThat(resumed.line(NOTICED), endsWith("007/get.value"));
+    }
+
+    @Test void aTableOfAnotherFormIsRefusedWithTheRemedy() throws IOException {
+        Path other = Files.writeString(temp.resolve("proof.json"), "{\"redBy\": {}}");
+        var refusal = assertThrows(UsageError.class, () -> KillTable.resumed(other));
+        assertThat(refusal.getMessage(), endsWith("begin anew without --resume"));
     }
 
     @Test void withNothingToResumeItBegins() {

@@ -15,7 +15,7 @@ record Trial(CaseFile file, List<String> flags) {
 
     static Trial tamper(CaseFile file, String kind) { return new Trial(file, List.of("--tamper", kind)); }
 
-    /** What any trial is given besides: its gate is open; a random case runs twice, and only its failure matters. */
+    /** The arguments of the case: its gate is open; a random case runs twice, and only its failure matters. */
     List<String> arguments() {
         List<String> words = new ArrayList<>(List.of("--max-nodes", "7"));
         if (file.header().orElseThrow().tags().contains("random")) words.addAll(List.of("--runs", "2", "--shrink-minutes", "0"));
@@ -35,6 +35,11 @@ record Trial(CaseFile file, List<String> flags) {
             result.checksWith(Verdict.FAIL).forEach(c -> red.add(c.id()));
             result.checksWith(Verdict.WARN).forEach(c -> red.add(c.id()));
             return new Outcome(trial, result.verdict(), result.checks().stream().map(Result.CheckResult::id).toList(), red, result.checksWith(Verdict.XFAIL).stream().map(Result.CheckResult::id).toList(), result.reason());
+        }
+
+        /** A refused command line or a lost worker says nothing about the defect. */
+        static Outcome noResult(Trial trial, String reason) {
+            return new Outcome(trial, Verdict.INCONCLUSIVE, List.of(), List.of(), List.of(), reason);
         }
 
         /** A busy machine leaves a case undecided without any defect. */

@@ -12,6 +12,7 @@ import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import kit.Leftovers;
+import kit.Options;
 import kit.Patience;
 import kit.Repository;
 import kit.Result;
@@ -20,8 +21,6 @@ import kit.Verdict;
 
 /** Runs trials in a few workers side by side; each lane takes the next piece of work when it is free. */
 final class TrialLanes {
-    /** A trial, unless its case needs longer. */
-    private static final int LIMIT_SECONDS = 60;
     private static final int GRACE_SECONDS = 10;
     private final Path folder;
     private final CaseCompiler compiler;
@@ -100,7 +99,7 @@ final class TrialLanes {
 
         private Trial.Outcome judge(Trial trial, boolean stopsEarly) {
             Path own = folder.resolve(trial.name());
-            List<String> arguments = new ArrayList<>(List.of("--run-folder", own.toString(), "--timeout", "" + limitSeconds(trial)));
+            List<String> arguments = new ArrayList<>(List.of("--run-folder", own.toString()));
             arguments.addAll(trial.arguments());
             Path caseFolder = own.resolve(trial.file().name());
             Leftovers.deleteTree(own);
@@ -109,7 +108,7 @@ final class TrialLanes {
             if (worker == null) worker = workers.next();
             stopped = false;
             Trial.Outcome outcome;
-            try (var _ = stopsEarly ? earlyStop(trial, worker, caseFolder) : null) {
+            try (var _ = stopsEarly ? earlyStop(worker, caseFolder) : null) {
                 outcome = run(trial, order, caseFolder);
             }
             if (stopped) close();
@@ -117,29 +116,25 @@ final class TrialLanes {
             return outcome;
         }
 
-        private EarlyStop earlyStop(Trial trial, WorkerProcess running, Path caseFolder) {
-            boolean pipeline = trial.file().header().orElseThrow().system().equals("fetchbox");
-            Duration grace = pipeline ? EarlyStop.PIPELINE_GRACE : EarlyStop.GRACE;
-            return new EarlyStop(caseFolder.resolve("case.log"), grace, () -> {
+        private EarlyStop earlyStop(WorkerProcess running, Path caseFolder) {
+            return new EarlyStop(caseFolder.resolve("case.log"), EarlyStop.GRACE, () -> {
                 stopped = true;
                 running.stop();
             });
         }
 
-        private static int limitSeconds(Trial trial) { return Math.max(LIMIT_SECONDS, trial.file().header().orElseThrow().timeoutSeconds().orElse(0)); }
-
         private Trial.Outcome run(Trial trial, Wire.Order order, Path caseFolder) {
             try {
-                Duration limit = Patience.longest(Duration.ofSeconds(limitSeconds(trial))); // the case heeds its own
+                Duration limit = Patience.longest(new Options().limit(trial.file().header().orElseThrow()));
                 Wire.Report report = worker.run(order, limit.plusSeconds(GRACE_SECONDS).toMillis(), step -> {});
                 if (report.spent()) close();
-                if (report.kind() != Wire.Report.Kind.ENDED) return new Trial.Outcome(trial, Verdict.ERROR, List.of(), List.of(), List.of(), report.text());
+                if (report.kind() != Wire.Report.Kind.ENDED) return Trial.Outcome.noResult(trial, report.text());
                 return Trial.Outcome.of(trial, Result.read(caseFolder.resolve("result.json")));
             } catch (WorkerLost e) {
                 worker = null;
                 Path soFar = caseFolder.resolve("result.json");
                 if (stopped && Files.exists(soFar)) return Trial.Outcome.of(trial, Result.read(soFar));
-                return new Trial.Outcome(trial, Verdict.ERROR, List.of(), List.of(), List.of(), e.getMessage());
+                return Trial.Outcome.noResult(trial, e.getMessage());
             }
         }
 
