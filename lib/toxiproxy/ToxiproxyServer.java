@@ -37,19 +37,18 @@ public record ToxiproxyServer(int port, String origin, boolean shared, Optional<
 
     /** One that answers; what the case starts ends with it. {@link SetupError} when the given file is none that can be started. */
     public static ToxiproxyServer of(Case c) {
-        ToxiproxyServer server = c.settingUp(() -> found(c));
+        ToxiproxyServer server = c.settingUp(() -> found(c, USUAL_PORT));
         c.note("toxiproxy: " + server);
         return server;
     }
 
-    private static ToxiproxyServer found(Case c) {
+    static ToxiproxyServer found(Case c, int usualPort) {
         Optional<String> given = c.options().toxiproxyBin();
         if (given.isPresent()) return given.get().equals(EMBEDDED) ? embedded(c) : started(c,
             Program.executable("--toxiproxy-bin takes a program or 'embedded';", Path.of(given.get())), "as given");
         Optional<Path> onPath = OperatingSystem.onPath("toxiproxy-server");
         if (onPath.isPresent()) return started(c, onPath.get(), "on the PATH");
-        if (answers(USUAL_PORT) && reaches(USUAL_PORT)) return running(USUAL_PORT);
-        return embedded(c);
+        return answers(usualPort) && reaches(usualPort) ? running(usualPort) : embedded(c);
     }
 
     /** Whether its proxies listen where clients of a case find them, and find servers of a case: those of one in a container are shut in with it. */

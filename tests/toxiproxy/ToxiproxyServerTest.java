@@ -10,7 +10,6 @@ import java.io.File;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -21,11 +20,9 @@ import kit.TestCase;
 import kit.Verdict;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Isolated;
 import wire.Wire;
 
 /** Which Toxiproxy a case gets, and that it says so. */
-@Isolated("it opens the port at which others look for a Toxiproxy, and use the one that they find")
 class ToxiproxyServerTest {
     @TempDir Path temp;
 
@@ -55,8 +52,8 @@ class ToxiproxyServerTest {
     }
 
     /** Answers as a Toxiproxy does; what it is asked to create is there, or shut in with it, as in a container. */
-    private static HttpServer answering(int port, boolean inReach, List<Wire> created) throws IOException {
-        var server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 0);
+    private static HttpServer answering(boolean inReach, List<Wire> created) throws IOException {
+        var server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/", exchange -> {
             byte[] asked = exchange.getRequestBody().readAllBytes();
             String path = exchange.getRequestURI().getPath();
@@ -78,7 +75,7 @@ class ToxiproxyServerTest {
     @Test void oneWhoseProxiesCannotBeReachedIsNotChosen() throws IOException {
         for (boolean inReach : new boolean[] {true, false}) {
             List<Wire> created = new ArrayList<>();
-            HttpServer server = answering(0, inReach, created);
+            HttpServer server = answering(inReach, created);
             try {
                 assertThat(ToxiproxyServer.reaches(server.getAddress().getPort()), is(inReach));
                 assertThat("it leaves nothing", created.stream().filter(Wire::listens).toList(), is(empty()));
@@ -91,23 +88,19 @@ class ToxiproxyServerTest {
     @Test void oneThatRunsIsUsedWhenNoneIsGiven() throws IOException {
         boolean onPath = Stream.of(System.getenv("PATH").split(File.pathSeparator)).anyMatch(folder -> Files.isExecutable(Path.of(folder, "toxiproxy-server")));
         assumeTrue(System.getenv("TOXIPROXY_BIN") == null && !onPath, "another one comes first");
-        assumeTrue(free(8474), "somebody has port 8474");
-        HttpServer running = answering(8474, true, new ArrayList<>());
+        HttpServer running = answering(true, new ArrayList<>());
+        int port = running.getAddress().getPort(); // not 8474, where cases beside this test would take the mock
         try {
-            assertThat(found().verdict(), is(Verdict.PASS));
-            assertThat(log(), containsString("toxiproxy: 127.0.0.1:8474 (found running)"));
+            assertThat(foundAt(port), is("127.0.0.1:" + port + " (found running)"));
         } finally {
             running.stop(0);
         }
-        assertThat(found().verdict(), is(Verdict.PASS));
-        assertThat("without any", log(), containsString("toxiproxy: embedded"));
+        assertThat("without any", foundAt(port), is("embedded"));
     }
 
-    private static boolean free(int port) {
-        try (var probe = new ServerSocket(port)) {
-            return probe.isBound();
-        } catch (IOException taken) {
-            return false;
-        }
+    private String foundAt(int usualPort) throws IOException {
+        var server = new StringBuilder();
+        TestCase.run(temp, List.of(), c -> server.append(ToxiproxyServer.found(c, usualPort)));
+        return server.toString();
     }
 }
