@@ -25,6 +25,8 @@
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import kit.SetupError;
+import kit.UsageError;
 import suite.Suite;
 
 class run_tests {
@@ -33,6 +35,15 @@ class run_tests {
     private static final int JOBS_PER_CORE = 3;
 
     static void main(String[] args) throws Exception {
+        try {
+            run(args);
+        } catch (UsageError | SetupError e) {
+            System.err.println(e.getMessage());
+            System.exit(e instanceof UsageError ? 2 : 3);
+        }
+    }
+
+    private static void run(String[] args) throws Exception {
         if (args.length > 0 && args[0].equals("--defects")) System.exit(runner.Proof.run(Arrays.copyOfRange(args, 1, args.length)));
         if (List.of(args).equals(List.of("--clauses"))) {
             docs.ClauseTables.write();
@@ -65,8 +76,9 @@ class run_tests {
             ./jbang run_tests.java --defects [CASES ...]    proves that cases can fail: as they are, with answers tampered with, under seeded defects
                 --kills-only  only which defect is noticed by whom    --jobs N  trials side by side, 2 by default    --resume  go on where the last proof was broken off
             ./jbang run_tests.java --clauses                writes the generated tables of docs/: checks by clause, options, ledgers
-            ./jbang run_tests.java --bench FILE URL [PYTHON]  times starts of case 013 on this program and Redis beside a Python script
-            Exit code: 0 good, 1 a test failed or a defect or check is left over, 2 wrong command line, 4 nothing selected. See docs/contributing.md.""");
+            ./jbang run_tests.java --bench FILE URL [PYTHON]  times cases on this program and Redis beside Python
+            Exit code: 0 good, 1 a test failed or a defect or check is left over, 2 wrong command line,
+                3 the set-up broke, 4 nothing selected. See docs/contributing.md.""");
         System.exit(help ? 0 : 2);
     }
 }

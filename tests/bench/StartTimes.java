@@ -1,105 +1,131 @@
 package bench;
 
+import cluster.Port;
+import cluster.Program;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
-import kit.Leftovers;
+import kit.ChildProcess;
+import kit.Lifeline;
+import kit.Patience;
 import kit.Repository;
-import suite.CpuTime;
 
 /**
- * (Linux: it reads /proc.) How long {@code ./jbang} takes to run case 013, as a multiple of a plain Python script with
- * the same steps. Both run in turn, so that a machine that gets slower does so for both.
+ * The time that {@code ./jbang} takes for case 013 and for cases 1 to 22, as multiples of Python scripts, and for the
+ * first command in a fresh clone. Python and the cases run in turn, so a machine that gets slower does so for both.
  */
 public final class StartTimes {
     private static final int ROUNDS = 5;
-    private static final int EDIT_SECONDS = 30;
+    private static final Duration EDIT = Duration.ofSeconds(30);
+    private static final Duration BETWEEN_COMMANDS = Duration.ofMillis(500);
+    private static final Duration REDIS_START = Duration.ofSeconds(10);
     private static final String CASE = "013_s3_gateway_basic.java";
     private static final Path ROOT = Repository.find().root();
-    private final List<String> server;
-    private final List<String> script;
-    private final Map<String, List<Time>> times = new LinkedHashMap<>();
+    private final String binary;
+    private final Program python;
+    /** Rimio's own scripts, if the binary lies in the tree in which it was built. */
+    private final Path scripts;
+    private final Map<String, List<Time>> rows = new LinkedHashMap<>();
 
-    /** @param processors for how many seconds they worked */
-    private record Time(double seconds, double processors) {
-        Time over(Time other) { return new Time(seconds / other.seconds, processors / other.processors); }
-    }
-
-    private StartTimes(String binary, String redis, List<String> python) {
-        server = List.of("--binary", binary, "--redis-url", redis);
-        script = new ArrayList<>(python);
-        script.addAll(List.of(ROOT.resolve("tests/bench/s3_gateway_basic.py").toString(), binary, redis));
+    private StartTimes(Path binary, List<String> python) {
+        this.binary = binary.toString();
+        this.python = new Program(python);
+        scripts = binary.resolveSibling("../../integration").normalize();
     }
 
     /** @param args the server's program, the URL of a Redis, and the Python that has boto3, else {@code uv run} */
     public static void run(String... args) throws IOException, InterruptedException {
         List<String> python = args.length > 2 ? List.of(args).subList(2, args.length) : List.of("uv", "run");
-        var all = new StartTimes(args[0], args[1], python);
+        var all = new StartTimes(Program.executable("--bench", Path.of(args[0])), python);
+        boolean hasSuite = Files.exists(all.scripts.resolve("run_all.py"));
+        for (int round = 1; round <= ROUNDS; round++) {
+            System.out.println("round " + round + " of " + ROUNDS);
+            all.oneCase(args[1]);
+            if (hasSuite) all.suite();
+        }
+        System.out.println("multiples of Python, medians of " + ROUNDS + ": time, and time of processors");
+        all.rows.forEach((row, times) -> print(row, Time.median(times), "x"));
+        if (!hasSuite) System.out.println("  1-22 is left out: there is no run_all.py in " + all.scripts);
+        freshClone();
+    }
+
+    private void oneCase(String redis) throws IOException, InterruptedException {
+        endWaitingJvm(jbang()); // first, as its idle work would count for Python
+        Time script = Time.of(python(ROOT.resolve("tests/bench/s3_gateway_basic.py").toString(), binary, redis), 0);
+        for (String row : List.of("013, first start", "013, second start", "013, third start"))
+            add(row, script, jbang("cases/" + CASE, "--binary", binary, "--redis-url", redis));
         Path edited = Files.createDirectories(ROOT.resolve("runs")).resolve(CASE); // finds the kit as cases/ does
-        try {
-            for (int round = 1; round <= ROUNDS; round++) all.round(edited);
-        } finally {
-            Files.deleteIfExists(edited);
-        }
-        System.out.println("case 013 beside a Python script, medians of " + ROUNDS + ": time, and time of processors");
-        all.times.forEach((row, found) -> System.out.printf("  %-22s %.1f x   %.1f x%n", row,
-            median(found.stream().mapToDouble(Time::seconds).toArray()),
-            median(found.stream().mapToDouble(Time::processors).toArray())));
-    }
-
-    private void round(Path edited) throws IOException, InterruptedException {
-        Time python = time(script);
-        timed(Map.of("CASEBOOK_WARM", "no"), List.of("./jbang", "cases/" + CASE, "--help")); // ends the JVM that waits
-        for (String row : List.of("first start", "second start", "third start")) add(row, python, "cases/" + CASE);
         Files.writeString(edited, Files.readString(ROOT.resolve("cases").resolve(CASE)) + "// " + System.nanoTime());
-        TimeUnit.SECONDS.sleep(EDIT_SECONDS);
-        add("after an edit", python, edited.toString());
-    }
-
-    private void add(String row, Time python, String file) throws IOException, InterruptedException {
-        List<String> line = new ArrayList<>(List.of("./jbang", file));
-        line.addAll(server);
-        times.computeIfAbsent(row, r -> new ArrayList<>()).add(time(line).over(python));
-    }
-
-    private static Time time(List<String> line) throws IOException, InterruptedException {
-        return timed(Map.of(), line);
-    }
-
-    private static Time timed(Map<String, String> environment, List<String> line)
-        throws IOException, InterruptedException {
-        Path before = waiting();
-        double own = CpuTime.seconds();
-        double others = CpuTime.seconds(before);
-        long from = System.nanoTime();
-        var builder = new ProcessBuilder(line).directory(ROOT.toFile()).redirectOutput(ProcessBuilder.Redirect.DISCARD);
-        builder.environment().putAll(environment);
-        int exitCode = builder.redirectError(ProcessBuilder.Redirect.INHERIT).start().waitFor();
-        double seconds = (System.nanoTime() - from) / 1e9;
-        if (exitCode != 0) throw new IllegalStateException(line + " ended with " + exitCode);
-        TimeUnit.MILLISECONDS.sleep(200); // until the JVM that stays has opened for the next command
-        Path after = waiting();
-        double processors = CpuTime.seconds() - own + CpuTime.seconds(after) - (after.equals(before) ? others : 0);
-        return new Time(seconds, processors);
-    }
-
-    /** What Linux counts for the JVM that stays for the next command; a file that is not there, if there is none. */
-    private static Path waiting() throws IOException {
-        for (Path desk : Leftovers.entries(ROOT.resolve(".cache/start"))) {
-            Path pid = desk.resolve("open/pid");
-            if (Files.exists(pid)) return Path.of("/proc", Files.readString(pid).strip(), "stat");
+        try {
+            Thread.sleep(EDIT);
+            add("013, after an edit", script, jbang("" + edited, "--binary", binary, "--redis-url", redis));
+        } finally {
+            Files.delete(edited);
         }
-        return Path.of("/proc/none");
     }
 
-    private static double median(double... values) {
-        Arrays.sort(values);
-        return values[values.length / 2];
+    private void suite() throws IOException, InterruptedException {
+        endWaitingJvm(jbang());
+        Time theirs = pythonSuite();
+        for (String row : List.of("1-22, first start", "1-22, second start"))
+            add(row, theirs, jbang("run_all.java", "1-22", "--binary", binary));
+    }
+
+    /** On a Redis of its own: the suite leaves its keys, and Rimio gets slower with each. Its case 007 fails. */
+    private Time pythonSuite() throws IOException, InterruptedException {
+        try (Port port = Port.free()) {
+            port.release();
+            Process redis = Lifeline.get().start(ChildProcess.of("redis-server", "--bind", "127.0.0.1", "--port",
+                "" + port.number(), "--save", "").redirectOutput(ProcessBuilder.Redirect.DISCARD));
+            try {
+                if (!Patience.lastWhile(up -> !up, REDIS_START, () -> Port.answers(port.address(), REDIS_START)))
+                    throw new IOException("redis-server does not listen on " + port.address());
+                return Time.of(python("" + scripts.resolve("run_all.py"), "--binary", binary, "--include-rfc0008",
+                    "--redis-url", "redis://" + port.address()), 1);
+            } finally {
+                redis.destroyForcibly().waitFor();
+            }
+        }
+    }
+
+    /** The last commit, with Maven's cache as it is and JBang's empty. */
+    private static void freshClone() throws IOException, InterruptedException {
+        endWaitingJvm(jbang());
+        Path folder = Lifeline.get().newFolder("casebook-bench-"), clone = folder.resolve("clone");
+        ChildProcess.output(List.of("git", "clone", "--quiet", "" + ROOT, "" + clone));
+        ProcessBuilder first = jbang("run_all.java", "--tags", "first").directory(clone.toFile());
+        first.environment().put("JBANG_CACHE_DIR", "" + folder.resolve("jbang"));
+        System.out.println("--tags first, one run each");
+        try {
+            for (String row : List.of("in a fresh clone", "at once again")) print(row, Time.of(first, 0), "s");
+        } finally {
+            endWaitingJvm(first);
+        }
+    }
+
+    private void add(String row, Time baseline, ProcessBuilder command) throws IOException, InterruptedException {
+        Thread.sleep(BETWEEN_COMMANDS);
+        rows.computeIfAbsent(row, _ -> new ArrayList<>()).add(Time.of(command, 0).over(baseline));
+    }
+
+    private static void print(String row, Time time, String unit) {
+        System.out.printf("  %-20s %7.2f %s %7.2f %s%n", row, time.seconds(), unit, time.processors(), unit);
+    }
+
+    /** @param place has the folder and the variables of the commands that left it */
+    private static void endWaitingJvm(ProcessBuilder place) throws IOException, InterruptedException {
+        place.environment().put("CASEBOOK_WARM", "no");
+        Time.of(place.command("./jbang", "run_all.java", "--help"), 0);
+    }
+
+    private ProcessBuilder python(String... words) { return new ProcessBuilder(python.with(List.of(words))); }
+
+    private static ProcessBuilder jbang(String... words) {
+        return new ProcessBuilder(new Program(List.of("./jbang")).with(List.of(words))).directory(ROOT.toFile());
     }
 }

@@ -13,12 +13,9 @@ public final class CpuTime {
 
     private CpuTime() {}
 
-    public static double seconds() { return seconds(COUNTS); }
-
-    /** @param counts of another process; zero when it is gone */
-    public static double seconds(Path counts) {
+    public static double seconds() {
         try {
-            String line = Files.readString(counts);
+            String line = Files.readString(COUNTS);
             String[] words = line.substring(line.lastIndexOf(')') + 2).split(" ");
             return IntStream.range(USER, USER + 4).mapToLong(i -> Long.parseLong(words[i])).sum() / PER_SECOND;
         } catch (IOException e) {
