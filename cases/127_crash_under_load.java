@@ -63,6 +63,7 @@ class CrashUnderLoad {
 
     void judge() {
         if (load.running().compareTo(AT_LEAST) < 0) cluster.observe(AT_LEAST.minus(load.running()));
+        cluster.waitForAcks(cluster.bounds().partitionLed(), load, 1); // else a pause that never ends looks short
         List<Append> sent = load.stop();
         List<String> acked = sent.stream().filter(Append::acked).map(Append::id).toList();
         List<String> read = cluster.read(topic).stream().map(Entry::id).toList();

@@ -81,6 +81,7 @@ class ReturningFollower {
     }
 
     void judge() {
+        cluster.waitForAcks(cluster.bounds().write(), load, PER_SECOND);
         List<String> acked = load.stop().stream().filter(Append::acked).map(Append::id).toList();
         cluster.waitForReplica(cluster.bounds().healInSync(), follower, topic, acked.size());
         c.check("caught-up.holds-what-was-acked", follower.replica(topic).stream().map(Entry::id).filter(acked::contains).toList(), is(acked));

@@ -60,6 +60,7 @@ class LogUpgrade {
             cluster.waitForInSync(cluster.bounds().restartInSync(), busy, cluster.ids());
             c.check(way + ".holds-what-was-written", node.replica(kept).stream().map(Entry::id).toList(), is(sent.stream().map(Append::id).toList()));
         }
+        cluster.waitForAcks(cluster.bounds().healInSync(), load, MORE);
         load.stop();
     }
 }

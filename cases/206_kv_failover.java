@@ -55,6 +55,7 @@ class KvFailover {
     }
 
     void end() {
+        cluster.waitForAcks(cluster.bounds().failover(), load, MORE); // else a pause that never ends looks short
         load.stop();
         c.check("load.longest-pause-ms", load.longestGap().toMillis(),
             lessThanOrEqualTo(stretchedAtMost(cluster.bounds().failover()).toMillis()));
