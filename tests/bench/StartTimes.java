@@ -11,9 +11,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import kit.ChildProcess;
+import kit.Leftovers;
 import kit.Lifeline;
 import kit.Patience;
 import kit.Repository;
+import kit.SetupError;
 
 /**
  * The time that {@code ./jbang} takes for case 013 and for cases 1 to 22, as multiples of Python scripts, and for the
@@ -56,7 +58,7 @@ public final class StartTimes {
 
     private void oneCase(String redis) throws IOException, InterruptedException {
         endWaitingJvm(jbang()); // first, as its idle work would count for Python
-        Time script = Time.of(python(ROOT.resolve("tests/bench/s3_gateway_basic.py").toString(), binary, redis), 0);
+        Time script = Time.of(python(ROOT.resolve("tests/bench/s3_gateway_basic.py").toString(), binary, redis));
         for (String row : List.of("013, first start", "013, second start", "013, third start"))
             add(row, script, jbang("cases/" + CASE, "--binary", binary, "--redis-url", redis));
         Path edited = Files.createDirectories(ROOT.resolve("runs")).resolve(CASE); // finds the kit as cases/ does
@@ -76,7 +78,7 @@ public final class StartTimes {
             add(row, theirs, jbang("run_all.java", "1-22", "--binary", binary));
     }
 
-    /** On a Redis of its own: the suite leaves its keys, and Rimio gets slower with each. Its case 007 fails. */
+    /** On a Redis of its own: the suite leaves its keys, and Rimio gets slower with each. */
     private Time pythonSuite() throws IOException, InterruptedException {
         try (Port port = Port.free()) {
             port.release();
@@ -84,13 +86,25 @@ public final class StartTimes {
                 "" + port.number(), "--save", "").redirectOutput(ProcessBuilder.Redirect.DISCARD));
             try {
                 if (!Patience.lastWhile(up -> !up, REDIS_START, () -> Port.answers(port.address(), REDIS_START)))
-                    throw new IOException("redis-server does not listen on " + port.address());
-                return Time.of(python("" + scripts.resolve("run_all.py"), "--binary", binary, "--include-rfc0008",
-                    "--redis-url", "redis://" + port.address()), 1);
+                    throw new SetupError("redis-server does not listen on " + port.address());
+                return pythonScripts("redis://" + port.address());
             } finally {
                 redis.destroyForcibly().waitFor();
             }
         }
+    }
+
+    /** One by one, as its run_all.py would have 007 write to the Redis on port 6379. 012 needs a MinIO. */
+    private Time pythonScripts(String redis) throws IOException, InterruptedException {
+        Time sum = new Time(0, 0);
+        for (Path script : Leftovers.entries(scripts).stream().sorted().toList()) {
+            String name = script.getFileName().toString();
+            if (!name.matches("(?!012)0([01]\\d|2[012])_.*\\.py")) continue;
+            ProcessBuilder command = python("" + script, "--binary", binary, "--redis-url", redis);
+            if (name.startsWith("007")) command.command().addAll(List.of("--archive-redis-url", redis));
+            sum = sum.plus(Time.of(command));
+        }
+        return sum;
     }
 
     /** The last commit, with Maven's cache as it is and JBang's empty. */
@@ -102,7 +116,7 @@ public final class StartTimes {
         first.environment().put("JBANG_CACHE_DIR", "" + folder.resolve("jbang"));
         System.out.println("--tags first, one run each");
         try {
-            for (String row : List.of("in a fresh clone", "at once again")) print(row, Time.of(first, 0), "s");
+            for (String row : List.of("in a fresh clone", "at once again")) print(row, Time.of(first), "s");
         } finally {
             endWaitingJvm(first);
         }
@@ -110,7 +124,7 @@ public final class StartTimes {
 
     private void add(String row, Time baseline, ProcessBuilder command) throws IOException, InterruptedException {
         Thread.sleep(BETWEEN_COMMANDS);
-        rows.computeIfAbsent(row, _ -> new ArrayList<>()).add(Time.of(command, 0).over(baseline));
+        rows.computeIfAbsent(row, _ -> new ArrayList<>()).add(Time.of(command).over(baseline));
     }
 
     private static void print(String row, Time time, String unit) {
@@ -120,7 +134,7 @@ public final class StartTimes {
     /** @param place has the folder and the variables of the commands that left it */
     private static void endWaitingJvm(ProcessBuilder place) throws IOException, InterruptedException {
         place.environment().put("CASEBOOK_WARM", "no");
-        Time.of(place.command("./jbang", "run_all.java", "--help"), 0);
+        Time.of(place.command("./jbang", "run_all.java", "--help"));
     }
 
     private ProcessBuilder python(String... words) { return new ProcessBuilder(python.with(List.of(words))); }

@@ -17,13 +17,13 @@ import kit.Unchecked;
 record Time(double seconds, double processors) {
     private static final double TICKS_PER_SECOND = 100;
 
-    /** @param worstExitCode a higher one ends the benchmark, as a command that breaks off looks quick */
-    static Time of(ProcessBuilder command, int worstExitCode) throws IOException, InterruptedException {
+    /** A command that fails ends the benchmark, as it may look quick. */
+    static Time of(ProcessBuilder command) throws IOException, InterruptedException {
         double busy = busySeconds();
         long from = System.nanoTime();
         command.redirectOutput(Redirect.DISCARD).redirectError(Redirect.INHERIT);
         int exitCode = Unchecked.get("--bench", command::start).waitFor();
-        if (exitCode > worstExitCode)
+        if (exitCode != 0)
             throw new SetupError("--bench: " + String.join(" ", command.command()) + " ended with " + exitCode);
         return new Time((System.nanoTime() - from) / 1e9, busySeconds() - busy);
     }
@@ -33,6 +33,8 @@ record Time(double seconds, double processors) {
         String[] ticks = TextFile.of(Path.of("/proc/stat")).split("\\s+", 9);
         return IntStream.of(1, 2, 3, 6, 7).mapToLong(i -> Long.parseLong(ticks[i])).sum() / TICKS_PER_SECOND;
     }
+
+    Time plus(Time other) { return new Time(seconds + other.seconds, processors + other.processors); }
 
     Time over(Time other) { return new Time(seconds / other.seconds, processors / other.processors); }
 
