@@ -89,6 +89,14 @@ class KillTableTest {
         assertThat(new Trial.Outcome(Trial.defect(CASE, SURVIVOR), Verdict.ERROR, List.of(), List.of(), List.of(), "n1 exited with code 7").noticed(), is(true));
     }
 
+    @Test void anUndecidedCaseNoticesOnlyTheDefectOfItsWitness() {
+        Trial swapped = Trial.defect(CASE, new SeededDefect("kafka", "timeouts-swapped", "106", ""));
+        String witness = "time-out of node 1, quick: expected is <500>, got 3000";
+        assertThat(Trial.Outcome.noResult(swapped, witness).noticed(), is(true));
+        assertThat(Trial.Outcome.noResult(swapped, "the links are not as asked").noticed(), is(false));
+        assertThat(Trial.Outcome.noResult(Trial.defect(CASE, SURVIVOR), witness).noticed(), is(false));
+    }
+
     @Test void itGoesOnWhereItWasBrokenOff() {
         begun().tampered(CASE);
         KillTable resumed = KillTable.resumed(temp.resolve("proof.json"));

@@ -116,7 +116,8 @@ public final class Proof {
 
     private void plain(Trial.Outcome outcome) {
         table.evaluated(outcome);
-        if (outcome.noticed()) out.println("  " + outcome.trial().file().name() + (outcome.verdict().good() ? " warns" : " does not pass") + " as it is: " + outcome.killer());
+        if (outcome.noticed() || !outcome.verdict().good()) out.println("  " + outcome.trial().file().name()
+            + (outcome.verdict().good() ? " warns" : " does not pass") + " as it is: " + outcome.killer());
     }
 
     /** One way after the other, until each check of the case was red, or several ways in a row showed nothing new. */

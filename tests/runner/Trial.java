@@ -1,14 +1,25 @@
 package runner;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import kit.Gate;
+import kit.Options;
 import kit.Result;
 import kit.SeededDefect;
 import kit.Verdict;
+import picocli.CommandLine;
 
 /** A case run once under a handicap, a seeded defect or a way of tampering, to see its checks fail. */
 record Trial(CaseFile file, List<String> flags) {
+    /** Defects that break no promise but a witness, with its first words: the right verdict is INCONCLUSIVE. */
+    private static final Map<String, String> WITNESSES = Map.of(
+        "timeouts-swapped", "time-out of node",
+        "no-size-limit", "before, 2 MiB by the usual limit",
+        "silent-in-need", "nodes that answered",
+        "silent-without-leader", "nodes that answered");
+
     static Trial plain(CaseFile file) { return new Trial(file, List.of()); }
 
     static Trial defect(CaseFile file, SeededDefect defect) { return new Trial(file, List.of("--defect", defect.name())); }
@@ -24,6 +35,9 @@ record Trial(CaseFile file, List<String> flags) {
         words.addAll(flags);
         return words;
     }
+
+    /** The deadline that the case has by default. */
+    Duration limit() { return CommandLine.populateCommand(new Options()).limit(file.header().orElseThrow()); }
 
     /** A name for its folder. */
     String name() { return file.id() + String.join("", flags).replace("--", "-"); }
@@ -43,7 +57,11 @@ record Trial(CaseFile file, List<String> flags) {
         }
 
         /** A busy machine leaves a case undecided without any defect. */
-        boolean noticed() { return !red.isEmpty() || !verdict.good() && verdict != Verdict.INCONCLUSIVE && !refused(); }
+        boolean noticed() {
+            if (!red.isEmpty()) return true;
+            if (verdict != Verdict.INCONCLUSIVE) return !verdict.good() && !refused();
+            return trial.flags.stream().map(WITNESSES::get).anyMatch(its -> its != null && reason.startsWith(its));
+        }
 
         /** A defect that its target does not know was not planted. */
         private boolean refused() { return reason != null && reason.startsWith("--defect "); }

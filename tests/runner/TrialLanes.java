@@ -12,7 +12,6 @@ import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import kit.Leftovers;
-import kit.Options;
 import kit.Patience;
 import kit.Repository;
 import kit.Result;
@@ -125,7 +124,7 @@ final class TrialLanes {
 
         private Trial.Outcome run(Trial trial, Wire.Order order, Path caseFolder) {
             try {
-                Duration limit = Patience.longest(new Options().limit(trial.file().header().orElseThrow()));
+                Duration limit = Patience.longest(trial.limit()); // the case heeds its own
                 Wire.Report report = worker.run(order, limit.plusSeconds(GRACE_SECONDS).toMillis(), step -> {});
                 if (report.spent()) close();
                 if (report.kind() != Wire.Report.Kind.ENDED) return Trial.Outcome.noResult(trial, report.text());

@@ -28,6 +28,13 @@ class TrialLanesTest {
         assertThat(lost.noticed(), is(false));
     }
 
+    @Test void aWorkerIsGivenTheTimeThatItsCaseAsksFor() throws Exception {
+        try (var checkout = new SyntheticRepository().with("001_long", "//TIMEOUT 420", "")) {
+            CaseFile file = CaseFile.all(new Repository(checkout.root)).getFirst();
+            assertThat(Trial.plain(file).limit().toSeconds(), is(420L));
+        }
+    }
+
     @Test void aCaseHasItsUsualDeadline() throws Exception {
         String body = "c.check(\"deadline.usual\", c.options().limit(c.header()).toSeconds(), is(120L));";
         assertThat(trialOf(body).verdict(), is(Verdict.PASS));
