@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import kit.Leftovers;
 import kit.Repository;
 import org.junit.jupiter.api.AfterEach;
@@ -21,6 +22,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** (Linux: it reads /proc.) ./jbang leaves the JVM of a case to the next command; the kit is that of the tests. */
 @Tag("long")
@@ -351,5 +354,25 @@ class WarmJvmTest {
 
     @Test void theFirstCommandOfAJvmHasItsStandardError() throws Exception {
         assertThat(run(Map.of(), "./jbang", "cases/001_a.java", "--sede").text(), containsString("Unknown option"));
+    }
+
+    @ParameterizedTest @ValueSource(strings = {"yes", "no"})
+    void aProcessThatGotThePidOfADeadDaemonIsLeftAlone(String warm) throws Exception {
+        Process unrelated = new ProcessBuilder("sleep", "300").start();
+        try {
+            run(Map.of(), "bash", "-c", "d=.cache/start/warm-$UID/open; mkdir -p $d; mkfifo $d/in $d/out $d/err;"
+                + " echo " + unrelated.pid() + " >$d/pid");
+            Said said = run(Map.of("CASEBOOK_WARM", warm), "./jbang", "cases/001_a.java");
+            assertThat(said.text(), said.exitCode(), is(0));
+            assertThat("the unrelated process runs", unrelated.isAlive(), is(true));
+        } finally {
+            unrelated.destroyForcibly();
+        }
+    }
+
+    /** The bash 3.2 of macOS ends a command substitution at the bracket of a pattern that has no opening one. */
+    @Test void noCasePatternEndsACommandSubstitution() throws IOException {
+        var unbalanced = Pattern.compile("\\$\\([^)]*\\bcase \\S+ in [^(]").asPredicate();
+        assertThat(Files.readAllLines(root.resolve("jbang")).stream().filter(unbalanced).toList(), is(List.of()));
     }
 }
