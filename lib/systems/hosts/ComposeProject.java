@@ -5,6 +5,7 @@ import static kit.Typed.quoted;
 import cluster.LossyDisks;
 import com.fasterxml.jackson.databind.JsonNode;
 import driver.Order;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -21,6 +22,7 @@ import kit.OperatingSystem;
 import kit.ProcessTable;
 import kit.Skipped;
 import kit.Together;
+import kit.Unchecked;
 import kit.UsageError;
 
 /**
@@ -50,8 +52,24 @@ final class ComposeProject extends Site {
         if (services.isEmpty()) config.path("services").fieldNames().forEachRemaining(services::add);
         for (String name : services)
             if (!config.path("services").has(name)) throw new UsageError(on + ": the file has no service " + name);
-        joined = !containers(compose, "").isEmpty();
-        if (!joined) requireOwnData();
+        List<String> running = containers(compose, "");
+        joined = running.stream().anyMatch(this::wasStartedFromFile);
+        if (joined) requireConsent();
+        else requireOwnData();
+    }
+
+    /** Compose selects containers by project name, which all files in folders of the same name share. */
+    private boolean wasStartedFromFile(String container) {
+        String files = local.json(engine + " inspect " + container).path(0).path("Config").path("Labels")
+            .path("com.docker.compose.project.config_files").asText();
+        Path named = Path.of(on.where().getFirst());
+        return Stream.of(files.split(","))
+            .anyMatch(file -> Unchecked.orElse(false, () -> Files.isSameFile(Path.of(file), named)));
+    }
+
+    private void requireConsent() {
+        if (!on.yes()) throw new UsageError(on + ": this project is running, and cases would write to it, kill its"
+            + " containers and cut their network: add --yes if they may");
     }
 
     private List<String> containers(String project, String which) {
@@ -71,7 +89,7 @@ final class ComposeProject extends Site {
                 shared.add(volume.path("name").asText());
         if (!shared.isEmpty())
             throw new UsageError(on + ": a new project would write to " + shared + ". Use plain volumes and read-only"
-                + " folders, or bring the project up yourself: cases then join it, and keep its data");
+                + " folders, or bring the project up and add --yes: cases then join it, and keep its data");
     }
 
     @Override int size() { return services.size(); }
@@ -95,6 +113,8 @@ final class ComposeProject extends Site {
             List<String> found = containers(project, (joined ? "" : "-a ") + services.get(i));
             if (found.size() != 1) throw new UsageError(on + ": " + services.get(i) + " has " + found.size()
                 + " containers that run: bring up one, or name the nodes, as in compose:FILE,n1,n2,n3");
+            if (joined && !wasStartedFromFile(found.getFirst()))
+                throw new UsageError(on + ": the running " + services.get(i) + " was started from another file");
             var node = new Container(plan, i + 1, hosts.get(i), found.getFirst());
             if (!disks.isEmpty()) node.requireOn(disks.get(services.get(i)));
             return node;

@@ -23,7 +23,7 @@ class ComposeFilesTest {
         try (var lab = new Lab(folder, "podman", "runc", "busybox", "docker-compose", "/usr/lib/podman/netavark")) {
             assertThat(lab.sh("sh \"$FILES/engines.sh\" compose"), endsWith("ready"));
             lab.sh("docker-compose up -d; docker-compose stop -t 0 n2");
-            String stopped = lab.run(ON);
+            String stopped = lab.run(ON + " --yes");
             lab.sh("docker-compose down -v -t 0; " + CHANGE);
             String cut = lab.run(ON);
             assertAll(() -> assertThat(stopped, containsString("n2 has 0 containers that run")),

@@ -30,7 +30,10 @@ class ContainersTest {
             assertThat(lab.run("--on compose:shared.yaml"), containsString("a new project would write to"));
 
             lab.sh("docker-compose up -d");
-            lab.hold(on);
+            assertThat(lab.run(on), containsString("this project is running, and cases would write to it"));
+            assertThat("another file of the folder is not joined", lab.run("--on compose:shared.yaml --yes"),
+                containsString("a new project would write to"));
+            lab.hold(on + " --yes");
             String states = BROKEN + "; podman ps -aq | xargs podman inspect -f '{{.State.Status}}' | xargs";
             assertThat(lab.sh(states), allOf(containsString("table inet casebook-"), containsString("paused")));
             lab.killRun();
