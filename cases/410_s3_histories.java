@@ -9,6 +9,7 @@
 //CLAUSES 41 reads-and-writes.* 42 conditions.*
 
 import static history.linear.Linearizable.linearizable;
+import static kit.FailureKind.liveness;
 import static org.hamcrest.Matchers.*;
 
 import java.time.Duration;
@@ -39,7 +40,7 @@ class S3Histories {
     private void judged(String kind, boolean conditions) {
         try (var clients = ObjectClients.on(c, s3, kind, conditions)) {
             LockSupport.parkNanos(TIME.toNanos());
-            c.check(kind + ".are-answered", clients.answered(), greaterThan(20));
+            c.check(kind + ".are-answered", clients.answered(), liveness(greaterThan(20)));
             c.check(kind + ".are-linearizable", clients.judge(), linearizable());
         }
     }

@@ -66,6 +66,6 @@ public final class Wait {
             patience.pause(period);
         }
         server.requireAlive();
-        throw server.late("waited " + limit.toSeconds() + " s until " + what + "; last seen: " + last);
+        throw server.late("waited " + limit.toSeconds() + " s until " + what + "; last seen: " + last).asTimeout();
     }
 }

@@ -37,8 +37,8 @@ public final class BadMoments {
     public BadMoments(Case c) { this.c = c; }
 
     /**
-     * Returns the first moment at which checks fail twice, with these; nothing where none is found in {@code
-     * --minutes}.
+     * Returns the first moment at which a safety check fails, or another check twice, with these checks; nothing where
+     * none is found in {@code --minutes}.
      */
     public Optional<String> search(Steps steps) {
         if (c.options().log().moment().isPresent()) {
@@ -47,6 +47,7 @@ public final class BadMoments {
             return c.unexpected().isEmpty() ? Optional.empty() : Optional.of(String.join(", ", c.unexpected()));
         }
         Optional<String> found = hurts(new PowerCut(1, false, PowerCut.END), steps);
+        c.lastRehearsal().untested().forEach(c::untested); // a later trial may lose power before its first write
         if (learned.isEmpty())
             throw new SetupError("no moment was learned: " + found.orElse("the steps have no during()"));
         learned.sort(Comparator.comparingInt(Moment::round).thenComparingLong(Moment::count));
@@ -71,7 +72,7 @@ public final class BadMoments {
         Optional<String> failed = once(cut, steps);
         if (failed.isEmpty()) return failed;
         String told = cut + " fails " + failed.get();
-        if (once(cut, steps).isEmpty()) {
+        if (!c.lastRehearsal().violatedSafety() && once(cut, steps).isEmpty()) {
             c.note(told + ", and not a second time");
             return Optional.empty();
         }

@@ -1,5 +1,7 @@
 package history;
 
+import kit.RequestOutcome;
+
 /**
  * A record that a client sent to a log, and what came of it.
  *
@@ -7,15 +9,22 @@ package history;
  * @param digest of its key, value and headers
  * @param offset where it was acknowledged; -1 unless {@link Outcome#ACKED}, and for one that a server acknowledged without telling where
  */
-public record Append(String producer, long number, String partition, String digest, Outcome outcome, long offset) {
-    public enum Outcome {
+public record Append(String producer, long number, String partition, String digest, Outcome outcome, long offset)
+    implements RequestOutcome.Source {
+    public enum Outcome implements RequestOutcome.Source {
         /** Acknowledged by acks=all: it must be there, at its offset if that was told. */
         ACKED,
         /** The client or the server refused it for what it is: it must not be there. */
         REJECTED,
         /** Nobody knows: it may be there once. */
-        UNKNOWN
+        UNKNOWN;
+
+        @Override public RequestOutcome requestOutcome() {
+            return this == UNKNOWN ? RequestOutcome.UNKNOWN : RequestOutcome.ANSWERED;
+        }
     }
+
+    @Override public RequestOutcome requestOutcome() { return outcome.requestOutcome(); }
 
     /** Stands in a header of the record, and so tells it from others with the same bytes. */
     public String id() { return producer + "/" + number; }

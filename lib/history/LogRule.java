@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
+import kit.FailureKind;
 
 /**
  * What any replicated log owes its users, judged over the history of a whole case (docs/contracts/log.md#clauses).
@@ -44,6 +45,16 @@ public enum LogRule {
         List<String> found = new ArrayList<>();
         judge.accept(history, found);
         return found.stream().limit(SHOWN).toList();
+    }
+
+    /** Whether violations prove wrong data, or a reader or replica that lags would explain them. */
+    public FailureKind kind(LogHistory h) {
+        boolean proven = switch (this) {
+            case R1, R2, R10, R11 -> true;
+            case R9, R12, R13 -> !violations(ReadHorizon.trim(h)).isEmpty();
+            case R24, R26 -> false;
+        };
+        return proven ? FailureKind.SAFETY : FailureKind.LIVENESS;
     }
 
     private static void leadersOfOneTerm(LogHistory h, List<String> found) {

@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import kit.Patience;
+import kit.RequestOutcome;
 import kit.Unchecked;
 import kit.UsageError;
 import tls.ClientTls;
@@ -177,7 +178,7 @@ public final class Http implements AutoCloseable {
         }
 
         private NoAnswer noAnswer(String asked, String why, IOException cause) {
-            listener.failed(asked + " -> no answer: " + why);
+            listener.failed(RequestOutcome.of(cause), asked + " -> no answer: " + why);
             return new NoAnswer(asked + ": " + why, cause);
         }
 

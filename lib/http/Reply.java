@@ -8,10 +8,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.StringJoiner;
 import kit.Json;
+import kit.RequestOutcome;
 import kit.Unchecked;
 
 /** One HTTP answer, read whole. */
-public record Reply(String asked, int status, HttpHeaders headers, byte[] body, long tookMs) {
+public record Reply(String asked, int status, HttpHeaders headers, byte[] body, long tookMs)
+    implements RequestOutcome.Source {
     private static final int SHOWN_CHARS = 300;
 
     /** The same exchange with another answer. */
@@ -30,6 +32,8 @@ public record Reply(String asked, int status, HttpHeaders headers, byte[] body, 
         if (status != yes && status != no) throw new IllegalStateException(this + ": neither " + yes + " nor " + no);
         return status == yes;
     }
+
+    @Override public RequestOutcome requestOutcome() { return RequestOutcome.ofStatus(status); }
 
     /** First value of a header, or empty; names are case-insensitive. */
     public String header(String name) { return headers.firstValue(name).orElse(""); }

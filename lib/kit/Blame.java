@@ -7,6 +7,7 @@ import java.util.Optional;
 
 /** The promise of a server under test that was broken when a case could not go on. Nobody is blamed for what the machine or the user did. */
 record Blame(String check, String expected, String got) {
+    private static final String CRASHED = "cluster.no-node-ends-by-itself";
     private static final String ANSWERED = "request.gets-an-answer";
     private static final String USABLE = "case.can-go-on";
     private static final String ENDED = "case.ends-in-time";
@@ -28,7 +29,14 @@ record Blame(String check, String expected, String got) {
     /** A deadline that passed while a server had the case wait. */
     static Blame late(Duration limit, String where) { return new Blame(ENDED, "the end of the case within " + limit.toSeconds() + " s", where); }
 
-    private static boolean isVerdict(Throwable e) { return e instanceof CheckFailed || e instanceof Skipped || e instanceof Inconclusive; }
+    /** The type of the failure, given the exception that it was made from. */
+    Diagnosis diagnosis(Throwable e, FailedRequests requests, boolean afterUnfinished) {
+        if (check.equals(CRASHED)) return Diagnosis.WRONG;
+        boolean late = TimingAdapter.isTimingId(check) || RequestOutcome.of(e) == RequestOutcome.TIMED_OUT;
+        return late ? Diagnosis.UNFINISHED : Diagnosis.undeclared(requests, afterUnfinished);
+    }
+
+    static boolean isVerdict(Throwable e) { return e instanceof CheckFailed || e instanceof Skipped || e instanceof Inconclusive; }
 
     private static boolean isOfMachineOrUser(Throwable e) {
         String message = String.valueOf(e.getMessage());

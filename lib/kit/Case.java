@@ -3,6 +3,7 @@ package kit;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.SplittableRandom;
 import java.util.concurrent.Executors;
 import java.util.function.Supplier;
@@ -41,6 +42,9 @@ public final class Case {
         /** A check was evaluated; the failure is there when it did not hold. */
         default void checked(String id, Optional<Failure> failure) {}
 
+        /** A safety check failed, so the case will be a FAIL. Called at once, for the first such check. */
+        default void violated(String summary) {}
+
         default void noted(String text) {}
 
         default void prepares(String what) { noted(what); }
@@ -52,7 +56,7 @@ public final class Case {
     private static final int AWKWARD_FROM = 30;
 
     private static volatile Host host;
-    private final CaseRun run;
+    final CaseRun run;
 
     Case(CaseRun run) { this.run = run; }
 
@@ -91,12 +95,32 @@ public final class Case {
     public <T> boolean check(String id, T actual, Matcher<? super T> expected) { return judge(id, actual, expected, Claim.MUST); }
 
     private <T> boolean judge(String id, T actual, Matcher<? super T> expected, Claim claim) {
-        if (expected.matches(actual)) return run.passed(id, claim);
+        if (expected.matches(actual)) {
+            Evidence.of(actual, expected).ifPresent(evidence -> requireEvidence(id, evidence));
+            return run.passed(id, claim);
+        }
         var mismatch = new StringDescription();
         expected.describeMismatch(actual, mismatch);
         String picture = actual instanceof Pictured seen ? seen.picture() : "";
-        return run.failed(id, StringDescription.toString(expected), mismatch.toString(), picture, claim);
+        Diagnosis diagnosis = claim == Claim.IN_TIME ? Diagnosis.UNFINISHED
+            : Diagnosis.of(id, actual, expected, trail().failedRequests(), run.recorder.unfinished);
+        return run.failed(id, StringDescription.toString(expected), mismatch.toString(), picture, claim, diagnosis);
     }
+
+    /** The case cannot pass unless this workload had acknowledged writes, and an observation after the last fault. */
+    public void requireEvidence(String workload, Evidence evidence) {
+        evidence.gap(lastFaultNanos()).ifPresent(gap ->
+            untested(workload + " tested nothing: " + gap + trail().failedRequests().mostFrequentError()));
+    }
+
+    /** Turns a PASS into INCONCLUSIVE. The case goes on, as a later check may still fail. */
+    public void untested(String reason) {
+        trail().note("UNTESTED " + reason);
+        run.recorder.addGap(Secrets.mask(reason));
+    }
+
+    /** The {@link System#nanoTime} at which a fault was last injected or healed. */
+    public OptionalLong lastFaultNanos() { return run.recorder.lastFaultNanos(); }
 
     /** As {@link #check}, for what the contract only recommends (a clause that is a should): a failure is a warning. */
     public <T> boolean recommend(String id, T actual, Matcher<? super T> expected) { return judge(id, actual, expected, Claim.SHOULD); }
@@ -111,7 +135,10 @@ public final class Case {
      * was judged, and the case is INCONCLUSIVE.
      */
     public <T> void witness(String what, T actual, Matcher<? super T> expected) {
-        if (!expected.matches(actual)) throw new NoWitness(what + ": expected " + StringDescription.toString(expected) + ", got " + actual);
+        if (expected.matches(actual)) return;
+        String reason = what + ": expected " + StringDescription.toString(expected) + ", got " + actual;
+        if (!run.isCaseThread()) untested(reason); // an executor may swallow the exception
+        throw new NoWitness(reason);
     }
 
     /** A check on something that may take up to {@code limit}: asks again until it holds or the time is over, which comes sooner where the target is known to fail it at times. */
@@ -136,6 +163,11 @@ public final class Case {
 
     /** Work whose checks do not count, such as a try whether a smaller schedule fails, too; what it opens is closed at its end. Returns the ids of those that failed. */
     public List<String> rehearse(Work work) { return run.rehearse(work); }
+
+    /** The findings of a rehearsal beside its failed checks: a safety failure, and the reasons of {@link #untested}. */
+    public record Rehearsal(boolean violatedSafety, List<String> untested) {}
+
+    public Rehearsal lastRehearsal() { return run.lastRehearsal; }
 
     /** The command that runs this case again, with these words in place of its seed. */
     public String again(String... words) { return FailureText.again(Typed.aCase(header().file(), header().isOwn()), 0, Stream.concat(options().flagsGiven().stream(), Stream.of(words)).toList()); }

@@ -32,6 +32,10 @@ final class CaseConsole {
         if (!hosted) System.out.println("  " + ink.dim("· " + text));
     }
 
+    void violated(String summary) {
+        if (!hosted) System.out.println("  " + ink.red("violation") + " " + summary);
+    }
+
     void stepDone(StepResult step, int evaluations) {
         if (hosted) return;
         String mark = step.verdict() == Verdict.PASS ? ink.green("✓") : ink.red("✗");
@@ -55,6 +59,7 @@ final class CaseConsole {
         }
         String again = FailureText.again(Typed.aCase(header.file(), header.isOwn()), result.seed(), options.flagsGiven());
         FailureText.of(result, again, ink).forEach(System.out::println);
+        options.unusedFlagsWarning(result.conditions().usedOptions()).ifPresent(System.out::println);
         String why = result.reason() == null || result.verdict() == Verdict.PASS ? "" : " " + result.reason();
         System.out.printf("[%s] %s%s  %s  %s%n", header.id(), ink.verdict(result.verdict()), why, result.effort(),
             Typed.path(workspace.caseFolder()));

@@ -5,12 +5,16 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.DoubleSupplier;
 import java.util.function.Supplier;
 import kit.Result.Failure;
 import kit.Result.StepResult;
+import org.apache.commons.lang3.exception.ExceptionUtils;
 
 /** One execution of a case: its state, its deadline, and how it ends. */
 final class CaseRun {
@@ -40,6 +44,10 @@ final class CaseRun {
     private volatile boolean abandoned;
     private volatile boolean closing;
     private volatile Hold hold;
+    private volatile Thread caseThread;
+    private volatile boolean rehearsing;
+    private final Set<String> rehearsedFaults = ConcurrentHashMap.newKeySet();
+    volatile Case.Rehearsal lastRehearsal = new Case.Rehearsal(false, List.of());
     private long setUpMs;
     private long heldAtMs;
 
@@ -94,6 +102,10 @@ final class CaseRun {
     }
 
     private void execute(Case.Body body) {
+        caseThread = Thread.currentThread();
+        ClientThreads.ownedBy(this::clientFailed);
+        options.trackUsage();
+        if (header.timeoutSeconds().isPresent()) options.markUsed("--time-scale"); // it scales the deadline
         try {
             Gate gate = header.gate().map(g -> Gate.named(g).orElseThrow(() -> new UsageError("unknown //GATE " + g))).orElse(null);
             if (gate != null) gate.shutReason(options).ifPresent(r -> { throw new Skipped(r); });
@@ -122,20 +134,40 @@ final class CaseRun {
         trail.note(where);
         boolean theirs = served && options.timeoutSeconds().isEmpty();
         ending = new Ending(theirs ? Verdict.FAIL : Verdict.ERROR, where.substring(0, Math.min(where.length(), 600)));
-        if (theirs) blame(Blame.late(limit, ending.reason()));
+        if (theirs) blame(Blame.late(limit, ending.reason()), Diagnosis.UNFINISHED);
     }
 
     private synchronized void end(Throwable e) {
         if (ending != null && !(e instanceof HostLost)) return; // the deadline came first
         trail.note("ended by " + e);
         Optional<Blame> blame = abandoned ? Optional.empty() : Blame.of(e, served);
-        blame.ifPresent(this::blame);
+        blame.ifPresent(b -> blame(b, e));
         ending = blame.map(b -> new Ending(Verdict.FAIL, "stopped: " + b.got()))
-            .orElseGet(() -> Ending.by(e, header.id()).on(slowdown.getAsDouble()));
+            .orElseGet(() -> Ending.by(e, header.id()).on(slowdown.getAsDouble(), e));
     }
 
-    private void blame(Blame b) {
-        failed(b.check(), b.expected(), b.got(), "", Claim.MUST, resources.lastWords(true));
+    /** The case goes on, but cannot pass any more. A programming error is not held against the server. */
+    private void clientFailed(Throwable e) {
+        if (finished || abandoned) return;
+        String client = "client thread " + Thread.currentThread().getName();
+        trail.note(client + " failed: " + ExceptionUtils.getStackTrace(e));
+        if (e instanceof AssertionError) {
+            blame(new Blame("client.assertions-hold", "no failed assertion in " + client, e + Ending.at(e)), e);
+            return;
+        }
+        Blame.of(e, served).filter(_ -> !ClientThreads.isBug(e)).ifPresentOrElse(b -> blame(b, e), () -> {
+            Ending by = Ending.by(e, header.id());
+            var named = new Ending(by.verdict(), by.reason() + " (in " + client + ")", by.cause());
+            recorder.clientError.compareAndSet(null, named);
+        });
+    }
+
+    boolean isCaseThread() { return Thread.currentThread().equals(caseThread); }
+
+    private void blame(Blame b, Throwable e) { blame(b, b.diagnosis(e, trail.failedRequests(), recorder.unfinished)); }
+
+    private void blame(Blame b, Diagnosis diagnosis) {
+        failed(b.check(), b.expected(), b.got(), "", Claim.MUST, diagnosis, resources.lastWords(true));
     }
 
     /** Tells the verdict while the servers are up; how they end is judged after that. */
@@ -151,8 +183,13 @@ final class CaseRun {
     }
 
     private Result judged() {
+        Set<String> applied = new TreeSet<>(rehearsedFaults);
+        applied.addAll(recorder.appliedFaults());
+        if (trail.tampered) options.markUsed("--tamper");
+        Ending clientError = recorder.clientError.get();
+        boolean clientFirst = clientError != null && (ending == null || ending.verdict() == Verdict.INCONCLUSIVE);
         return new Conclusion(header, ledger, recorder).of(options, seed, startedAt, heldAtMs > 0 ? heldAtMs : elapsedMs(), setUpMs, steps, trail.nodes(), notes,
-            ending == null ? null : ending.verdict(), ending == null ? null : ending.reason());
+            clientFirst ? clientError : ending, applied);
     }
 
     private Result conclude() {
@@ -160,7 +197,7 @@ final class CaseRun {
         String starved = Starved.told(slowdown.getAsDouble());
         if (!starved.isEmpty()) note(starved);
         if (!abandoned) leftovers.find(workspace.dataFolder()).forEach((kind, left) -> failed("leftover.no-" + kind,
-            "no " + kind + " of the case after its end", "still there: " + left, "", Claim.MUST));
+            "no " + kind + " of the case after its end", "still there: " + left, "", Claim.MUST, Diagnosis.WRONG));
         Result result = judged();
         Optional<String> damage = result.verdict().good() ? Optional.empty() : workspace.damage();
         if (damage.isPresent())
@@ -182,6 +219,8 @@ final class CaseRun {
     List<String> rehearse(Case.Work work) {
         Recorder judged = recorder;
         Resources kept = resources;
+        boolean nested = rehearsing;
+        rehearsing = true;
         recorder = new Recorder(header.id());
         resources = new Resources();
         try {
@@ -194,9 +233,19 @@ final class CaseRun {
             if (Thread.interrupted()) throw new SetupError("interrupted");
             return recorder.unexpected(ledger);
         } finally {
+            rehearsedFaults.addAll(recorder.appliedFaults());
+            lastRehearsal = new Case.Rehearsal(recorder.violated.get(), recorder.gaps());
+            judged.clientError.compareAndSet(null, bugOf(recorder));
+            rehearsing = nested;
             recorder = judged;
             resources = kept;
         }
+    }
+
+    /** The checks of a rehearsal do not count, but a programming error in its clients does. */
+    private static Ending bugOf(Recorder rehearsal) {
+        Ending error = rehearsal.clientError.get();
+        return error != null && error.verdict() == Verdict.ERROR ? error : null;
     }
 
     /** The JVM ends in mid-case (Ctrl-C, SIGTERM): servers go, and the part of the result that is there is kept. */
@@ -222,7 +271,7 @@ final class CaseRun {
         host.ifPresent(h -> h.stepBegins(header.name(), title));
         Verdict verdict = Verdict.ERROR;
         trail.judging(true);
-        trail.timedOut = false;
+        trail.failedRequests().enter(new FailedRequests.Scope());
         try {
             work.run();
             verdict = recorder.failed() == failedBefore ? Verdict.PASS : Verdict.FAIL;
@@ -251,26 +300,34 @@ final class CaseRun {
     private void stopIfAbandoned() { if (abandoned) throw new SetupError("interrupted"); }
 
     /** @param picture of what is wrong; empty for none */
-    boolean failed(String id, String expected, String got, String picture, Claim claim) {
-        return failed(id, expected, got, picture, claim, resources.newDeaths());
+    boolean failed(String id, String expected, String got, String picture, Claim claim, Diagnosis diagnosis) {
+        return failed(id, expected, got, picture, claim, diagnosis, resources.newDeaths());
     }
 
-    private boolean failed(String id, String expected, String got, String picture, Claim claim, List<String> log) {
+    private boolean failed(String id, String expected, String got, String picture, Claim claim, Diagnosis diagnosis,
+        List<String> log) {
         stopIfAbandoned();
         List<String> asked = picture.isEmpty() ? trail.recent() : List.of(); // what is drawn has many exchanges behind it, and the last ones explain nothing
         var failure = new Failure(currentStep, asked, Secrets.mask(expected), Secrets.mask(got), picture.isEmpty() ? null : workspace.keepPicture(Secrets.mask(picture)),
-            elapsedMs(), log.isEmpty() ? null : log.stream().map(Secrets::mask).toList());
-        boolean explained = picture.isEmpty() && isExplained(id, got, claim == Claim.IN_TIME || trail.timedOut);
+            elapsedMs(), log.isEmpty() ? null : log.stream().map(Secrets::mask).toList(), diagnosis.kind());
+        boolean explained = diagnosis.kind() != FailureKind.SAFETY && Starved.at(slowdown.getAsDouble());
+        if (diagnosis.unfinished()) recorder.unfinished = true;
+        if (diagnosis.unfinished() && explained) recorder.offCourse = true;
+        explained |= diagnosis.kind() != FailureKind.SAFETY && recorder.offCourse;
         String full = recorder.record(id, failure, elapsedMs(), explained ? Claim.UNDECIDED : claim);
         host.ifPresent(h -> h.checked(full, Optional.of(failure)));
         trail.note((explained ? "UNDECIDED " : "FAILED ") + full + ": expected " + expected + ", but " + got);
+        if (diagnosis.kind() == FailureKind.SAFETY) reportViolation(full, failure);
         return false;
     }
 
-    private boolean isExplained(String id, String got, boolean waited) {
-        boolean late = Starved.explains(slowdown.getAsDouble(), id, got, waited);
-        if (late && Starved.isUnfinished(got, waited)) recorder.offCourse = true;
-        return late || recorder.offCourse;
+    /** A case may run for minutes after its verdict is certain. */
+    private void reportViolation(String id, Failure failure) {
+        if (recorder.violated.get() || !recorder.unexpected(ledger).contains(id)) return;
+        if (recorder.violated.getAndSet(true) || rehearsing) return;
+        String summary = FailureText.folded(new Result.CheckResult(id, Verdict.FAIL, 1, 1, 0, List.of(failure)));
+        console.violated(summary);
+        host.ifPresent(h -> h.violated(summary));
     }
 
     /** A set-up within a set-up counts once. */
@@ -278,12 +335,12 @@ final class CaseRun {
         long from = elapsedMs();
         long before = setUpMs;
         boolean inStep = trail.judging(false);
-        boolean timedOut = trail.timedOut;
+        var requestsOfStep = trail.failedRequests().enter(new FailedRequests.Scope());
         try {
             return work.get();
         } finally {
             trail.judging(inStep);
-            trail.timedOut = timedOut;
+            trail.failedRequests().enter(requestsOfStep);
             setUpMs = before + elapsedMs() - from;
         }
     }

@@ -2,6 +2,7 @@ package kit;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 import kit.Result.CheckResult;
 import kit.Result.NodeResult;
@@ -10,13 +11,23 @@ import kit.Result.StepResult;
 /** Draws the verdict of a case from its checks, its ending and the ledger. */
 record Conclusion(Header header, Ledger ledger, Recorder recorder) {
 
-    /** @param ended how the case was cut short, or null when it ran to its end */
+    /** @param ending how the case was cut short, or null when it ran to its end */
     Result of(Options options, long seed, Instant startedAt, long durationMs, long setUpMs, List<StepResult> steps, List<NodeResult> nodes,
-              List<String> notes, Verdict ended, String endReason) {
-        List<CheckResult> checks = recorder.judged(ledger, ended == null || ended == Verdict.FAIL);
-        boolean hostLost = endReason != null && endReason.startsWith(HostLost.BEGINS);
+              List<String> notes, Ending ending, Set<String> appliedFaults) {
+        Verdict ended = ending == null ? null : ending.verdict();
+        String endReason = ending == null ? null : ending.reason();
+        Ending.Cause cause = ending == null ? Ending.Cause.OTHER : ending.cause();
+        List<String> gaps = recorder.gaps();
+        List<CheckResult> checks = recorder.judged(ledger, (ended == null || ended == Verdict.FAIL) && gaps.isEmpty());
+        boolean hostLost = cause == Ending.Cause.HOST_LOST;
         Verdict verdict = hostLost ? ended : verdict(checks, ended);
         String reason = hostLost ? endReason : reason(checks, verdict, ended, endReason);
+        boolean starved = verdict == Verdict.INCONCLUSIVE && !hostLost
+            && (cause == Ending.Cause.STARVED || has(checks, Verdict.INCONCLUSIVE));
+        if (verdict == Verdict.PASS && !gaps.isEmpty()) {
+            verdict = Verdict.INCONCLUSIVE;
+            reason = String.join("\n", Few.of(gaps));
+        }
         if (verdict.good() && ended == null && options.driver().isEmpty()) { // what a server of one's own has not is not asked of it
             var unreached = ledger.unreached(header.id(), checks.stream().map(CheckResult::id).collect(Collectors.toSet()));
             if (!unreached.isEmpty()) {
@@ -25,7 +36,8 @@ record Conclusion(Header header, Ledger ledger, Recorder recorder) {
             }
         }
         return new Result(header.name(), header.description(), options.target(header), seed, verdict, reason, startedAt.toString(), durationMs, setUpMs,
-            List.copyOf(steps), checks, recorder.faults(), List.copyOf(nodes), List.copyOf(notes));
+            List.copyOf(steps), checks, recorder.faults(), List.copyOf(nodes), List.copyOf(notes),
+            new Result.Conditions(starved, options.usedFlags(), appliedFaults));
     }
 
     private static Verdict verdict(List<CheckResult> checks, Verdict ended) {

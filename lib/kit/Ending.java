@@ -5,7 +5,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Why a case ended as it did, where its checks do not tell. */
-record Ending(Verdict verdict, String reason) {
+record Ending(Verdict verdict, String reason, Cause cause) {
+    /** Causes that change how the checks count. */
+    enum Cause { OTHER, STARVED, HOST_LOST }
+
+    Ending(Verdict verdict, String reason) { this(verdict, reason, Cause.OTHER); }
+
     Ending {
         reason = Secrets.mask(reason);
     }
@@ -14,6 +19,7 @@ record Ending(Verdict verdict, String reason) {
         return switch (e) {
             case CheckFailed stopped -> new Ending(Verdict.FAIL, "stopped at " + caseId + "/" + stopped.getMessage());
             case Skipped s -> new Ending(Verdict.SKIP, s.getMessage());
+            case HostLost lost -> new Ending(Verdict.INCONCLUSIVE, lost.getMessage(), Cause.HOST_LOST);
             case Inconclusive i -> new Ending(Verdict.INCONCLUSIVE, i.getMessage());
             case SetupError s -> new Ending(Verdict.ERROR, s.getMessage());
             case UsageError u -> new Ending(Verdict.ERROR, u.getMessage());
@@ -23,9 +29,10 @@ record Ending(Verdict verdict, String reason) {
     }
 
     /** The same, or undecided where the set-up took too long on a starved machine. */
-    Ending on(double slowdown) {
-        boolean late = verdict == Verdict.ERROR && Starved.explains(slowdown, "", reason, false);
-        return late ? new Ending(Verdict.INCONCLUSIVE, reason + "; " + Starved.WORDS) : this;
+    Ending on(double slowdown, Throwable e) {
+        boolean late = verdict == Verdict.ERROR && Starved.at(slowdown)
+            && RequestOutcome.of(e) == RequestOutcome.TIMED_OUT;
+        return late ? new Ending(Verdict.INCONCLUSIVE, reason + "; " + Starved.WORDS, Cause.STARVED) : this;
     }
 
     /** Where a thread is, a line for each frame. */

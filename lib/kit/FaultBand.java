@@ -13,6 +13,7 @@ public final class FaultBand {
     private Long untilMs;
     private String witness;
     private String undone;
+    private long changedNanos = System.nanoTime();
 
     FaultBand(String name, String target, LongSupplier clock, Trail trail) {
         this.name = name;
@@ -25,15 +26,22 @@ public final class FaultBand {
     /** It took effect, and this proves it. */
     public synchronized void tookEffect(String proof) {
         witness = Secrets.mask(proof);
+        changedNanos = System.nanoTime();
         trail.note("fault " + name + " of " + target + ": " + proof);
     }
 
     /** It was undone, and this proves it. */
     public synchronized void undone(String proof) {
         undone = Secrets.mask(proof);
+        changedNanos = System.nanoTime();
         untilMs = clock.getAsLong();
         trail.note("fault " + name + " of " + target + " undone: " + proof);
     }
+
+    /** Withdraws the witness: the fault was injected, but did not reach the server. */
+    public synchronized void missed() { witness = null; }
+
+    synchronized long changedNanos() { return changedNanos; }
 
     synchronized FaultResult result() { return new FaultResult(name, target, atMs, untilMs, witness, undone); }
 }

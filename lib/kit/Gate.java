@@ -25,6 +25,7 @@ public record Gate(String name, String environmentSuffix, String reason) {
 
     /** Why the case stays shut, or empty when the gate is open. */
     public Optional<String> shutReason(Options options) {
+        options.markUsed("--" + name);
         String variable = variable(options);
         if (options.gates().contains(name) || ON.contains(options.environment(variable).orElse("").toLowerCase())) return Optional.empty();
         String other = options.driver().isPresent() ? "" : " or " + variable + "=1"; // which is named after one of the collection's servers

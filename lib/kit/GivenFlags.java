@@ -30,6 +30,8 @@ record GivenFlags(List<Flag> flags) {
         return new GivenFlags(List.copyOf(flags));
     }
 
+    List<String> names() { return flags.stream().map(f -> f.words().getFirst()).distinct().toList(); }
+
     List<String> all() { return flags.stream().flatMap(f -> f.words().stream()).toList(); }
 
     /** @param withoutBinary for a case that another system's program does not concern */

@@ -6,6 +6,7 @@ import picocli.CommandLine.Option;
 
 /** Options for cases of a key-value cluster (docs/contracts/key-value.md). */
 public final class KvOptions {
+    OptionUsage usage = new OptionUsage();
     @Option(names = "--ferrium-binary", paramLabel = "FILE", description = "real ferrium-server for the key-value cases (FERRIUM_BINARY)")
     Path ferriumBinary;
     @Option(names = "--etcd-binary", paramLabel = "FILE", description = "etcd for the key-value cases under --target etcd (default: the etcd on the PATH)")
@@ -15,10 +16,10 @@ public final class KvOptions {
     @Option(names = "--require-target", description = "a key-value target whose program is missing is a failure, not a reason to skip")
     boolean requireTarget;
 
-    public Optional<Path> etcdBinary() { return Optional.ofNullable(etcdBinary); }
+    public Optional<Path> etcdBinary() { return Optional.ofNullable(usage.read("--etcd-binary", etcdBinary)); }
 
     /** 0 for free ports. */
-    public int baseGrpcPort() { return baseGrpcPort; }
+    public int baseGrpcPort() { return usage.read("--base-grpc-port", baseGrpcPort); }
 
-    public boolean requireTarget() { return requireTarget; }
+    public boolean requireTarget() { return usage.read("--require-target", requireTarget); }
 }

@@ -143,7 +143,7 @@ public record Ledger(String target, Map<String, Row> rows) {
      * How long to wait until a check holds. A row that does not mind a pass excuses the failure of a quarter of the time as well as that of all of it:
      * two such checks of 052 held up a run on Rimio for 80 seconds.
      */
-    Duration patience(String checkId, Duration limit) { return find(checkId).filter(Row::sometimes).isPresent() ? limit.dividedBy(PART_FOR_KNOWN) : limit; }
+    public Duration patience(String checkId, Duration limit) { return find(checkId).filter(Row::sometimes).isPresent() ? limit.dividedBy(PART_FOR_KNOWN) : limit; }
 
     /** Rows that concern a case, by its number. */
     public List<Row> about(String caseNumber) { return rows.values().stream().filter(r -> r.check().startsWith(caseNumber + "/") || r.check().startsWith(ANY_CASE)).toList(); }

@@ -8,6 +8,7 @@ import picocli.CommandLine.Option;
 public final class LoadOptions {
     /** How many rates are tried at most by a search for the highest one. */
     public static final int PROBES = 30;
+    OptionUsage usage = new OptionUsage();
     @Option(names = {"--qps", "--rate"}, paramLabel = "N", description = "load: requests per second (default: the case's own; load.java: 100)")
     Double rate;
     @Option(names = {"--duration", "--duration-seconds"}, paramLabel = "S", description = "load: how long it counts (default: the case's own; load.java: 10)")
@@ -18,17 +19,19 @@ public final class LoadOptions {
     boolean findMax;
 
     /** Requests per second. */
-    public double rate(double usual) { return rate == null ? usual : rate; }
+    public double rate(double usual) { return usage.read("--rate", rate) == null ? usual : rate; }
 
     /** How long a load counts. */
-    public double durationSeconds(double usual) { return durationSeconds == null ? usual : durationSeconds; }
+    public double durationSeconds(double usual) {
+        return usage.read("--duration-seconds", durationSeconds) == null ? usual : durationSeconds;
+    }
 
     /** What all loads of a case together may count beyond what it has time for. */
-    double additionalSeconds() { return durationSeconds(0) * (findMax ? PROBES : 1); }
+    double additionalSeconds() { return (durationSeconds == null ? 0 : durationSeconds) * (findMax ? PROBES : 1); }
 
     /** The goals as they were written, or the usual ones. */
-    public List<String> slo(List<String> usual) { return slo.isEmpty() ? usual : slo; }
+    public List<String> slo(List<String> usual) { return usage.read("--slo", slo).isEmpty() ? usual : slo; }
 
     /** Whether the highest rate is searched for. */
-    public boolean findsMax() { return findMax; }
+    public boolean findsMax() { return usage.read("--find-max", findMax); }
 }

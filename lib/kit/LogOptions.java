@@ -6,6 +6,7 @@ import picocli.CommandLine.Option;
 
 /** Options for cases of a replicated log (docs/contracts/log.md). */
 public final class LogOptions {
+    OptionUsage usage = new OptionUsage();
     @Option(names = "--kafka-version", paramLabel = "VERSION", description = "of the servers of a replicated log, from Maven Central (default: ${DEFAULT-VALUE})", defaultValue = "4.3.1")
     String kafkaVersion;
     @Option(names = "--base-raft-port", paramLabel = "PORT", description = "node i of a replicated log is reached by its peers at PORT+i-1 (default: free ports from the system)", defaultValue = "0")
@@ -28,24 +29,26 @@ public final class LogOptions {
     @Option(names = "--chronik-node-id-base", paramLabel = "N", description = "nodes have the ids N+1, N+2, ...: Chronik derives ports from them (default: free ones)")
     Integer chronikNodeIdBase;
 
-    public String kafkaVersion() { return kafkaVersion; }
+    public String kafkaVersion() { return usage.read("--kafka-version", kafkaVersion); }
 
     /** 0 for free ports, as for the next. */
-    public int baseRaftPort() { return baseRaftPort; }
+    public int baseRaftPort() { return usage.read("--base-raft-port", baseRaftPort); }
 
-    public int baseKafkaPort() { return baseKafkaPort; }
+    public int baseKafkaPort() { return usage.read("--base-kafka-port", baseKafkaPort); }
 
-    public Optional<Integer> runs() { return Optional.ofNullable(runs); }
+    public Optional<Integer> runs() { return Optional.ofNullable(usage.read("--runs", runs)); }
 
-    public Optional<Path> schedule() { return Optional.ofNullable(schedule); }
+    public Optional<Path> schedule() { return Optional.ofNullable(usage.read("--schedule", schedule)); }
 
-    public int shrinkMinutes() { return shrinkMinutes; }
+    public int shrinkMinutes() { return usage.read("--shrink-minutes", shrinkMinutes); }
 
-    public int minutes() { return minutes; }
+    public int minutes() { return usage.read("--minutes", minutes); }
 
-    public Optional<String> moment() { return Optional.ofNullable(moment); }
+    public Optional<String> moment() { return Optional.ofNullable(usage.read("--moment", moment)); }
 
-    public boolean requireFaults() { return requireFaults; }
+    public boolean requireFaults() { return usage.read("--require-faults", requireFaults); }
 
-    public Optional<Integer> chronikNodeIdBase() { return Optional.ofNullable(chronikNodeIdBase); }
+    public Optional<Integer> chronikNodeIdBase() {
+        return Optional.ofNullable(usage.read("--chronik-node-id-base", chronikNodeIdBase));
+    }
 }

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -114,6 +115,30 @@ public final class Options {
     private final Map<String, Object> own = new TreeMap<>();
     /** Whose program {@link #binary} is, where cases of several systems run; else null. */
     private String binaryOf;
+    private final OptionUsage usage = new OptionUsage();
+
+    /** Only reads from now on count as uses: earlier ones validated the command line. */
+    void trackUsage() {
+        usage.clear();
+        log.usage = usage;
+        kv.usage = usage;
+        load.usage = usage;
+    }
+
+    void markUsed(String flag) { usage.mark(flag); }
+
+    Set<String> usedFlags() { return new TreeSet<>(given.names().stream().filter(usage::wasRead).toList()); }
+
+    /** The given flags that are not among those which cases have used. */
+    public List<String> unusedFlags(Set<String> used) {
+        return given.names().stream().filter(flag -> OptionUsage.isTracked(flag) && !used.contains(flag)).toList();
+    }
+
+    /** A line for the console that names the {@link #unusedFlags}. */
+    public Optional<String> unusedFlagsWarning(Set<String> used) {
+        return Optional.of(unusedFlags(used)).filter(flags -> !flags.isEmpty())
+            .map(flags -> "Ignored: " + String.join(", ", flags) + " (not used by any selected case on this target)");
+    }
 
     /** Lets a command line of these options take those of a system, too. */
     public void takeOwnOf(TestedSystem system, CommandSpec line) {
@@ -127,7 +152,9 @@ public final class Options {
     public <T> T own(Class<T> type) { return ownIfTaken(type).orElseThrow(); }
 
     /** As {@link #own}; nothing where the command line was not told to take them. */
-    public <T> Optional<T> ownIfTaken(Class<T> type) { return own.values().stream().filter(type::isInstance).map(type::cast).findFirst(); }
+    public <T> Optional<T> ownIfTaken(Class<T> type) {
+        return own.values().stream().filter(type::isInstance).map(type::cast).findFirst().map(usage::readAll);
+    }
 
     /** The flags of the command line, to print them; see {@link #given}. */
     public List<String> flagsGiven() { return given.all(); }
@@ -138,7 +165,7 @@ public final class Options {
     /** Remembers which of these options the command line gave, as words of another command line. */
     public void given(ParseResult parsed, List<String> except) { given = GivenFlags.of(parsed, own, except); }
 
-    public Optional<Path> binary() { return Optional.ofNullable(binary); }
+    public Optional<Path> binary() { return Optional.ofNullable(usage.read("--binary", binary)); }
 
     /** The file that starts and asks a server of one's own, or the one that {@code --target} stands for. */
     public Optional<Path> driver() { return Optional.ofNullable(driver).or(this::driverOfTarget); }
@@ -169,7 +196,7 @@ public final class Options {
     /** Of several systems, whose program the binary is. */
     public void binaryIsOf(String system) { binaryOf = system; }
 
-    public String profile() { return profile; }
+    public String profile() { return usage.read("--profile", profile); }
 
     /** What {@code --target} names, without a version, or else the file of {@code --driver}. */
     public Optional<String> targetGiven() {
@@ -186,7 +213,7 @@ public final class Options {
     private List<String> versions() { return target == null || !target.contains("@") ? List.of() : List.of(target.substring(target.indexOf('@') + 1).split(",")); }
 
     /** The program before that of {@code --binary}. */
-    public Optional<Path> olderBinary() { return Optional.ofNullable(at.olderBinary); }
+    public Optional<Path> olderBinary() { return Optional.ofNullable(usage.read("--old-binary", at.olderBinary)); }
 
     /** Name of the ledger of known deviations: expected/NAME.yaml. */
     public String target() { return targetGiven().orElseGet(() -> binary == null || binary.toString().endsWith(".java") ? TestedSystem.REFERENCE : profile); }
@@ -200,65 +227,98 @@ public final class Options {
     /** Whether the case judges the program of {@code --binary}; without that flag, every case judges something. */
     public boolean concern(Header header) { return binary == null || TestedSystems.of(header).map(system -> system.takesBinary(this)).orElse(true); }
 
-    public Optional<String> redisUrl() { return Optional.ofNullable(redisUrl).or(() -> fromEnvironment("REDIS_URL")); }
+    public Optional<String> redisUrl() {
+        return Optional.ofNullable(usage.read("--redis-url", redisUrl)).or(() -> fromEnvironment("REDIS_URL"));
+    }
 
-    public Optional<Path> minioBinary() { return Optional.ofNullable(minioBinary); }
+    public Optional<Path> minioBinary() { return Optional.ofNullable(usage.read("--minio-binary", minioBinary)); }
 
-    public Optional<String> s3Endpoint() { return Optional.ofNullable(s3Endpoint).or(() -> fromEnvironment("S3_ENDPOINT")); }
+    public Optional<String> s3Endpoint() {
+        return Optional.ofNullable(usage.read("--s3-endpoint", s3Endpoint)).or(() -> fromEnvironment("S3_ENDPOINT"));
+    }
 
-    public Optional<String> s3Bucket() { return Optional.ofNullable(s3Bucket).or(() -> fromEnvironment("S3_BUCKET")); }
+    public Optional<String> s3Bucket() {
+        return Optional.ofNullable(usage.read("--s3-bucket", s3Bucket)).or(() -> fromEnvironment("S3_BUCKET"));
+    }
 
-    public Optional<String> s3Region() { return Optional.ofNullable(s3Region).or(() -> fromEnvironment("S3_REGION")); }
+    public Optional<String> s3Region() {
+        return Optional.ofNullable(usage.read("--s3-region", s3Region)).or(() -> fromEnvironment("S3_REGION"));
+    }
 
-    public Optional<String> s3AccessKey() { return Optional.ofNullable(s3AccessKey).or(() -> fromEnvironment("S3_ACCESS_KEY_ID")); }
+    public Optional<String> s3AccessKey() {
+        return Optional.ofNullable(usage.read("--s3-access-key", s3AccessKey))
+            .or(() -> fromEnvironment("S3_ACCESS_KEY_ID"));
+    }
 
-    public Optional<String> s3SecretKey() { return Optional.ofNullable(s3SecretKey).or(() -> fromEnvironment("S3_SECRET_ACCESS_KEY")); }
+    public Optional<String> s3SecretKey() {
+        return Optional.ofNullable(usage.read("--s3-secret-key", s3SecretKey))
+            .or(() -> fromEnvironment("S3_SECRET_ACCESS_KEY"));
+    }
 
     /** What no log or report may show, by flag or variable: the S3 key, and what is secret in the URLs of servers. */
     public List<String> secrets() { return Secrets.of(s3SecretKey(), at.addresses, redisUrl(), iggy()); }
 
     /** Client addresses of one etcd cluster; empty without the flag and its variable. */
-    public List<String> etcdEndpoints() { return etcdEndpoints.isEmpty() ? fromEnvironment("ETCD_ENDPOINTS").map(e -> List.of(e.split(","))).orElse(List.of()) : etcdEndpoints; }
+    public List<String> etcdEndpoints() {
+        return usage.read("--etcd-endpoints", etcdEndpoints).isEmpty()
+            ? fromEnvironment("ETCD_ENDPOINTS").map(e -> List.of(e.split(","))).orElse(List.of()) : etcdEndpoints;
+    }
 
     /** The wanted number of nodes, whichever it is, or the usual one. */
-    public int nodesOr(int usual) { return nodes == null ? usual : nodes; }
+    public int nodesOr(int usual) { return usage.read("--nodes", nodes) == null ? usual : nodes; }
 
     /** The wanted number of nodes, never fewer than the case needs. */
     public int nodes(int needed) {
+        usage.mark("--nodes");
         if (nodes != null && nodes < needed) throw new UsageError("--nodes " + nodes + ": this case needs at least " + needed);
         return nodes == null ? needed : nodes;
     }
 
-    public int basePort() { return basePort; }
+    public int basePort() { return usage.read("--base-port", basePort); }
 
-    public Optional<Integer> minWriteReplicas() { return Optional.ofNullable(minWriteReplicas); }
+    public Optional<Integer> minWriteReplicas() {
+        return Optional.ofNullable(usage.read("--min-write-replicas", minWriteReplicas));
+    }
 
-    public Optional<Integer> totalSlots() { return Optional.ofNullable(totalSlots); }
+    public Optional<Integer> totalSlots() { return Optional.ofNullable(usage.read("--total-slots", totalSlots)); }
 
-    public Optional<String> apiPrefix() { return Optional.ofNullable(apiPrefix).or(() -> fromEnvironment("API_PREFIX")); }
+    public Optional<String> apiPrefix() {
+        return Optional.ofNullable(usage.read("--api-prefix", apiPrefix)).or(() -> fromEnvironment("API_PREFIX"));
+    }
 
-    public Optional<String> internalPrefix() { return Optional.ofNullable(internalPrefix).or(() -> fromEnvironment("INTERNAL_PREFIX")); }
+    public Optional<String> internalPrefix() {
+        return Optional.ofNullable(usage.read("--internal-prefix", internalPrefix))
+            .or(() -> fromEnvironment("INTERNAL_PREFIX"));
+    }
 
     /** The words of a program with the places {config} and {address}. */
-    public Optional<String> fetchboxCmd() { return Optional.ofNullable(fetchboxCmd).or(() -> environment("FETCHBOX_CMD")); }
+    public Optional<String> fetchboxCmd() {
+        return Optional.ofNullable(usage.read("--fetchbox-cmd", fetchboxCmd)).or(() -> environment("FETCHBOX_CMD"));
+    }
 
     /** A real ferrium-server. */
-    public Optional<Path> ferriumBinary() { return Optional.ofNullable(kv.ferriumBinary).or(() -> environment("FERRIUM_BINARY").map(Path::of)); }
+    public Optional<Path> ferriumBinary() {
+        return Optional.ofNullable(usage.read("--ferrium-binary", kv.ferriumBinary))
+            .or(() -> environment("FERRIUM_BINARY").map(Path::of));
+    }
 
-    public double timeScale() { return timeScale; }
+    public double timeScale() { return usage.read("--time-scale", timeScale); }
 
-    public int maxNodes() { return maxNodes; }
+    public int maxNodes() { return usage.read("--max-nodes", maxNodes); }
 
     /** 0 for free ports. */
-    public int baseHttpPort() { return baseHttpPort; }
+    public int baseHttpPort() { return usage.read("--base-http-port", baseHttpPort); }
 
-    public Optional<Path> chronikBinary() { return Optional.ofNullable(chronikBinary).or(() -> environment("CHRONIK_BIN").map(Path::of)); }
+    public Optional<Path> chronikBinary() {
+        return Optional.ofNullable(usage.read("--chronik-binary", chronikBinary))
+            .or(() -> environment("CHRONIK_BIN").map(Path::of));
+    }
 
     public boolean keepArtifacts() { return keepArtifacts; }
 
     public boolean keepRunning() { return keepRunning; }
 
-    public boolean buildIfMissing() { return buildIfMissing; }
+    public boolean buildIfMissing() { return usage.read("--build-if-missing", buildIfMissing); }
 
     public Optional<Long> seed() { return Optional.ofNullable(seed); }
 
@@ -270,14 +330,19 @@ public final class Options {
         return Duration.ofSeconds(seconds).plusMillis(Math.round(1000 * load.additionalSeconds()));
     }
 
-    public Optional<Path> tlcJar() { return Optional.ofNullable(tlcJar).or(() -> environment("TLA2TOOLS_JAR").map(Path::of)); }
+    public Optional<Path> tlcJar() {
+        return Optional.ofNullable(usage.read("--tlc-jar", tlcJar))
+            .or(() -> environment("TLA2TOOLS_JAR").map(Path::of));
+    }
 
     /** A file, or the word {@code embedded}. */
-    public Optional<String> toxiproxyBin() { return Optional.ofNullable(toxiproxyBin).or(() -> environment("TOXIPROXY_BIN")); }
+    public Optional<String> toxiproxyBin() {
+        return Optional.ofNullable(usage.read("--toxiproxy-bin", toxiproxyBin)).or(() -> environment("TOXIPROXY_BIN"));
+    }
 
     public Optional<Tamper> tamper() { return Optional.ofNullable(tamper); }
 
-    public List<String> defects() { return defects; }
+    public List<String> defects() { return usage.read("--defect", defects); }
 
     /** Of a replicated log. */
     public LogOptions log() { return log; }
@@ -288,13 +353,19 @@ public final class Options {
     public LoadOptions load() { return load; }
 
     /** Of a load on a pipeline. */
-    public IngestOptions ingest() { return ingest; }
+    public IngestOptions ingest() { return usage.readAll(ingest); }
 
     /** An Apache Iggy that is there; whoever names a program by a flag does not mean the variable. */
-    public Optional<String> iggy() { return Optional.ofNullable(iggy).or(() -> iggyBinary == null ? environment("IGGY_ADDR") : Optional.empty()); }
+    public Optional<String> iggy() {
+        return Optional.ofNullable(usage.read("--iggy", iggy))
+            .or(() -> iggyBinary == null ? environment("IGGY_ADDR") : Optional.empty());
+    }
 
     /** An iggy-server to start; whoever names one that is there by a flag does not mean the variable. */
-    public Optional<Path> iggyBinary() { return Optional.ofNullable(iggyBinary).or(() -> iggy == null ? environment("IGGY_BINARY").map(Path::of) : Optional.empty()); }
+    public Optional<Path> iggyBinary() {
+        return Optional.ofNullable(usage.read("--iggy-binary", iggyBinary))
+            .or(() -> iggy == null ? environment("IGGY_BINARY").map(Path::of) : Optional.empty());
+    }
 
     public Optional<Path> runFolder() { return Optional.ofNullable(runFolder); }
 
@@ -303,7 +374,7 @@ public final class Options {
         if (includeS3) open.add(Gate.S3.name());
         if (includeRfc0008) open.add(Gate.RFC0008.name());
         if (slow) open.add(Gate.SLOW.name());
-        if (load.findsMax()) open.add(Gate.FIND_MAX.name());
+        if (load.findMax) open.add(Gate.FIND_MAX.name());
         if (integration) open.add(Gate.INTEGRATION.name());
         return open;
     }

@@ -2,8 +2,13 @@ package kit;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import kit.Result.CheckResult;
@@ -37,8 +42,15 @@ final class Recorder {
     private final String caseNumber;
     private final Map<String, Entry> entries = new LinkedHashMap<>();
     private final List<FaultBand> faults = new ArrayList<>();
-    /** Whether starvation has left something {@link Starved#isUnfinished unfinished}. */
+    private final Set<String> gaps = new LinkedHashSet<>();
+    /** Whether a failed check has left work {@link Diagnosis#unfinished unfinished}. */
+    volatile boolean unfinished;
+    /** Whether that happened on a starved machine. */
     volatile boolean offCourse;
+    /** Whether a safety check failed that the ledger does not excuse. */
+    final AtomicBoolean violated = new AtomicBoolean();
+    /** The first error of a client thread that is no failed check. */
+    final AtomicReference<Ending> clientError = new AtomicReference<>();
 
     Recorder(String caseNumber) { this.caseNumber = caseNumber; }
 
@@ -51,7 +63,8 @@ final class Recorder {
         if (failure != null) {
             entry.failed++;
             if (claim == Claim.UNDECIDED) entry.undecided++;
-            if (entry.failures.size() < FAILURES_KEPT) entry.failures.add(failure);
+            boolean newKind = entry.failures.stream().noneMatch(kept -> kept.kind() == failure.kind());
+            if (entry.failures.size() < FAILURES_KEPT || newKind) entry.failures.add(failure);
             if (entry.different.size() < DIFFERENT_KEPT) entry.different.putIfAbsent(failure.got(), failure);
         }
         return id;
@@ -63,6 +76,17 @@ final class Recorder {
     }
 
     synchronized List<Result.FaultResult> faults() { return faults.stream().map(FaultBand::result).toList(); }
+
+    synchronized OptionalLong lastFaultNanos() { return faults.stream().mapToLong(FaultBand::changedNanos).max(); }
+
+    synchronized List<String> appliedFaults() {
+        return faults().stream().filter(fault -> fault.witness() != null).map(Result.FaultResult::name).toList();
+    }
+
+    /** Records a reason for which the case cannot pass, although no check failed. */
+    synchronized void addGap(String reason) { gaps.add(reason); }
+
+    synchronized List<String> gaps() { return List.copyOf(gaps); }
 
     synchronized int evaluations() { return entries.values().stream().mapToInt(e -> e.evaluations).sum(); }
 

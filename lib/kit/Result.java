@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
@@ -17,8 +18,28 @@ import java.util.stream.Collectors;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record Result(String name, String description, String target, long seed, Verdict verdict, String reason,
                      String startedAt, long durationMs, long setUpMs, List<StepResult> steps, List<CheckResult> checks, List<FaultResult> faults,
-                     List<NodeResult> nodes, List<String> notes) {
+                     List<NodeResult> nodes, List<String> notes, Conditions conditions) {
     private static final int NAMED = 3;
+
+    public Result {
+        if (conditions == null) conditions = new Conditions(false, Set.of(), Set.of()); // older results have none
+    }
+
+    public Result(String name, String description, String target, long seed, Verdict verdict, String reason,
+        String startedAt, long durationMs, long setUpMs, List<StepResult> steps, List<CheckResult> checks,
+        List<FaultResult> faults, List<NodeResult> nodes, List<String> notes) {
+        this(name, description, target, seed, verdict, reason, startedAt, durationMs, setUpMs, steps, checks, faults,
+            nodes, notes, null);
+    }
+
+    /**
+     * The conditions under which the case ran.
+     *
+     * @param starved whether it is INCONCLUSIVE because other programs took the CPU time
+     * @param usedOptions the given flags that the case or its target read
+     * @param appliedFaults the names of the faults that hit a server, also in the trials of a search
+     */
+    public record Conditions(boolean starved, Set<String> usedOptions, Set<String> appliedFaults) {}
 
     public record StepResult(String title, Verdict verdict, long atMs, long durationMs) {}
 
@@ -34,14 +55,21 @@ public record Result(String name, String description, String target, long seed, 
      * @param picture of it, a file beside the result; null where there is none
      * @param atMs when it failed; null in results of old
      * @param log what servers logged last, where one of them ended or the case could not go on; else null
+     * @param kind null in older results, and for an outdated row of a ledger
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
-    public record Failure(String step, List<String> asked, String expected, String got, String picture, Long atMs, List<String> log) {
+    public record Failure(String step, List<String> asked, String expected, String got, String picture, Long atMs, List<String> log,
+        FailureKind kind) {
+        public Failure(String step, List<String> asked, String expected, String got, String picture, Long atMs,
+            List<String> log) {
+            this(step, asked, expected, got, picture, atMs, log, null);
+        }
+
         public Failure(String step, List<String> asked, String expected, String got, String picture) { this(step, asked, expected, got, picture, null, null); }
 
         public Failure(String step, List<String> asked, String expected, String got) { this(step, asked, expected, got, null); }
 
-        Failure expecting(String other) { return new Failure(step, asked, other, got, picture, atMs, log); }
+        Failure expecting(String other) { return new Failure(step, asked, other, got, picture, atMs, log, kind); }
     }
 
     /**
@@ -70,7 +98,8 @@ public record Result(String name, String description, String target, long seed, 
 
     /** The same result with another verdict, such as that of a worker that died before the case's end. */
     public Result judged(Verdict other, String why, long tookMs) {
-        return new Result(name, description, target, seed, other, why, startedAt, tookMs, setUpMs, steps, checks, faults, nodes, notes);
+        return new Result(name, description, target, seed, other, why, startedAt, tookMs, setUpMs, steps, checks, faults, nodes, notes,
+            conditions);
     }
 
     /** The counts and times that follow a verdict on the console. */
@@ -82,6 +111,12 @@ public record Result(String name, String description, String target, long seed, 
     /** The time of the first wrong answer; {@link Long#MAX_VALUE} if there is none. */
     public long firstFailedMs() {
         return checksWith(Verdict.FAIL).stream().mapToLong(CheckResult::firstFailedMs).min().orElse(Long.MAX_VALUE);
+    }
+
+    /** Whether a check failed by a wrong result, as opposed to a late or missing one. No retry takes that back. */
+    public boolean sawWrongResult() {
+        return verdict == Verdict.FAIL && checksWith(Verdict.FAIL).stream().flatMap(check -> check.failures().stream())
+            .anyMatch(failure -> failure.kind() != null && failure.kind() != FailureKind.LIVENESS);
     }
 
     public String number() { return name.substring(0, 3); }

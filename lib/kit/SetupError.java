@@ -6,6 +6,7 @@ public final class SetupError extends RuntimeException {
     final String owed;
     /** Its message without a log. */
     final String what;
+    private boolean timeout;
 
     public SetupError(String message) { this(message, (Throwable) null); }
 
@@ -28,4 +29,12 @@ public final class SetupError extends RuntimeException {
      * @param log the server's last log lines, or empty
      */
     public static SetupError ofServer(String check, String what, String log) { return new SetupError(check, what, log); }
+
+    /** Marks it as a missed deadline, which a starved machine can cause. Returns this. */
+    public SetupError asTimeout() {
+        timeout = true;
+        return this;
+    }
+
+    boolean isTimeout() { return timeout; }
 }

@@ -30,8 +30,9 @@ public final class Trail implements Listener, AutoCloseable {
     private long writtenChars;
     private volatile Tamper tamper;
     private volatile boolean tampering;
-    /** Whether a request of this step, set-ups aside, timed out, here or in the server. A kill's errors are none. */
-    volatile boolean timedOut;
+    private final FailedRequests failedRequests = new FailedRequests();
+    /** Whether an answer was falsified. */
+    volatile boolean tampered;
 
     /** @param clockMs milliseconds since the start of the case */
     Trail(Path file, LongSupplier clockMs) {
@@ -42,15 +43,21 @@ public final class Trail implements Listener, AutoCloseable {
 
     @Override public Reply answered(String client, Reply reply) {
         Reply told = tampering ? tamper.apply(reply) : reply;
-        if (reply.status() >= 500) failed(told.toString());
-        else exchange(told.toString());
+        if (tampering) tampered = true;
+        if (reply.status() >= 500) failedRequests.add(RequestOutcome.ofStatus(reply.status()),
+            "HTTP " + reply.status() + (" " + reply.text()).stripTrailing(), reply.status(), "" + reply.status());
+        exchange(told.toString());
         return told;
     }
 
-    @Override public void failed(String line) {
-        if (Starved.TIMED_OUT.matcher(line).find()) timedOut = true;
+    @Override public void failed(String line) { failed(RequestOutcome.UNKNOWN, line); }
+
+    @Override public void failed(RequestOutcome outcome, String line, Object... results) {
+        failedRequests.add(outcome, line.replaceFirst("(?s)^.*? -> ", ""), results);
         exchange(line);
     }
+
+    public FailedRequests failedRequests() { return failedRequests; }
 
     /** From now on, answers are falsified while a step judges them, not while servers are being set up. */
     void tamperWith(Tamper how) { tamper = how; }

@@ -8,7 +8,6 @@ import java.util.stream.Stream;
 import kit.Leftovers;
 import kit.Result;
 import kit.Result.CheckResult;
-import kit.Starved;
 import kit.Typed;
 import kit.Verdict;
 
@@ -17,7 +16,7 @@ import kit.Verdict;
  *
  * @param folder  {@code runs/<time>/<case>/}
  * @param again   the command that runs just this case again, secrets masked
- * @param earlier attempts before this one, all bad, the first first
+ * @param earlier the other attempts, in their order
  * @param failedBefore ids of the checks that failed when this target last ran them; null if it never ran the case
  */
 public record CaseOutcome(Turn turn, Result result, Path folder, String again, List<CaseOutcome> earlier,
@@ -34,9 +33,15 @@ public record CaseOutcome(Turn turn, Result result, Path folder, String again, L
 
     public boolean good() { return verdict().good(); }
 
-    boolean wasStarved() { return verdict() == Verdict.INCONCLUSIVE && ("" + result.reason()).contains(Starved.WORDS); }
+    boolean wasStarved() { return verdict() == Verdict.INCONCLUSIVE && result.conditions().starved(); }
 
+    /** Combines it with the attempts before it. One that saw a wrong result stays the outcome, whatever came later. */
     public CaseOutcome after(List<CaseOutcome> attempts) {
+        var wrong = attempts.stream().filter(attempt -> attempt.result.sawWrongResult()).findFirst();
+        if (wrong.isPresent() && !result.sawWrongResult()) {
+            var others = attempts.stream().filter(attempt -> !attempt.equals(wrong.get()));
+            return wrong.get().after(Stream.concat(others, Stream.of(this)).toList());
+        }
         return new CaseOutcome(turn, result, folder, again, List.copyOf(attempts), failedBefore);
     }
 

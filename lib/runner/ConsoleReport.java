@@ -33,6 +33,10 @@ record ConsoleReport(PrintStream out, Ink ink, StatusLine status, Repository rep
 
     @Override public void casePrepares(Turn t, String what) { print(Stream.of(ink.dim("[" + t.id() + "] " + what))); }
 
+    @Override public void violationFound(Turn t, String summary) {
+        print(Stream.of("[" + t.id() + "] " + ink.red("violation") + " " + summary));
+    }
+
     @Override public void attemptFailed(CaseOutcome attempt) {
         print(Stream.of(verdict(attempt) + "; it is run again" + (attempt.wasStarved() ? ", alone" : "")));
     }
@@ -57,6 +61,8 @@ record ConsoleReport(PrintStream out, Ink ink, StatusLine status, Repository rep
         if (!lines.isEmpty()) lines.addFirst("");
         if (!lines.isEmpty() || result.cases().size() > 1 || !result.notRun().isEmpty()) lines.add("");
         ClauseScore.of(result, repository).forEach(score -> lines.addAll(score(score)));
+        if (result.notRun().isEmpty())
+            options.unusedFlagsWarning(result.usedOptions()).map(ink::yellow).ifPresent(lines::add);
         if (!result.bad().isEmpty()) lines.add("Clauses, logs, next steps: " + Typed.script("run_all.java") + " --why");
         lines.add(counts(result));
         lines.addAll(closing(result));

@@ -21,6 +21,10 @@ record JsonEvents(PrintStream out, List<Contract> contracts) implements RunListe
         print(event("step-started", turn).put("step", Secrets.mask(step)));
     }
 
+    @Override public void violationFound(Turn turn, String summary) {
+        print(event("violation-found", turn).put("summary", summary));
+    }
+
     @Override public void attemptFailed(CaseOutcome attempt) { ended("attempt-failed", attempt); }
 
     @Override public void caseEnded(CaseOutcome outcome, RunResult soFar) { ended("case-ended", outcome); }

@@ -101,9 +101,7 @@ final class Lane {
         long startNanos = System.nanoTime();
         WorkerProcess mine = ready();
         try {
-            Wire.Report report = mine.run(order, limit.toMillis(), said -> run.tell(
-                said.kind() == Wire.Report.Kind.STEP ? l -> l.stepBegins(t, said.text())
-                    : l -> l.casePrepares(t, said.text())));
+            Wire.Report report = mine.run(order, limit.toMillis(), said -> run.tell(l -> progress(l, t, said)));
             if (report.kind() == Wire.Report.Kind.HELD) report = held(t, retry, mine, report.text());
             if (report.spent()) take().end(); // the next case gets a fresh worker
             if (report.kind() == Wire.Report.Kind.BROKEN) return run.unrun(t, retry, Verdict.ERROR, report.text() + tail(log, List.of()));
@@ -116,6 +114,14 @@ final class Lane {
             Result lost = partial(t, retry, why).judged(Verdict.ERROR, why, tookMs);
             lost.write(folder.resolve("result.json"));
             return run.outcome(t, retry, lost);
+        }
+    }
+
+    private static void progress(RunListener listener, Turn t, Wire.Report said) {
+        switch (said.kind()) {
+            case STEP -> listener.stepBegins(t, said.text());
+            case VIOLATION -> listener.violationFound(t, said.text());
+            default -> listener.casePrepares(t, said.text());
         }
     }
 

@@ -150,6 +150,7 @@ final class Run {
     boolean triesAgain(CaseOutcome attempt, int retriesSoFar) {
         synchronized (this) {
             int most = Math.max(asked.retries, attempt.wasStarved() && lanes.size() > 1 ? 1 : 0);
+            if (attempt.result().sawWrongResult() && !asked.accept) return false; // --accept asks whether it is a race
             if (attempt.good() || retriesSoFar >= most || stopped) return false;
         }
         tell(l -> l.attemptFailed(attempt));

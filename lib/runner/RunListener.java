@@ -13,6 +13,9 @@ public interface RunListener {
     /** It waits for what later runs will find ready, such as a download. */
     default void casePrepares(Turn turn, String what) {}
 
+    /** The first safety failure of a case that is still running. */
+    default void violationFound(Turn turn, String summary) {}
+
     /** A bad attempt, after which the turn gets another one. */
     default void attemptFailed(CaseOutcome attempt) {}
 

@@ -45,7 +45,7 @@ public final class RunOptions {
     Integer jobs;
     @Option(names = "--fail-fast", description = "start no further case after one that failed")
     boolean failFast;
-    @Option(names = "--retries", paramLabel = "N", description = "run a bad case again, up to N times; one that is good then is FLAKY")
+    @Option(names = "--retries", paramLabel = "N", description = "run a bad case again, up to N times, unless it saw a wrong result; one that is good then is FLAKY")
     int retries;
     @Option(names = "--repeat", paramLabel = "N", description = "run every case N times", defaultValue = "1")
     int repeat;

@@ -3,7 +3,9 @@ package runner;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kit.Verdict;
 
@@ -41,6 +43,11 @@ public record RunResult(Path folder, Instant startedAt, String commandLine, Stri
 
     /** Cases that were judged: not skipped. */
     public long judged() { return cases.size() - count(Verdict.SKIP); }
+
+    /** The given flags that any case used. */
+    Set<String> usedOptions() {
+        return cases.stream().flatMap(c -> c.result().conditions().usedOptions().stream()).collect(Collectors.toSet());
+    }
 
     public boolean tooFew() { return judged() < minimum; }
 

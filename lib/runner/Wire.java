@@ -28,8 +28,9 @@ final class Wire {
         /**
          * STEP: text is its title. PREPARES: text says what. HELD: result.json is written, and text says where the
          * servers are that stay. ENDED: result.json is written. BROKEN: no result, text says why. BYE: all is gone.
+         * VIOLATION: text names a failed safety check; the case goes on.
          */
-        enum Kind { STEP, PREPARES, HELD, ENDED, BROKEN, BYE }
+        enum Kind { STEP, PREPARES, VIOLATION, HELD, ENDED, BROKEN, BYE }
     }
 
     /** Begins with a line break: what was written before it may lack one. */

@@ -141,6 +141,8 @@ public final class Worker implements Case.Host {
 
     @Override public void prepares(String what) { report(Wire.Report.Kind.PREPARES, what, false); }
 
+    @Override public void violated(String summary) { report(Wire.Report.Kind.VIOLATION, summary, false); }
+
     @Override public void holds(Result soFar, List<String> running, Hold hold) {
         this.hold = hold;
         report(Wire.Report.Kind.HELD, Stream.of(soFar.notes(), running).flatMap(List::stream).collect(Collectors.joining("\n")), false);

@@ -93,8 +93,9 @@ final class WorkerProcess {
                 throw new WorkerLost("gave no result within " + limitMs / 1000 + " s" + where() + ", so its worker was killed");
             }
             if (report.isEmpty()) throw new WorkerLost("its worker ended with exit code " + exitCode() + where());
-            if (report.get().kind() == Wire.Report.Kind.STEP) step = report.get().text();
-            else if (report.get().kind() != Wire.Report.Kind.PREPARES) return report.get();
+            Wire.Report.Kind kind = report.get().kind();
+            if (kind == Wire.Report.Kind.STEP) step = report.get().text();
+            else if (kind != Wire.Report.Kind.PREPARES && kind != Wire.Report.Kind.VIOLATION) return report.get();
             progress.accept(report.get());
         }
     }

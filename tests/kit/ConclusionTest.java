@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
@@ -26,7 +27,7 @@ class ConclusionTest {
     private Result conclude(Ledger ledger, Verdict ended, String... flags) {
         var options = new Options();
         new CommandLine(CommandLine.Model.CommandSpec.forAnnotatedObject(options)).parseArgs(flags);
-        return new Conclusion(header, ledger, recorder).of(options, 1, Instant.now(), 1, 0, List.of(), List.of(), List.of(), ended, ended == null ? null : "because");
+        return new Conclusion(header, ledger, recorder).of(options, 1, Instant.now(), 1, 0, List.of(), List.of(), List.of(), ended == null ? null : new Ending(ended, "because"), Set.of());
     }
 
     private Verdict verdict(Ledger ledger, Verdict ended) { return conclude(ledger, ended).verdict(); }

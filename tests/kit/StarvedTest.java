@@ -1,10 +1,13 @@
 package kit;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static kit.FailureKind.safety;
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.*;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import cluster.Wait;
+import history.Append;
 import http.Http;
 import http.NoAnswer;
 import http.Reply;
@@ -35,22 +38,47 @@ class StarvedTest {
         search.finds-a-rate   | 0.0                                            | INCONCLUSIVE
         steady.goals-are-kept | p99<50ms is missed: 80 ms                      | INCONCLUSIVE
         strike.errors-are-few | 12                                             | INCONCLUSIVE
-        down.all-acked        | unknown: no answer within 5000 ms              | INCONCLUSIVE
-        write.all-acked       | [p1/7 UNKNOWN]                                 | INCONCLUSIVE
+        get.value             | unknown: no answer within 5000 ms              | FAIL
         load.nothing-failed   | 3                                              | INCONCLUSIVE
         topic.is-served       | UNKNOWN_TOPIC_OR_PARTITION                     | FAIL
-        cluster.serves        | waited 20 s until a leader is there            | INCONCLUSIVE
-        topic.is-listed       | errors.TimeoutException: Timed out waiting     | INCONCLUSIVE
-        upload.gets-through   | SdkClientException                             | INCONCLUSIVE
+        get.value             | errors.TimeoutException: waited 20 s until     | FAIL
         join.is-refused       | runs on                                        | INCONCLUSIVE
         zeros.is-refused      | silence                                        | INCONCLUSIVE
-        get.answers           | was 503                                        | INCONCLUSIVE
         get.last-value        | value 503                                      | FAIL
         members.all-there     | 2 of 3                                         | FAIL""")
     void onlyWhatTimeExplainsIsUndecided(String check, String got, Verdict starved) {
         Case.Body body = c -> c.check(check, got, is("as it should be"));
         assertThat(on(1, body).verdict(), is(Verdict.FAIL));
         assertThat(on(5, body).verdict(), is(starved));
+    }
+
+    @Test void theResultOfAFailedRequestIsUndecidedWhateverItsText() {
+        for (Object result : List.of("any words", List.of("acked", "any words"), 503, Append.Outcome.UNKNOWN)) {
+            Case.Body body = c -> {
+                c.trail().failed(RequestOutcome.UNAVAILABLE, "put -> busy", "any words", 503);
+                c.check("put.is-acked", result, is("acked"));
+            };
+            assertThat(on(1, body).verdict(), is(Verdict.FAIL));
+            assertThat(on(1, body).sawWrongResult(), is(false));
+            assertThat(on(5, body).conditions().starved(), is(true));
+        }
+    }
+
+    @Test void aSafetyFailureCountsAfterAnyTimeOut() {
+        Result result = on(8, c -> {
+            timesOut(c);
+            c.checkWithin(Duration.ZERO, "node.follows", () -> false, is(true));
+            c.check("none.lost", 1, safety(is(0)));
+        });
+        assertThat(result.verdict() + " " + result.reason(), is("FAIL 999/none.lost"));
+    }
+
+    @Test void timeOutsOfABackgroundWorkloadExcuseNothing() {
+        Result result = on(8, c -> {
+            Thread.startVirtualThread(ClientThreads.workload(() -> timesOut(c))).join();
+            c.check("get.last-value", "old", is("new"));
+        });
+        assertThat(result.verdict(), is(Verdict.FAIL));
     }
 
     @Test void aCaseThatStopsByItIsInconclusive() {
@@ -68,7 +96,7 @@ class StarvedTest {
     }
 
     @Test void aSetUpThatTookTooLongIsUndecided() {
-        Case.Body late = c -> { throw new SetupError("waited 20 s until node1 serves; last seen: it is not ready"); };
+        Case.Body late = c -> Wait.until("node1 serves", Duration.ZERO, () -> {}, () -> Wait.Seen.notYet("not ready"));
         Case.Body missing = c -> { throw new SetupError("there is no program locks"); };
         assertThat(on(1, late).verdict(), is(Verdict.ERROR));
         assertThat(on(5, late).verdict(), is(Verdict.INCONCLUSIVE));
@@ -86,7 +114,7 @@ class StarvedTest {
 
     @Test void whatFollowsAnUnansweredWriteIsUndecidedAndWhatCameBeforeIsNot() {
         Case.Body unanswered = c -> {
-            c.check("set.acks", "unknown: no answer within 5000 ms", is("acked"));
+            c.check("set.acks", systems.kv.Answer.unknown("reset"), is(systems.kv.Answer.ok()));
             c.check("get.last-value", "absent", is("new"));
         };
         assertThat(on(1, unanswered).reason(), is("999/set.acks, 999/get.last-value"));
@@ -110,10 +138,10 @@ class StarvedTest {
 
     @ParameterizedTest @CsvSource(textBlock = """
         504, gateway,         INCONCLUSIVE
-        500, write timed out, INCONCLUSIVE
+        500, write timed out, FAIL
         500, ask the leader,  FAIL
         200, timeout=5,       FAIL""")
-    void aTimeOutInTheServerCountsToo(int status, String said, Verdict starved) {
+    void aTimeOutInTheServerCountsByItsStatusAlone(int status, String said, Verdict starved) {
         var headers = HttpHeaders.of(Map.of("content-type", List.of("text/plain")), (_, _) -> true);
         var reply = new Reply("PUT /deadline", status, headers, said.getBytes(UTF_8), 1);
         assertThat(on(5, c -> {

@@ -1,6 +1,9 @@
 package kit;
 
+import static org.hamcrest.Matchers.is;
+
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -17,6 +20,12 @@ public final class TestCase {
     }
 
     private TestCase() {}
+
+    /** Ends a case as if a starved machine had made it miss a deadline. */
+    public static void starve(Case c) {
+        c.run.recorder.offCourse = true;
+        c.requireWithin(Duration.ZERO, "node.serves", () -> false, is(true));
+    }
 
     /** Runs the body as case 999; {@code folder} gets its log and result. */
     public static Result run(Path folder, Case.Body body) { return run(folder, List.of(), body); }

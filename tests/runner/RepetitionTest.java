@@ -55,7 +55,7 @@ class RepetitionTest {
     }
 
     @Test void aRetryThatIsGoodIsFlakyAndShowsWhatWasBad() throws Exception {
-        repository.with("001_passes", "", PASS).with("002_flaky", "", COUNTS.formatted("is(3)"));
+        repository.with("001_passes", "", PASS).with("002_flaky", "", COUNTS.formatted("kit.FailureKind.liveness(is(3))"));
         var ended = repository.run("--retries", "2");
         assertThat(ended.output(), ended.exitCode(), is(0));
         assertThat(ended.verdicts(), is(Map.of("001_passes", "PASS", "002_flaky", "FLAKY")));
@@ -68,8 +68,16 @@ class RepetitionTest {
         assertThat(Files.readString(repository.root.resolve("runs/latest/run.json")), containsString("\"earlier\" : [ \"FAIL 002/it.holds\", \"FAIL 002/it.holds\" ]"));
     }
 
+    @Test void wrongDataIsReportedAtOnceAndNeverFlaky() throws Exception {
+        repository.with("001_wrong_once", "", COUNTS.formatted("not(1)"));
+        var ended = repository.run("--retries", "2");
+        assertThat(ended.output(), ended.exitCode(), is(1));
+        assertThat(ended.output(), stringContainsInOrder("[001] violation 001/it.holds", "[001] FAIL"));
+        assertThat(Files.readString(repository.root.resolve("counter-001")), is("1"));
+    }
+
     @Test void oneThatStaysBadIsBad() throws Exception {
-        repository.with("001_fails", "", COUNTS.formatted("is(99)"));
+        repository.with("001_fails", "", COUNTS.formatted("kit.FailureKind.liveness(is(99))"));
         var ended = repository.run("--retries", "1");
         assertThat(ended.output(), ended.exitCode(), is(1));
         assertThat(ended.verdicts(), is(Map.of("001_fails", "FAIL")));

@@ -15,8 +15,6 @@ import kit.Leftovers;
 import kit.Patience;
 import kit.Repository;
 import kit.Result;
-import kit.Starved;
-import kit.Verdict;
 
 /** Runs trials in a few workers side by side; each lane takes the next piece of work when it is free. */
 final class TrialLanes {
@@ -71,6 +69,7 @@ final class TrialLanes {
         private final Workers workers = new Workers();
         private WorkerProcess worker;
         private volatile boolean stopped;
+        private boolean starved;
 
         Trial.Outcome judge(Trial trial) { return decided(trial, false); }
 
@@ -83,7 +82,6 @@ final class TrialLanes {
         /** As in a run, a case that the others may have starved runs again alone. */
         private Trial.Outcome decided(Trial trial, boolean stopsEarly) {
             Trial.Outcome first = holding(machine.readLock(), trial, stopsEarly);
-            boolean starved = first.verdict() == Verdict.INCONCLUSIVE && first.reason().contains(Starved.WORDS);
             return starved && lanes > 1 ? holding(machine.writeLock(), trial, stopsEarly) : first;
         }
 
@@ -106,6 +104,7 @@ final class TrialLanes {
             var order = new Wire.Order(Wire.Order.Kind.CASE, trial.file().file().toString(), compiled(trial.file()).stream().map(Path::toString).toList(), arguments, caseFolder.resolve("output.log").toString());
             if (worker == null) worker = workers.next();
             stopped = false;
+            starved = false;
             Trial.Outcome outcome;
             try (var _ = stopsEarly ? earlyStop(worker, caseFolder) : null) {
                 outcome = run(trial, order, caseFolder);
@@ -128,7 +127,9 @@ final class TrialLanes {
                 Wire.Report report = worker.run(order, limit.plusSeconds(GRACE_SECONDS).toMillis(), step -> {});
                 if (report.spent()) close();
                 if (report.kind() != Wire.Report.Kind.ENDED) return Trial.Outcome.noResult(trial, report.text());
-                return Trial.Outcome.of(trial, Result.read(caseFolder.resolve("result.json")));
+                Result result = Result.read(caseFolder.resolve("result.json"));
+                starved = result.conditions().starved();
+                return Trial.Outcome.of(trial, result);
             } catch (WorkerLost e) {
                 worker = null;
                 Path soFar = caseFolder.resolve("result.json");

@@ -71,7 +71,8 @@ public final class Coordination extends DrivenCluster<CoordinationServer, Partic
     /** Stops the work, and judges all that clients were granted. */
     public void judge() {
         c.step("the history is judged", () -> {
-            stopWork();
+            finishWork();
+            c.requireEvidence("the history of the locks", grants.evidence());
             c.trail().forget();
             c.check("history.one-holder", grants.moreHoldersThan(1, LOCK), noneAgainst("one holder at a time"));
         });

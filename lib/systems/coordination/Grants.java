@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import kit.Evidence;
 import systems.own.Call;
 
 /** The locks, permits and ids that clients were given. Each rule returns an argument for each breach. */
@@ -14,6 +15,7 @@ final class Grants {
     private final Map<String, List<Hold>> holds = new TreeMap<>();
     private final Map<String, List<Token>> tokens = new TreeMap<>();
     private final Map<Long, List<Call>> ids = new TreeMap<>();
+    private final List<Long> grantNanos = new ArrayList<>();
 
     /** A hold is certain from the answer to its grant until the client asked for its release, whatever the leases. */
     private record Hold(Call grant, Call release) {}
@@ -26,10 +28,16 @@ final class Grants {
     }
 
     synchronized void token(String lock, long number, Call grant) {
+        grantNanos.add(System.nanoTime() - (grant.answered() - grant.asked()));
         tokens.computeIfAbsent(lock, _ -> new ArrayList<>()).add(new Token(number, grant));
     }
 
     synchronized void id(long id, Call call) { ids.computeIfAbsent(id, _ -> new ArrayList<>()).add(call); }
+
+    /** A grant is both a write and an observation. */
+    synchronized Evidence evidence() {
+        return new Evidence(grantNanos.size(), grantNanos.size(), grantNanos.stream().mapToLong(Long::longValue));
+    }
 
     synchronized List<String> moreHoldersThan(int permits, String name) {
         List<String> arguments = new ArrayList<>();

@@ -19,11 +19,14 @@ public final class Attempt {
     private final TransactionRecorder recorder;
     private final TransactionRecorder.Open record;
     private final String prefix;
+    private final Consumer<SQLException> errors;
     /** Is told each statement, where a story wants them in the log. */
     Consumer<String> log = _ -> {};
 
     /** @param prefix of the rows' names, which tells one story's from another's */
-    Attempt(Connection connection, Dialect dialect, TransactionRecorder recorder, int client, String prefix) {
+    Attempt(Connection connection, Dialect dialect, TransactionRecorder recorder, int client, String prefix,
+        Consumer<SQLException> errors) {
+        this.errors = errors;
         this.connection = connection;
         this.dialect = dialect;
         this.recorder = recorder;
@@ -93,6 +96,7 @@ public final class Attempt {
             return Outcome.of(Ending.COMMITTED);
         } catch (SQLException e) {
             record.commitFailed(e.getSQLState());
+            errors.accept(e);
             abandon();
             return Outcome.of(Ending.ofFailedCommit(e.getSQLState()), e);
         }
@@ -108,6 +112,7 @@ public final class Attempt {
 
     /** After a statement that failed: COMMIT is never sent. */
     Outcome failed(SQLException why) {
+        errors.accept(why);
         return Outcome.of(rollBack().ending(), why);
     }
 

@@ -10,6 +10,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.BooleanSupplier;
+import kit.ClientThreads;
 import kit.Patience;
 import kit.SetupError;
 import kit.Together;
@@ -55,6 +56,9 @@ public final class Crowd implements AutoCloseable {
                 if (session == null || !session.isOpen()) session = opened();
                 if (session != null) turn.take(session, i, random);
             }
+        } catch (RuntimeException | Error e) {
+            if (ClientThreads.isFatal(e) && !threads.isShutdown()) ClientThreads.report(e); // even if none awaits it
+            throw e;
         } finally {
             if (session != null) session.close();
         }

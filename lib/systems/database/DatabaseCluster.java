@@ -33,6 +33,7 @@ public final class DatabaseCluster extends JudgedCluster {
     final List<Server> servers;
     private final UnaryOperator<Connection> between;
     private final Bounds bounds;
+    private final DamageWatch damage;
     private final AtomicInteger clients = new AtomicInteger();
     private final AtomicInteger stories = new AtomicInteger();
     private volatile List<Server> writable;
@@ -51,6 +52,7 @@ public final class DatabaseCluster extends JudgedCluster {
             : parameters.map(server.address()::with).map(Server::standing).orElse(server)).toList();
         consistsOf(new Cluster(servers.stream().map(Server::process).flatMap(Optional::stream).toList()));
         this.between = between;
+        damage = new DamageWatch(c);
         bounds = new Bounds(c.options().timeScale());
     }
 
@@ -75,6 +77,7 @@ public final class DatabaseCluster extends JudgedCluster {
         processes.startAll();
         servers.forEach(server -> server.process().ifPresent(node -> Wait.until(node.id() + " answers", bounds.ready(),
             node, () -> server.objection().map(Seen::<Boolean>notYet).orElseGet(() -> Seen.done(true)))));
+        servers.forEach(damage::started);
     }
 
     /** Starts a further server, which gets the schema of this database and no other one. */
@@ -147,7 +150,8 @@ public final class DatabaseCluster extends JudgedCluster {
 
     private Session opened(Server server, int client) throws SQLException {
         Address address = server.address();
-        return new Session(between.apply(address.connect()), address.dialect(), schema.name(), client + 1);
+        return new Session(between.apply(address.connect()), address.dialect(), schema.name(), client + 1,
+            damage::failed);
     }
 
     /** Nothing while the server takes no clients, such as one that a case killed. */
@@ -183,10 +187,16 @@ public final class DatabaseCluster extends JudgedCluster {
     }
 
     /** SIGKILL to all processes of the server that takes writes. The case is skipped where it is not ours to kill. */
-    public void kill() { down = new Kill(own(), writable.getFirst()::answers).in(c); }
+    public void kill() {
+        damage.checkForCrashes();
+        down = new Kill(own(), writable.getFirst()::answers).in(c);
+    }
 
     /** As {@link #kill}, and what the server did not fsync is gone, too. Of a database {@code onLossyDisks()}. */
-    public void losePower() { down = new PowerLoss(own(), LossyDisks.of(c, own().id()), writable.getFirst()::answers).in(c); }
+    public void losePower() {
+        damage.checkForCrashes();
+        down = new PowerLoss(own(), LossyDisks.of(c, own().id()), writable.getFirst()::answers).in(c);
+    }
 
     /** The clock of the server that takes writes is so much ahead, or behind for less than nothing, until that is undone. */
     public Injected clock(Duration ahead) { return new WrongClock(own(), ahead, 0, writable.getFirst()::answers).in(c); }
@@ -194,11 +204,18 @@ public final class DatabaseCluster extends JudgedCluster {
     private Node own() { return writable.getFirst().process().orElseThrow(() -> new Skipped("it kills the server, and that of --at is its owner's")); }
 
     /** Starts it again and waits until it answers. */
-    public void restart() { down.undo(); }
+    public void restart() {
+        down.undo();
+        servers.forEach(damage::started);
+    }
 
     @Override public List<String> whereabouts() { return servers.stream().flatMap(server -> server.whereabouts().stream()).toList(); }
 
-    @Override protected void judgeAtEnd() { if (schema != null) super.judgeAtEnd(); }
+    @Override protected void judgeAtEnd() {
+        if (schema == null) return;
+        damage.checkForCrashes();
+        super.judgeAtEnd();
+    }
 
     @Override protected void end() {
         if (story != null) story.close();

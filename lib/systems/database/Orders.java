@@ -1,5 +1,6 @@
 package systems.database;
 
+import static kit.FailureKind.safety;
 import static org.hamcrest.Matchers.empty;
 import static org.hamcrest.Matchers.is;
 
@@ -64,8 +65,9 @@ public final class Orders {
             });
         }
         c.step("what is there", () -> {
+            orders.awaitMore();
             orders.stop();
-            c.check("acknowledged.is-there", missing(database, orders.acknowledged()), is(empty()));
+            c.check("acknowledged.is-there", missing(database, orders.acknowledged()), safety(is(empty())));
             orders.judgeWhole(rows(database));
         });
     }
@@ -109,14 +111,15 @@ public final class Orders {
         judgeWhole(rows);
         List<String> early = rows.orders().stream().filter(id -> !rows.orders().contains(earlier.getOrDefault(id, id)))
             .map(id -> id + " without " + earlier.get(id) + ", which was acknowledged before it began").toList();
-        c.check("commits.come-in-order", Few.of(early), is(empty()));
+        c.check("commits.come-in-order", Few.of(early), safety(is(empty())));
     }
 
     private void judgeWhole(Rows rows) {
         Set<Long> halves = without(rows.orders(), rows.invoices());
         halves.addAll(without(rows.invoices(), rows.orders()));
-        c.check("order-and-invoice.whole", Few.of(halves), is(empty()));
-        c.check("rolled-back.gone", Few.of(rows.orders().stream().filter(rolledBack::contains).toList()), is(empty()));
+        c.check("order-and-invoice.whole", Few.of(halves), safety(is(empty())));
+        List<Long> revived = rows.orders().stream().filter(rolledBack::contains).toList();
+        c.check("rolled-back.gone", Few.of(revived), safety(is(empty())));
     }
 
     /** One statement reads both tables, so that it sees one moment; invoices come with a minus. */

@@ -7,6 +7,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import kit.SetupError;
 import kit.Unchecked;
@@ -20,11 +21,14 @@ public final class Session implements AutoCloseable {
     private final Dialect dialect;
     private final String schema;
     private final int client;
+    private final Consumer<SQLException> errors;
     private final String name;
     private Level level = Level.READ_COMMITTED;
 
     /** @param client by which the judge knows it */
-    Session(Connection connection, Dialect dialect, String schema, int client) throws SQLException {
+    Session(Connection connection, Dialect dialect, String schema, int client, Consumer<SQLException> errors)
+        throws SQLException {
+        this.errors = errors;
         this.connection = connection;
         this.dialect = dialect;
         this.schema = schema;
@@ -41,7 +45,7 @@ public final class Session implements AutoCloseable {
 
     Attempt begin(Level level, TransactionRecorder recorder, String prefix) throws SQLException {
         open(level);
-        return new Attempt(connection, dialect, recorder, client, prefix);
+        return new Attempt(connection, dialect, recorder, client, prefix, errors);
     }
 
     private void open(Level asked) throws SQLException {
@@ -89,7 +93,7 @@ public final class Session implements AutoCloseable {
     }
 
     private Outcome attempt(Level level, TransactionRecorder recorder, Work work, Function<Attempt, Outcome> end) {
-        var attempt = new Attempt(connection, dialect, recorder, client, "");
+        var attempt = new Attempt(connection, dialect, recorder, client, "", errors);
         try {
             open(level);
             work.in(attempt);
@@ -105,6 +109,7 @@ public final class Session implements AutoCloseable {
             unwrapped(statements);
             return Outcome.of(Ending.COMMITTED);
         } catch (SQLException e) {
+            errors.accept(e);
             return Outcome.of(Ending.UNKNOWN, e);
         }
     }

@@ -3,14 +3,17 @@ package systems.database;
 import cluster.Wait;
 import cluster.Wait.Seen;
 import history.linear.Budget;
+import history.transactions.Ending;
 import history.transactions.Isolation;
 import history.transactions.Judgement;
 import history.transactions.Level;
 import history.transactions.Order;
+import history.transactions.Transaction;
 import history.transactions.TransactionRecorder;
 import java.util.ArrayList;
 import java.util.List;
 import kit.Case;
+import kit.Evidence;
 import kit.Unchecked;
 
 /** A few transactions whose steps come in a fixed order, on lists and registers that no other story has. */
@@ -50,7 +53,11 @@ public final class Story implements AutoCloseable {
     /** Whether everything that was read can be explained, as a level has it. */
     public Judgement judge(Level promised, Order order) {
         settle();
-        return Isolation.judge(recorder.transactions(), promised, order, Budget.standard());
+        List<Transaction> all = recorder.transactions();
+        // A story may roll back its only writer, or read nothing, on purpose: any commit shows that the server took part.
+        long commits = all.stream().filter(transaction -> transaction.ending() == Ending.COMMITTED).count();
+        return Evidence.ofFinalRead(all.size(), commits, true)
+            .attachTo(Isolation.judge(all, promised, order, Budget.standard()));
     }
 
     /** The same, as the level of the story has it. */

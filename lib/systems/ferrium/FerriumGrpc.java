@@ -18,6 +18,7 @@ import java.util.logging.Logger;
 import javax.net.ssl.SSLException;
 import kit.Json;
 import kit.Processors;
+import kit.RequestOutcome;
 import kit.Unchecked;
 import org.apache.ratis.thirdparty.com.google.protobuf.Descriptors.FieldDescriptor;
 import org.apache.ratis.thirdparty.com.google.protobuf.DynamicMessage;
@@ -138,7 +139,8 @@ record FerriumGrpc(String name, ManagedChannel channel, Listener listener, Strin
             var reply = new Reply(asked, 200, HttpHeaders.of(Map.of("content-type", List.of("application/json")), (n, v) -> true), json(answer).toString().getBytes(StandardCharsets.UTF_8), (System.nanoTime() - start) / 1_000_000);
             return listener.answered(name, reply).json();
         } catch (StatusRuntimeException e) {
-            listener.failed(asked + " -> " + e.getStatus());
+            boolean late = e.getStatus().getCode() == Status.Code.DEADLINE_EXCEEDED;
+            listener.failed(late ? RequestOutcome.TIMED_OUT : RequestOutcome.of(e), asked + " -> " + e.getStatus());
             throw e;
         }
     }

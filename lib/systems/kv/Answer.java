@@ -4,6 +4,8 @@ import cluster.Wait.Seen;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import kit.Digests;
+import kit.FailedRequests;
+import kit.RequestOutcome;
 
 /**
  * What came of a request (docs/contracts/key-value.md): OK, REJECTED with a text and perhaps a hint, or UNKNOWN.
@@ -14,7 +16,8 @@ import kit.Digests;
  * @param count of a batch
  * @param hops how often a hint was followed, or another node asked, to get it
  */
-public record Answer(Kind kind, String said, Optional<String> value, Optional<Boolean> existed, int count, Optional<Hint> hint, int hops) {
+public record Answer(Kind kind, String said, Optional<String> value, Optional<Boolean> existed, int count, Optional<Hint> hint, int hops)
+    implements RequestOutcome.Source {
     public static final String ACKED = "acked";
     public static final String ABSENT = "absent";
     private static final int SHOWN_CHARS = 120;
@@ -55,6 +58,21 @@ public record Answer(Kind kind, String said, Optional<String> value, Optional<Bo
 
     /** Whether it is a success. */
     public boolean acked() { return kind == Kind.OK; }
+
+    @Override public RequestOutcome requestOutcome() {
+        return switch (kind) {
+            case OK -> RequestOutcome.ANSWERED;
+            case REJECTED -> RequestOutcome.UNAVAILABLE;
+            case NOT_SENT -> RequestOutcome.NOT_SENT;
+            case UNKNOWN -> RequestOutcome.UNKNOWN;
+        };
+    }
+
+    /** Returns this, after recording a failure so that a check of {@link #said} knows its type. */
+    Answer recordedIn(FailedRequests failed) {
+        if (!acked()) failed.add(requestOutcome(), said, said);
+        return this;
+    }
 
     /** For a wait until a request succeeds. */
     public Seen<Answer> seen() { return acked() ? Seen.done(this) : Seen.notYet(said); }

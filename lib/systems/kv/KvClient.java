@@ -13,6 +13,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import kit.Patience;
+import kit.RequestOutcome;
 
 /**
  * A client of a key-value cluster (docs/contracts/key-value.md). It follows hints and tries other nodes where that can do no harm, for as long as its
@@ -116,6 +117,9 @@ public final class KvClient {
             if (!follows || !maybeElsewhere(request, a) || patience.isOver()) {
                 if (a.acked()) current = at;
                 latencies.record(request, a, System.nanoTime() - dueNanos);
+                boolean gaveUp = follows && (maybeElsewhere(request, a) || a.kind() == Answer.Kind.UNKNOWN);
+                if (gaveUp) history.failedRequests.add(RequestOutcome.TIMED_OUT, a.said(), a.said());
+                else a.recordedIn(history.failedRequests);
                 return a.after(hops);
             }
             tried.add(at);

@@ -35,7 +35,7 @@ public final class KvCluster extends ElectingCluster<KvNode> {
         super(c, config.name(), config.all(), driver::view);
         random = c.random().split();
         keys = new KeyNames(c);
-        history = new KvHistory(c.workspace().file(config.name() + "history.jsonl"));
+        history = new KvHistory(c.workspace().file(config.name() + "history.jsonl"), c.trail().failedRequests());
         readiness = new Readiness(this, driver);
         network = new LinkFaults(c, driver::links, readiness::idleLinks, waiting, config.bounds().quorumBack());
         members = new Members(c, driver, this, readiness, waiting);

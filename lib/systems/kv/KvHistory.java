@@ -10,14 +10,19 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.stream.Collectors;
 import kit.Digests;
+import kit.FailedRequests;
 
 /** All that the clients of one cluster asked of keys, each attempt an operation of its own (docs/linearizability.md). */
 final class KvHistory implements AutoCloseable {
     private static final int LONGEST_CHARS = 200;
     private final Recorder recorder;
+    final FailedRequests failedRequests;
     private final Set<String> keys = new ConcurrentSkipListSet<>();
 
-    KvHistory(Path file) { recorder = new Recorder(file); }
+    KvHistory(Path file, FailedRequests failedRequests) {
+        recorder = new Recorder(file);
+        this.failedRequests = failedRequests;
+    }
 
     Recorder.Client client(String name) { return recorder.client(name); }
 

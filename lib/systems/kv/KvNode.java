@@ -65,10 +65,14 @@ public final class KvNode extends Machine {
     }
 
     /** Reads a key outside of the history, which does not know the values of a backup. */
-    public Answer restored(String key) { return driver.ask(id(), Api.HTTP, new Request.Get(key), KvClient.ATTEMPT); }
+    public Answer restored(String key) { return outsideHistory(new Request.Get(key)); }
 
     /** What this node itself has applied. */
-    public Answer local(String key) { return driver.ask(id(), Api.HTTP, new Request.LocalGet(key), KvClient.ATTEMPT); }
+    public Answer local(String key) { return outsideHistory(new Request.LocalGet(key)); }
+
+    private Answer outsideHistory(Request request) {
+        return driver.ask(id(), Api.HTTP, request, KvClient.ATTEMPT).recordedIn(c.trail().failedRequests());
+    }
 
     /**
      * What the node itself has applied. Where that cannot be read, what a client reads that begins here, which tells as much of a node that has caught

@@ -17,6 +17,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import kit.Case;
+import kit.Evidence;
+import kit.FailureKind;
 import kit.SetupError;
 import systems.quorum.LeaderSampler;
 
@@ -28,7 +30,15 @@ record FinalChecks(Case c, Driver driver, LogCluster cluster, List<Topic> topics
     /** @param limit how long the living nodes may take to converge; then whatever is there is judged */
     void judge(Duration limit) {
         LogHistory history = observe(limit);
-        for (LogRule rule : LogRule.values()) c.check(rule.id(), cluster.violations(rule, rule == LogRule.R10 ? ordered(history) : history), empty());
+        for (LogRule rule : LogRule.values()) {
+            List<String> violations = cluster.violations(rule, rule == LogRule.R10 ? ordered(history) : history);
+            FailureKind kind = violations.isEmpty() ? FailureKind.SAFETY : rule.kind(history);
+            c.check(rule.id(), violations, kind.of(empty()));
+        }
+        if (history.appends().isEmpty()) return; // the case is about elections or metadata
+        long acknowledged = history.appends().stream().filter(Append::acked).count();
+        boolean read = history.reads().values().stream().anyMatch(entries -> !entries.isEmpty());
+        c.requireEvidence("the history of the log", Evidence.ofFinalRead(history.appends().size(), acknowledged, read));
     }
 
     /** A record whose outcome is unknown may come later than what was sent after it, unless the producer is idempotent. */

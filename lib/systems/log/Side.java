@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import kit.Case;
+import kit.RequestOutcome;
 import kit.SetupError;
 import org.apache.commons.lang3.function.FailableConsumer;
 import org.apache.kafka.clients.admin.NewTopic;
@@ -95,7 +96,7 @@ public final class Side implements AutoCloseable {
         } catch (SetupError e) {
             throw e; // it outlived its time-out
         } catch (Exception e) {
-            c.trail().note(what + " failed on " + nodes + ": " + e);
+            c.trail().failed(RequestOutcome.of(e), what + " on " + nodes + " -> " + e);
             return false;
         }
     }

@@ -1,5 +1,7 @@
 package systems.own;
 
+import static kit.FailureKind.safety;
+
 import java.util.List;
 import java.util.Locale;
 import org.hamcrest.CustomTypeSafeMatcher;
@@ -24,7 +26,7 @@ public record Call(String client, String words, long asked, long answered) {
 
     /** A matcher for a list of arguments that must be empty. It shows the first ones, and counts the rest. */
     public static Matcher<List<String>> noneAgainst(String promise) {
-        return new CustomTypeSafeMatcher<>(promise) {
+        return safety(new CustomTypeSafeMatcher<List<String>>(promise) {
             @Override protected boolean matchesSafely(List<String> arguments) { return arguments.isEmpty(); }
 
             @Override protected void describeMismatchSafely(List<String> arguments, Description got) {
@@ -32,6 +34,6 @@ public record Call(String client, String words, long asked, long answered) {
                 got.appendText(String.join("\n  ", arguments.stream().limit(ARGUMENTS_SHOWN).toList()));
                 if (more > 0) got.appendText("\n  and " + more + " more");
             }
-        };
+        });
     }
 }

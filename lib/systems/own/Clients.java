@@ -20,7 +20,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import kit.Causes;
+import kit.ClientThreads;
 import kit.Processors;
+import kit.RequestOutcome;
 import kit.SetupError;
 import kit.Together;
 import kit.Trail;
@@ -58,7 +60,8 @@ final class Clients<C extends AnyClient> implements AutoCloseable {
             trail.exchange(told.apply(answer));
             return answer;
         } catch (NotTaken | IOException e) {
-            trail.failed(told.apply((e instanceof NotTaken ? "not taken: " : "unknown: ") + e.getMessage()));
+            trail.failed(RequestOutcome.of(e),
+                told.apply((e instanceof NotTaken ? "not taken: " : "unknown: ") + e.getMessage()));
             throw e;
         }
     }
@@ -78,7 +81,9 @@ final class Clients<C extends AnyClient> implements AutoCloseable {
         } catch (ExecutionException e) {
             throw new NotTaken("no connection: " + Causes.told(e.getCause()));
         } catch (TimeoutException e) {
-            throw new NotTaken("no connection within " + limit.toMillis() + " ms");
+            var late = new NotTaken("no connection within " + limit.toMillis() + " ms");
+            late.initCause(e);
+            throw late;
         }
         C asked = client;
         try {
@@ -91,6 +96,7 @@ final class Clients<C extends AnyClient> implements AutoCloseable {
                 throw refused;
             }
             drop(asked);
+            if (!(e.getCause() instanceof UnsupportedOperationException)) ClientThreads.reportUserError(e.getCause());
             throw new IOException(Causes.told(e.getCause()), e.getCause());
         } catch (TimeoutException e) {
             drop(asked);

@@ -43,6 +43,7 @@ public abstract class DrivenCluster<T extends SessionServer, S extends Session<?
     private final Workers<S> workers = new Workers<>(this::open);
     private volatile SetupError unfinishedDriver;
     private boolean served;
+    private long progressSinceNanos = began;
 
     protected DrivenCluster(Case c, DrivenSystem<T> system, List<Enum<?>> needs) {
         super(c);
@@ -129,10 +130,19 @@ public abstract class DrivenCluster<T extends SessionServer, S extends Session<?
         for (int i = 0; i < clients; i++) workers.add(role, turn);
     }
 
+    /** Stops the work, once clients have got some done since the last fault: their history must cover it. */
+    protected final void finishWork() {
+        if (c.lastFaultNanos().stream().anyMatch(fault -> fault > progressSinceNanos)) carriesOn();
+        stopWork();
+    }
+
     public void stopWork() { workers.stop(); }
 
     /** Checks that the working clients of each role get more done, within the bound. */
-    public void carriesOn() { within("serves-in-time", workers.progress()); }
+    public void carriesOn() {
+        progressSinceNanos = System.nanoTime();
+        within("serves-in-time", workers.progress());
+    }
 
     /** Lets clients work while a node is away. They must get more done if the cluster is large enough to fail over. */
     public void carriesOnWithout(DrivenNode away) {

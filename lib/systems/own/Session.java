@@ -11,7 +11,9 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import kit.Causes;
+import kit.ClientThreads;
 import kit.Processors;
+import kit.RequestOutcome;
 import kit.SetupError;
 
 /**
@@ -52,18 +54,22 @@ public abstract class Session<C extends AnyClient> implements AutoCloseable {
     protected final <A> A ask(String what, Question<C, A> question, Function<A, String> shown) {
         long asked = cluster.now();
         String came;
+        RequestOutcome outcome;
         try {
             A answer = inTime(question);
             cluster.c.trail().exchange(ended(what + " -> " + shown.apply(answer), asked));
             return answer;
         } catch (ExecutionException e) {
             if (e.getCause() instanceof UnsupportedOperationException missing) cluster.driverLacks(missing);
+            if (cluster.sessions.contains(this)) ClientThreads.reportUserError(e.getCause());
+            outcome = RequestOutcome.of(e);
             came = "unknown: " + Causes.told(e.getCause());
         } catch (TimeoutException e) {
+            outcome = RequestOutcome.TIMED_OUT;
             came = "unknown: no answer";
         }
         String told = ended(what + " -> " + came, asked);
-        cluster.c.trail().failed(told);
+        cluster.c.trail().failed(outcome, told);
         throw SetupError.ofServer("request.gets-an-answer", told, "");
     }
 

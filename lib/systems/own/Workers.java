@@ -12,6 +12,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
+import kit.ClientThreads;
 import kit.SetupError;
 import kit.Together;
 import kit.Unchecked;
@@ -32,7 +33,7 @@ final class Workers<S extends Session<?>> {
     void add(String role, Predicate<S> turn) {
         int node = running.size() + 1;
         done.putIfAbsent(role, 0);
-        var work = new FutureTask<>(() -> work(role, turn, node), null);
+        var work = new FutureTask<>(ClientThreads.workload(() -> work(role, turn, node)), null);
         running.add(work);
         Thread.ofPlatform().daemon().name(role).start(work);
     }

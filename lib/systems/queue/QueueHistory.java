@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import kit.Evidence;
 import systems.own.Call;
 
 /**
@@ -18,6 +19,8 @@ import systems.own.Call;
  * body, so no rule needs a search. Each rule returns an argument for each message that breaks it.
  */
 final class QueueHistory {
+    /** Begins the body of a marker message, which probes a queue and is not judged. */
+    static final String MARKER = "casebook-marker-";
     private static final int LONGEST_SHOWN = 40;
     private static final int STEPS_SHOWN = 8;
     private final Map<List<String>, Life> lives = new LinkedHashMap<>();
@@ -51,6 +54,7 @@ final class QueueHistory {
     }
 
     synchronized void add(String queue, String body, Step step, Call call) {
+        if (body.startsWith(MARKER)) return;
         lives.computeIfAbsent(List.of(queue, body), _ -> new Life(queue, body, new ArrayList<>()))
             .events.add(new Event(step, call));
     }
@@ -63,6 +67,13 @@ final class QueueHistory {
 
     private synchronized List<String> breaking(Predicate<Life> broken, String title, String conclusion) {
         return lives.values().stream().filter(broken).map(life -> life.argument(title, conclusion)).toList();
+    }
+
+    /** To be asked once the queues are drained. */
+    synchronized Evidence evidence() {
+        long confirmed = lives.values().stream().filter(life -> life.has(Step.CONFIRMED)).count();
+        boolean delivered = lives.values().stream().anyMatch(life -> !life.deliveries().isEmpty());
+        return Evidence.ofFinalRead(lives.size(), confirmed, delivered);
     }
 
     /** To be asked once the queues are drained. */

@@ -1,5 +1,6 @@
 package systems.queue;
 
+import static kit.FailureKind.liveness;
 import static systems.own.Call.noneAgainst;
 
 import driver.QueueServer;
@@ -63,9 +64,13 @@ public final class Queues extends DrivenCluster<QueueServer, QueueClient> {
     public void judge() {
         c.step("the queues are drained, and the history is judged", () -> {
             stopWork();
-            Together.each(List.of(JOBS, BACKLOG), queue -> patiently(client -> drain(client, queue)));
+            List<String> queues = List.of(JOBS, BACKLOG);
+            boolean proven = Together.atOnce(queues.size(), i -> patiently(client -> drain(client, queues.get(i))))
+                .contains(Drained.MARKER_OVERTOOK);
             c.trail().forget();
-            c.check("history.none-lost", history.lost(), noneAgainst("each confirmed message reaches a consumer"));
+            var delivered = noneAgainst("each confirmed message reaches a consumer");
+            c.check("history.none-lost", history.lost(), proven ? delivered : liveness(delivered));
+            c.requireEvidence("the history of the queues", history.evidence());
             c.check("history.none-invented", history.invented(), noneAgainst("only messages that were sent"));
             c.check("history.none-repeated", history.repeated(), noneAgainst("no unmarked delivery after an ack"));
             c.check("history.in-order", history.overtaken(BACKLOG), noneAgainst("the order of each producer"));
@@ -75,17 +80,34 @@ public final class Queues extends DrivenCluster<QueueServer, QueueClient> {
     /** Arguments for messages that two consumers had at once; faults may cause that, so a quiet case asks. */
     public List<String> shared() { return history.shared(); }
 
-    /** Ends when the queue is empty and owes nothing, or when nothing new has come for a whole bound. */
-    private Set<String> drain(QueueClient client, String queue) {
+    private enum Drained { COMPLETELY, MARKER_OVERTOOK, TIMED_OUT }
+
+    /**
+     * Receives until the queue is empty and owes nothing. A missing message may be held for a dead consumer, so it
+     * gets a whole bound. After that, a marker that passes through the queue proves that it is lost and not slow.
+     */
+    private Drained drain(QueueClient client, String queue) {
         Set<String> owed = history.owed(queue);
         Set<String> seen = new HashSet<>();
-        for (var patience = Patience.of(deliveryBound()); !patience.isOver(); ) {
+        long progressNanos = System.nanoTime();
+        boolean markerArrived = false;
+        Duration limit = deliveryBound().plus(seconds(10));
+        for (var patience = Patience.of(limit); !patience.isOver(); ) {
             var got = client.receive(queue, seconds(1));
-            if (got.isEmpty() && seen.containsAll(owed)) break;
-            if (got.isEmpty()) continue;
+            if (got.isEmpty()) {
+                if (seen.containsAll(owed)) return Drained.COMPLETELY;
+                if (markerArrived) return Drained.MARKER_OVERTOOK;
+                boolean overdue = System.nanoTime() - progressNanos > deliveryBound().toNanos();
+                if (overdue) client.offer(queue, QueueHistory.MARKER + System.nanoTime());
+                continue;
+            }
             client.ack();
-            if (seen.add(got.get().body())) patience = Patience.of(deliveryBound());
+            markerArrived = got.get().body().startsWith(QueueHistory.MARKER);
+            if (!markerArrived && seen.add(got.get().body())) {
+                progressNanos = System.nanoTime();
+                patience = Patience.of(limit);
+            }
         }
-        return seen;
+        return Drained.TIMED_OUT;
     }
 }

@@ -1,5 +1,6 @@
 package systems.quorum;
 
+import static kit.FailureKind.safety;
 import static org.hamcrest.Matchers.empty;
 
 import cluster.Cluster;
@@ -29,7 +30,7 @@ public abstract class JudgedCluster implements AutoCloseable, Running {
     protected String state() { return String.join("\n", lastWords(true)); }
 
     protected void judgeAtEnd() {
-        c.check("cluster.no-node-ends-by-itself", processes.endedByThemselves(), empty());
+        c.check("cluster.no-node-ends-by-itself", processes.endedByThemselves(), safety(empty()));
         Leaks.atEnd(c, processes.nodes());
     }
 

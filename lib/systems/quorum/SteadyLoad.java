@@ -3,6 +3,7 @@ package systems.quorum;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import kit.ClientThreads;
 import kit.Unchecked;
 
 /** Clients that write at a steady pace until they are stopped, and the times of their acknowledgements. */
@@ -16,7 +17,7 @@ public abstract class SteadyLoad {
     private volatile long stopNanos;
 
     protected final void begin(String name, Runnable client) {
-        clients.add(Thread.ofPlatform().daemon().name(name).start(client));
+        clients.add(Thread.ofPlatform().daemon().name(name).start(ClientThreads.workload(client)));
     }
 
     protected final synchronized void countAck() {

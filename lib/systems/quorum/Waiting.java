@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 import kit.Case;
+import kit.RequestOutcome;
 import kit.SetupError;
 
 /** Waits of one cluster: those that judge it, and those that only prepare. */
@@ -40,6 +41,7 @@ public final class Waiting {
             processes.requireAlive(); // one that ended by itself says more
             missed = true;
             outcome = e.getMessage() + "\n" + lastWords.get();
+            c.trail().failedRequests().add(RequestOutcome.TIMED_OUT, e.getMessage(), outcome);
         }
         c.require("cluster." + id, outcome, is("in time"));
         return value.orElseThrow();

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import kit.RequestOutcome;
 import software.amazon.awssdk.http.AbortableInputStream;
 import software.amazon.awssdk.http.ExecutableHttpRequest;
 import software.amazon.awssdk.http.HttpExecuteRequest;
@@ -54,7 +55,7 @@ record HeardExchanges(String name, SdkHttpClient http, Listener listener, Thread
             said.add(told);
             return passedOn(told, response.responseBody().isPresent());
         } catch (IOException e) {
-            listener.failed(asked + " -> no answer: " + e);
+            listener.failed(RequestOutcome.of(e), asked + " -> no answer: " + e);
             throw e;
         }
     }

@@ -12,13 +12,14 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import javax.net.ssl.TrustManager;
 import kit.Case;
+import kit.RequestOutcome;
 import kit.Unchecked;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.AwsCredentials;
 import software.amazon.awssdk.auth.credentials.AwsSessionCredentials;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
-import software.amazon.awssdk.awscore.presigner.PresignedRequest;
 import software.amazon.awssdk.awscore.defaultsmode.DefaultsMode;
+import software.amazon.awssdk.awscore.presigner.PresignedRequest;
 import software.amazon.awssdk.core.ResponseBytes;
 import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
 import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;
@@ -106,7 +107,8 @@ public final class S3Sdk implements AutoCloseable {
         try {
             return new SdkAnswer<>(call.apply(client), null, exchanges.take());
         } catch (SdkException e) {
-            if (!(e instanceof SdkServiceException)) listener.failed("the SDK on " + name + " -> " + e.getMessage());
+            if (!(e instanceof SdkServiceException)) listener.failed(RequestOutcome.of(e),
+                "the SDK on " + name + " -> " + e.getMessage(), e.getClass().getSimpleName());
             return new SdkAnswer<>(null, e, exchanges.take());
         }
     }

@@ -110,7 +110,7 @@ class DatabaseOfOthersTest {
             try (Connection connection = owner.connect()) {
                 List<String> before = ask(connection, settings);
                 ask(owner, "create schema theirs", "create table theirs.lists (name text primary key, elements text)");
-                var session = new Session(connection, Dialect.POSTGRESQL, "theirs", 1);
+                var session = new Session(connection, Dialect.POSTGRESQL, "theirs", 1, _ -> {});
                 assertThat(session.transact(Level.SERIALIZABLE, t -> t.append("x")).said(), is("committed"));
                 assertThat(ask(connection, settings), is(before));
                 assertThat(ask(connection, "select name from pg_prepared_statements"), is(empty()));

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.SplittableRandom;
+import kit.FailedRequests;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -30,7 +31,7 @@ class KvClientTest {
     private final List<Integer> asked = new ArrayList<>();
     private KvHistory history;
 
-    @BeforeEach void open() { history = new KvHistory(temp.resolve("history.jsonl")); }
+    @BeforeEach void open() { history = new KvHistory(temp.resolve("history.jsonl"), new FailedRequests()); }
 
     @AfterEach void close() { history.close(); }
 

@@ -1,0 +1,61 @@
+package systems.database;
+
+import static kit.FailureKind.safety;
+import static org.hamcrest.Matchers.empty;
+
+import cluster.Node;
+import java.sql.SQLException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import kit.Case;
+import kit.ProcessTable;
+import kit.RequestOutcome;
+
+/** Fails the case when a database reports corruption or crashes, whichever statement meets it. */
+final class DamageWatch {
+    /** PostgreSQL's data_corrupted and index_corrupted. */
+    private static final Set<String> CORRUPTION_STATES = Set.of("XX001", "XX002");
+    /**
+     * MariaDB's and MySQL's ER_NOT_FORM_FILE, ER_NOT_KEYFILE, ER_CRASHED_ON_USAGE, ER_CRASHED_ON_REPAIR,
+     * ER_INDEX_CORRUPT, ER_TABLESPACE_MISSING, ER_INNODB_INDEX_CORRUPT, ER_TABLE_CORRUPT, ER_NO_SUCH_TABLE_IN_ENGINE.
+     */
+    private static final Set<Integer> CORRUPTION_CODES = Set.of(1033, 1034, 1194, 1195, 1712, 1812, 1817, 1877, 1932);
+    private static final String CHECKPOINTER = "select pid from pg_stat_activity where backend_type = 'checkpointer'";
+    private final Case c;
+    private final Map<Node, Long> checkpointers = new HashMap<>();
+
+    DamageWatch(Case c) { this.c = c; }
+
+    /** Sees every error that a session gets. */
+    void failed(SQLException error) {
+        String state = Objects.toString(error.getSQLState(), "");
+        String text = state + ": " + error.getMessage();
+        c.trail().failedRequests().add(RequestOutcome.of(error), text);
+        if (CORRUPTION_STATES.contains(state) || CORRUPTION_CODES.contains(error.getErrorCode()))
+            c.check("server.reports-no-corruption", List.of(text), safety(empty()));
+    }
+
+    /** PostgreSQL survives the crash of a backend by replacing all its children, so one of them is watched. */
+    synchronized void started(Server server) {
+        if (server.process().isEmpty() || server.address().dialect() != Dialect.POSTGRESQL) return;
+        Node node = server.process().get();
+        checkpointers.remove(node);
+        try (var connection = server.address().connect(); var statement = connection.createStatement();
+             var rows = statement.executeQuery(CHECKPOINTER)) {
+            if (rows.next()) checkpointers.put(node, rows.getLong(1));
+        } catch (SQLException e) {
+            c.trail().note("crashes of backends of " + node + " are not watched: " + e.getMessage());
+        }
+    }
+
+    /** To be called before a server is ended on purpose. */
+    synchronized void checkForCrashes() {
+        List<String> crashed = checkpointers.keySet().stream()
+            .filter(node -> node.isAlive() && node.state(checkpointers.get(node)).equals(ProcessTable.GONE))
+            .map(node -> node + " restarted its processes; its last log lines:\n" + node.logTail()).toList();
+        if (!crashed.isEmpty()) c.check("cluster.no-node-ends-by-itself", crashed, safety(empty()));
+    }
+}
