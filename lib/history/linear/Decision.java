@@ -49,12 +49,12 @@ final class Decision {
     static <O> String each(Map<?, List<O>> parts, Meter meter, BiConsumer<String, List<O>> judge) {
         String undecided = null;
         for (var part : parts.entrySet().stream().sorted(Comparator.comparingInt(p -> p.getValue().size())).toList()) {
-            try {
+            String failure = CheckerGuard.run(() -> {
                 meter.look();
                 judge.accept(String.valueOf(part.getKey()), part.getValue());
-            } catch (Meter.Exhausted e) {
-                undecided = part.getKey() + ": " + e.getMessage();
-            }
+                return null;
+            }, why -> part.getKey() + ": " + why);
+            if (failure != null) undecided = failure;
         }
         return undecided;
     }

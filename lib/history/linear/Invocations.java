@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import kit.Evidence;
 
 /** Takes down what clients ask of objects that have a {@link Model}, and are told, from any thread; then judges it. Keys and values have a {@link Recorder}. */
 public final class Invocations<A, R> {
@@ -52,22 +53,47 @@ public final class Invocations<A, R> {
 
     /** As above, for operations that were taken down elsewhere, in any order. */
     public static <S, A, R> Judgement judge(Model<S, A, R> model, List<Invocation<A, R>> all, Budget budget) {
+        return CheckerGuard.run(() -> search(model, all.stream().map(o -> normalized(model, o)).toList(), budget),
+            Judgement.Inconclusive::new);
+    }
+
+    private static <S, A, R> Judgement search(Model<S, A, R> model, List<Invocation<A, R>> all, Budget budget) {
         var meter = new Meter(budget);
         var effective = all.stream().filter(o -> o.outcome() != Outcome.REJECTED)
             .sorted(Comparator.comparingLong(Invocation::callNanos)).toList();
         Map<Object, List<Invocation<A, R>>> parts = new LinkedHashMap<>();
         effective.forEach(o -> parts.computeIfAbsent(model.part(o.action()), p -> new ArrayList<>()).add(o));
+        List<Invocation<A, R>> writes = new ArrayList<>();
         var violated = new LinkedHashMap<String, ObjectHistory<S, A, R>>();
         String undecided = Decision.each(parts, meter, (part, sorted) -> {
             var h = new ObjectHistory<>(model, sorted, Collections.singleton(model.initial()), Long.MIN_VALUE, meter);
             if (!Decision.of(h, meter).linearizable()) violated.put(part, h);
+            writes.addAll(h.acknowledgedWrites());
         });
         if (violated.isEmpty() && undecided != null) return new Judgement.Inconclusive(undecided);
-        if (violated.isEmpty()) return new Judgement.Legal(parts.size(), all.size());
+        if (violated.isEmpty())
+            return evidence(model, all, writes).attachTo(new Judgement.Legal(parts.size(), all.size()));
         var shortest = violated.pollFirstEntry();
-        var story = new Story<>(shortest.getValue(), false, effective.getFirst().callNanos(), meter);
+        String object = shortest.getKey();
         String name = "contradictory answers";
-        return new Judgement.Violation(shortest.getKey(), name, story.lines(), List.of(),
-            story.timeline(name, shortest.getKey()), List.copyOf(violated.keySet()));
+        List<String> others = List.copyOf(violated.keySet());
+        return CheckerGuard.run(() -> {
+            var story = new Story<>(shortest.getValue(), false, effective.getFirst().callNanos(), meter);
+            return new Judgement.Violation(object, name, story.lines(), List.of(), story.timeline(name, object), others);
+        }, why -> new Judgement.Violation(object, name, List.of("  no counterexample: " + why), List.of(), "", others));
+    }
+
+    private static <A, R> Evidence evidence(Model<?, A, R> model, List<Invocation<A, R>> all,
+        List<Invocation<A, R>> writes) {
+        long firstWrite = writes.stream().mapToLong(Invocation::callNanos).min().orElse(Long.MIN_VALUE);
+        var observations = all.stream()
+            .filter(o -> o.answer() != null && model.observes(o.action(), o.answer()) && o.returnNanos() >= firstWrite);
+        return new Evidence(all.size(), writes.size(), observations.mapToLong(Invocation::callNanos));
+    }
+
+    private static <A, R> Invocation<A, R> normalized(Model<?, A, R> model, Invocation<A, R> o) {
+        if (o.outcome() != Outcome.OK) return o;
+        return new Invocation<>(o.client(), o.node(), o.action(), o.outcome(), model.normalize(o.action(), o.answer()),
+            o.callNanos(), o.returnNanos());
     }
 }

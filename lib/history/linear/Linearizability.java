@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import kit.Evidence;
 
 /**
  * Decides whether a history is linearizable (Herlihy and Wing, "Linearizability: a correctness condition for concurrent objects",
@@ -31,10 +32,20 @@ public final class Linearizability {
 
     /**
      * The verdict on the whole history. A violation of any key counts more than keys that stay undecided.
-     *
-     * @throws IllegalStateException if two algorithms disagree, so that no verdict can be trusted
+     * A key on which two algorithms disagree stays undecided.
      */
-    public static Judgement judge(History history, Budget budget) { return new Linearizability(history, budget).judge(); }
+    public static Judgement judge(History history, Budget budget) {
+        Judgement judgement = CheckerGuard.run(new Linearizability(history, budget)::judge, Judgement.Inconclusive::new);
+        return evidence(history.operations()).attachTo(judgement);
+    }
+
+    private static Evidence evidence(List<Operation> all) {
+        List<Operation> answered = all.stream().filter(Operation::ok).toList();
+        long writes = answered.stream()
+            .filter(o -> o.action().written() != null && (!o.action().conditional() || o.answer().flag())).count();
+        var observations = answered.stream().filter(o -> o.action().reads() || o.answer().flag() != null);
+        return new Evidence(all.size(), writes, observations.mapToLong(Operation::callNanos));
+    }
 
     private Judgement judge() {
         Map<String, List<Operation>> keys = history.byKey();

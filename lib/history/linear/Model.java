@@ -1,7 +1,6 @@
 package history.linear;
 
 import java.util.List;
-import java.util.Objects;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 
@@ -45,8 +44,17 @@ public interface Model<S, A, R> {
      * object answers what no {@link #step} can foresee, such as a number that it draws.
      */
     default List<S> after(S state, A action, R answer) {
-        return step(state, action).stream().filter(e -> Objects.equals(e.answer(), answer)).map(Effect::state).toList();
+        return step(state, action).stream().filter(e -> Answers.same(e.answer(), answer)).map(Effect::state).toList();
     }
+
+    /**
+     * Converts a client's answer into the form that {@link #step} gives, such as null into the value for "absent".
+     * An answer that stays null says only that the action was carried out, and is no observation.
+     */
+    default R normalize(A action, R answer) { return answer; }
+
+    /** Whether this answer could expose a lost write. A PASS needs such answers. */
+    default boolean observes(A action, R answer) { return true; }
 
     /** Which object is asked, where there are several, such as the name of a lock. Each is judged by itself, which is much quicker. */
     default Object part(A action) { return action instanceof Ask ask ? ask.object() : "the object"; }

@@ -1,7 +1,7 @@
 package history.linear;
 
 import java.util.ArrayList;
-import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
@@ -9,6 +9,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /**
  * The operations on one object that has a {@link Model}. Where the model leaves a choice, all that may be the case are one state of the
@@ -16,8 +17,9 @@ import java.util.Set;
  */
 final class ObjectHistory<S, A, R> extends Steps {
     private static final long BYTES_PER_STATE = 500;
-    private static final int UNTRIED = 0;
-    private static final int TRIED = 2; // above the next state, and above ILLEGAL
+    private static final long BYTES_PER_ENTRY = 48;
+    private static final long BYTES_PER_ELEMENT = 4;
+    private static final long BYTES_PER_STEP = 64;
 
     private record Kind<A, R>(A action, R answer, boolean ok) {}
 
@@ -31,7 +33,10 @@ final class ObjectHistory<S, A, R> extends Steps {
     private final int[] kinds;
     private final List<Kind<A, R>> allKinds = new ArrayList<>();
     /** By kind and state. */
-    private final List<int[]> steps = new ArrayList<>();
+    private final List<Map<Integer, Integer>> steps = new ArrayList<>();
+    /** The kinds that were seen to change a state. */
+    private final BitSet changing = new BitSet();
+    private long bytes;
 
     /**
      * @param sorted in the order of their calls, without those that had no effect for sure
@@ -54,7 +59,7 @@ final class ObjectHistory<S, A, R> extends Steps {
             var kind = new Kind<>(o.action(), o.answer(), o.outcome() == Outcome.OK);
             kinds[i] = known.computeIfAbsent(kind, k -> {
                 allKinds.add(k);
-                steps.add(new int[1]);
+                steps.add(new HashMap<>(2));
                 return allKinds.size() - 1;
             });
         }
@@ -64,25 +69,48 @@ final class ObjectHistory<S, A, R> extends Steps {
     ObjectHistory<S, A, R> of(List<Invocation<A, R>> some) { return new ObjectHistory<>(model, some, first, startNanos, meter); }
 
     private int number(Set<S> state) {
-        Integer known = numbers.putIfAbsent(state, states.size());
+        Integer known = numbers.get(state);
         if (known != null) return known;
         if (!states.isEmpty()) { // the first one is free
-            meter.holds(BYTES_PER_STATE * states.size());
+            reserve(state.stream().mapToLong(ObjectHistory::estimatedBytes).sum());
             meter.look(); // a state may be large
         }
+        numbers.put(state, states.size()); // only now: another search goes on after one has exhausted its budget
         states.add(state);
         return states.size() - 1;
+    }
+
+    private void reserve(long more) {
+        meter.holds(bytes + more);
+        bytes += more;
+    }
+
+    private static long estimatedBytes(Object state) {
+        return BYTES_PER_STATE + switch (state) {
+            case List<?> list -> BYTES_PER_ELEMENT * list.size();
+            case Collection<?> set -> BYTES_PER_ENTRY * set.size();
+            case Map<?, ?> map -> BYTES_PER_ENTRY * map.size();
+            case CharSequence text -> (long) text.length();
+            case null, default -> 0L;
+        };
+    }
+
+    /** After a search: the answered operations that changed the state. */
+    List<Invocation<A, R>> acknowledgedWrites() {
+        return IntStream.range(0, size()).filter(i -> changing.get(kinds[i]) && allKinds.get(kinds[i]).ok())
+            .mapToObj(operations::get).toList();
     }
 
     @Override long next(int i, long state) {
         int kind = kinds[i];
         int from = (int) state;
-        if (from >= steps.get(kind).length) steps.set(kind, Arrays.copyOf(steps.get(kind), 2 * from + 1));
-        int next = steps.get(kind)[from];
-        if (next != UNTRIED) return (long) next - TRIED;
+        Integer known = steps.get(kind).get(from);
+        if (known != null) return known;
         Set<S> after = after(allKinds.get(kind), states.get(from));
-        next = after.isEmpty() ? (int) ILLEGAL : number(after);
-        steps.get(kind)[from] = next + TRIED;
+        int next = after.isEmpty() ? (int) ILLEGAL : number(after);
+        reserve(BYTES_PER_STEP);
+        steps.get(kind).put(from, next);
+        if (next != ILLEGAL && next != from) changing.set(kind);
         return next;
     }
 

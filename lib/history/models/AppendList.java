@@ -25,4 +25,8 @@ public final class AppendList implements Model<List<String>, AppendList.Ask, Lis
         List<String> next = ask instanceof Append a ? Stream.concat(now.stream(), Stream.of(a.value())).toList() : now;
         return Effect.only(next, next);
     }
+
+    @Override public List<String> normalize(Ask ask, List<String> answer) {
+        return answer == null && ask instanceof Read ? List.of() : answer;
+    }
 }

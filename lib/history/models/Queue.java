@@ -28,4 +28,10 @@ public final class Queue implements Model<List<String>, Queue.Ask, String> {
             case Take _ -> now.isEmpty() ? Effect.only(EMPTY, now) : Effect.only(now.getFirst(), List.copyOf(now.subList(1, now.size())));
         };
     }
+
+    @Override public String normalize(Ask ask, String answer) {
+        return answer == null && ask instanceof Take ? EMPTY : answer;
+    }
+
+    @Override public boolean observes(Ask ask, String answer) { return ask instanceof Take; }
 }

@@ -29,8 +29,21 @@ public final class Register implements Model<String, Register.Ask, Object> {
     @Override public List<Effect<String, Object>> step(String now, Ask ask) {
         return switch (ask) {
             case Read _ -> Effect.only(now, now);
-            case Write write -> Effect.only(true, write.value());
-            case Swap swap -> now.equals(swap.expected()) ? Effect.only(true, swap.value()) : Effect.only(false, now);
+            case Write write -> Effect.only(true, Values.text(write.value()));
+            case Swap swap -> now.equals(Values.text(swap.expected()))
+                ? Effect.only(true, Values.text(swap.value())) : Effect.only(false, now);
         };
     }
+
+    /** A server may refuse any write, which then has no effect. */
+    @Override public List<String> after(String now, Ask ask, Object answer) {
+        boolean refused = ask instanceof Write && Boolean.FALSE.equals(answer);
+        return refused ? List.of(now) : Model.super.after(now, ask, answer);
+    }
+
+    @Override public Object normalize(Ask ask, Object answer) {
+        return ask instanceof Read ? Values.text(answer) : Values.flag(answer);
+    }
+
+    @Override public boolean observes(Ask ask, Object answer) { return !(ask instanceof Write); }
 }

@@ -39,4 +39,15 @@ public final class StringMap implements Model<Map<String, String>, StringMap.Ask
     }
 
     private static Object orNothing(String value) { return value == null ? Register.NOTHING : value; }
+
+    /** Null for a put or a removal stays null: the server may not report the previous value. */
+    @Override public Object normalize(Ask ask, Object answer) {
+        if (ask instanceof Read) return Values.map(answer);
+        return answer == null ? null : Values.text(answer);
+    }
+
+    /** A server that keeps nothing also calls every key new. */
+    @Override public boolean observes(Ask ask, Object answer) {
+        return !(ask instanceof Put && answer.equals(Register.NOTHING));
+    }
 }

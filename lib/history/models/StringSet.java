@@ -34,4 +34,11 @@ public final class StringSet implements Model<Set<String>, StringSet.Ask, Object
             case Read _ -> Effect.only(now, now);
         };
     }
+
+    @Override public Object normalize(Ask ask, Object answer) {
+        return ask instanceof Read ? Values.set(answer) : Values.flag(answer);
+    }
+
+    /** A server that keeps nothing also calls every value new. */
+    @Override public boolean observes(Ask ask, Object answer) { return !(ask instanceof Add && answer.equals(true)); }
 }

@@ -1,11 +1,14 @@
 package history.transactions;
 
 import history.linear.Budget;
+import history.linear.CheckerGuard;
 import history.linear.Meter;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Predicate;
+import kit.Evidence;
 
 /**
  * Decides whether transactions were kept apart as a level of isolation promises, and says why where they were not. The levels are those of Adya,
@@ -43,7 +46,19 @@ public final class Isolation {
      * @param order what else must be explained; strict serializability means that of real time
      * @throws IllegalArgumentException if a value was written twice to an object
      */
-    public static Judgement judge(List<Transaction> history, Level level, Order order, Budget budget) { return new Isolation(history, level, order, budget).judge(); }
+    public static Judgement judge(List<Transaction> history, Level level, Order order, Budget budget) {
+        var isolation = new Isolation(history, level, order, budget);
+        return evidence(history)
+            .attachTo(CheckerGuard.run(isolation::judge, why -> new Judgement.Undecided(why, List.of())));
+    }
+
+    private static Evidence evidence(List<Transaction> history) {
+        Predicate<Access> writes = access -> access instanceof Access.Write || access instanceof Access.Append;
+        var committed = history.stream().filter(t -> t.ending() == Ending.COMMITTED).toList();
+        long writers = committed.stream().filter(t -> t.accesses().stream().anyMatch(writes)).count();
+        var readers = committed.stream().filter(t -> !t.accesses().stream().allMatch(writes));
+        return new Evidence(history.size(), writers, readers.mapToLong(Transaction::beganNanos));
+    }
 
     private Judgement judge() {
         for (Finding f : certain.findings) found.add(anomalies.of(f));
