@@ -9,8 +9,10 @@ import java.net.SocketException;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import javax.net.SocketFactory;
 import kit.Patience;
+import okhttp3.ConnectionPool;
 import okhttp3.OkHttpClient;
 import tls.ClientTls;
 
@@ -19,8 +21,11 @@ final class Connections extends SocketFactory implements Closeable {
     private final InetSocketAddress address;
     private final ClientTls tls;
     private final OkHttpClient okhttp = OkHttpRequest.client(this);
+    private final OkHttpClient unpooled =
+        okhttp.newBuilder().connectionPool(new ConnectionPool(0, 1, TimeUnit.SECONDS)).build();
     private final Set<ClientSocket> made = ConcurrentHashMap.newKeySet();
     private volatile boolean closed;
+    volatile ConnectionReuse reuse = ConnectionReuse.FOR_READS;
 
     Connections(InetSocketAddress address, ClientTls tls) {
         this.address = address;
@@ -30,7 +35,8 @@ final class Connections extends SocketFactory implements Closeable {
     /** @param raw whether okhttp is to be left out */
     Answer exchange(RawRequest request, boolean raw, Patience patience) throws IOException {
         var ordinary = raw ? Optional.<OkHttpRequest>empty() : OkHttpRequest.like(request, address);
-        if (ordinary.isPresent()) return ordinary.get().send(okhttp, patience);
+        OkHttpClient client = reuse.allows(request.method()) ? okhttp : unpooled;
+        if (ordinary.isPresent()) return ordinary.get().send(client, patience);
         return request.send(createSocket(), address, patience);
     }
 

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
@@ -87,6 +88,12 @@ public final class Http implements AutoCloseable {
 
     /** The same client and address; what is answered so is sent again after a pause, a few times. Only this one need be closed. */
     public Http repeating(Predicate<Reply> answer) { return new Http(connections, name, base, limit, listener, answer); }
+
+    /** Sets which requests may use a kept connection, also for the clients derived from this one. Returns this. */
+    public Http reusing(ConnectionReuse reuse) {
+        connections.reuse = reuse;
+        return this;
+    }
 
     public Request get(String rawPath) { return new Request("GET", rawPath); }
 
@@ -167,13 +174,17 @@ public final class Http implements AutoCloseable {
         public Reply sendOnce() {
             String asked = method + " " + base + rawPath + Reply.deciding(headers) + " on " + name;
             long start = System.nanoTime();
+            OptionalInt status = OptionalInt.empty();
             try {
                 Answer a = exchange();
+                status = OptionalInt.of(a.status());
                 return listener.answered(name, new Reply(asked, a.status(), a.headers(), a.body(), (System.nanoTime() - start) / 1_000_000));
             } catch (SocketTimeoutException e) {
                 throw noAnswer(asked, e.getMessage() + " within " + (System.nanoTime() - start) / 1_000_000 + " ms", e);
             } catch (IOException e) {
                 throw noAnswer(asked, Thread.currentThread().isInterrupted() ? "interrupted" : e.toString(), e);
+            } finally {
+                listener.ended(method, start, status);
             }
         }
 

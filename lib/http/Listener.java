@@ -1,5 +1,6 @@
 package http;
 
+import java.util.OptionalInt;
 import kit.RequestOutcome;
 
 /** Hears every exchange of a client, and may put another answer in its place: that is how a check is seen to fail. */
@@ -14,4 +15,7 @@ public interface Listener {
 
     /** As {@link #failed(String)}, with the type of the failure; see {@link kit.FailedRequests#add}. */
     default void failed(RequestOutcome outcome, String line, Object... results) { failed(line); }
+
+    /** Called for each HTTP request, with the {@link System#nanoTime} of its start; no status without an answer. */
+    default void ended(String method, long startNanos, OptionalInt status) {}
 }

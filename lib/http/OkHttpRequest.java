@@ -101,12 +101,14 @@ final class OkHttpRequest {
         String missing = socket == null ? ClientSocket.NO_CONNECTION : socket.missing();
         if (late || e instanceof InterruptedIOException) return new SocketTimeoutException(missing);
         if (e.getCause() instanceof EOFException) return new EOFException("the server closed the connection");
-        return e.getCause() instanceof ConnectException refused ? refused : e;
+        if (!(e.getCause() instanceof ConnectException refused)) return e;
+        // callers take a ConnectException for "not sent", but an earlier attempt was sent
+        return socket == null ? refused : new EOFException("the server closed the connection; " + refused.getMessage());
     }
 
     private Response hear(Interceptor.Chain chain) throws IOException {
         socket = (ClientSocket) chain.connection().socket();
-        unheard = socket.hasHeard() && Set.of("GET", "HEAD").contains(request.method());
+        unheard = socket.hasHeard() && ConnectionReuse.mayRetry(request.method());
         try (Response response = chain.proceed(request)) {
             int status = response.code();
             if (!socket.hasHeard()) {

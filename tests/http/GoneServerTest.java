@@ -2,15 +2,16 @@ package http;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.hamcrest.MatcherAssert.assertThat;
-import static org.hamcrest.Matchers.instanceOf;
+import static org.hamcrest.Matchers.containsString;
+import static org.hamcrest.Matchers.is;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import java.io.IOException;
-import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.time.Duration;
+import kit.RequestOutcome;
 import kit.Unchecked;
 import org.junit.jupiter.api.Test;
 import wire.Wire;
@@ -34,7 +35,8 @@ class GoneServerTest {
             http.get("/").send();
             NoAnswer none = assertTimeoutPreemptively(Duration.ofSeconds(10),
                 () -> assertThrows(NoAnswer.class, () -> http.get("/").send()));
-            assertThat(none.getCause(), instanceOf(ConnectException.class));
+            assertThat(none.getMessage(), containsString("refused"));
+            assertThat("the first attempt was sent", RequestOutcome.of(none), is(RequestOutcome.UNKNOWN));
         }
     }
 }

@@ -70,8 +70,20 @@ class HttpTest extends ByteServer {
         };
         client.get("/1").send();
         assertThat(client.get("/2").send().text(), is("ok"));
+        client.reusing(ConnectionReuse.ALWAYS);
         assertThat(assertThrows(NoAnswer.class, () -> client.put("/3", new byte[1]).send()).getMessage(), containsString("the server closed the connection"));
         assertThat(connections.get(), is(2));
+    }
+
+    @Test void aServerThatClosesKeptConnectionsCostsNoWrite() {
+        script = (socket, in) -> {
+            asked.add(request(in));
+            socket.getOutputStream().write(OK.getBytes());
+            request(in);
+        };
+        client.get("/").send();
+        for (int i = 0; i < 3; i++) assertThat(client.post("/", new byte[1]).send().status(), is(200));
+        assertThat(asked, hasSize(4));
     }
 
     @Test void onlyWhoSaysSoRepeats() {

@@ -1,5 +1,6 @@
 package systems.kv;
 
+import http.ConnectionReuse;
 import http.Http;
 import http.Listener;
 import http.NoAnswer;
@@ -61,7 +62,8 @@ public abstract class HttpDriver extends Nodes implements Driver {
     }
 
     private Http http(int id, String address, ClientTls tls, Listener listener) {
-        return new Http(config.nodeName(id), tls.scheme() + "://" + address, tls, KvClient.ATTEMPT, listener);
+        return new Http(config.nodeName(id), tls.scheme() + "://" + address, tls, KvClient.ATTEMPT, listener)
+            .reusing(ConnectionReuse.ALWAYS);
     }
 
     /** A client whose answers no case tampers with. */
