@@ -35,7 +35,7 @@ import systems.kv.Bounds;
  */
 final class DriverCheck {
     private static final Duration TURN = Duration.ofMinutes(5);
-    private static final int TRIES = 3;
+    private static final int MIN_READS = 5;
     private static final Duration BETWEEN = Duration.ofMillis(100);
     private final Case c;
     private final OwnServer<?> own;
@@ -179,25 +179,22 @@ final class DriverCheck {
         }
     }
 
+    /** The request to the paused node outlasts all reads: its time-out would free a client that it holds up. */
     private void waitsForNobody(Trial trial, int leader, int follower) {
         Node paused = trial.driver().process(follower);
         paused.pause();
+        Thread waiting = Thread.startVirtualThread(() -> trial.read(follower, TURN));
         try {
-            for (int i = 0; i < TRIES; i++) if (readsBeside(trial, leader, follower)) return;
+            var patience = Patience.of(request);
+            for (int reads = 0; reads < MIN_READS || !patience.isOver(); reads++) {
+                if (Unchecked.get(() -> waiting.join(BETWEEN))) return; // the driver's own time-out ended it
+                must(trial.reads() + " at node " + leader + " while another client waits for node " + follower
+                    + ", which is paused,", trial.read(leader, request.dividedBy(2)), "value b");
+            }
         } finally {
             paused.resume();
+            Unchecked.await(() -> waiting.join(request));
         }
-    }
-
-    /** As long as another client waits for the paused node. Returns whether any read was judged: where the machine stood still, that client's time was over first. */
-    private boolean readsBeside(Trial trial, int leader, int follower) {
-        Thread asks = Thread.startVirtualThread(() -> trial.read(follower, request));
-        boolean judged = false;
-        while (!Unchecked.get(() -> asks.join(BETWEEN))) {
-            must(trial.reads() + " at node " + leader + " while another client waits for node " + follower + ", which is paused,", trial.read(leader, request.dividedBy(2)), "value b");
-            judged = true;
-        }
-        return judged;
     }
 
     private void dies(OwnNodes nodes, int follower) {
