@@ -2,6 +2,7 @@ package cluster;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** A folder that forgets, when told, what was not fsynced there. */
 public record LossyDisk(LossyDisks all, Path folder) {
@@ -19,6 +20,14 @@ public record LossyDisk(LossyDisks all, Path folder) {
 
     /** Since {@link #cutAt}: kind, pattern of names and how often it came, as {@code fsync:/data/#.log:12}. */
     public List<String> moments() { return List.of(all.ask("moments " + name()).split(" ")); }
+
+    /** Counts of what servers did: writes since {@link #settle}, fsyncs, and calls that met a full disk. */
+    public record Activity(long writes, long fsyncs, long shortages) {}
+
+    public Activity activity() {
+        long[] counts = Stream.of(all.ask("activity " + name()).split(" ")).mapToLong(Long::parseLong).toArray();
+        return new Activity(counts[0], counts[1], counts[2]);
+    }
 
     /** Keeps all that is there, as Linux does by itself after half a minute. */
     public void settle() { all.ask("sync " + name()); }

@@ -11,9 +11,11 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import kit.Case;
 import kit.ChildProcess;
 import kit.Lifeline;
+import kit.OperatingSystem;
 import kit.ProcessTable;
 import kit.Result.NodeState;
 import kit.Running;
@@ -126,6 +128,23 @@ public class Node implements AutoCloseable, Running, Wait.Server {
         if (open.contains(ports.getFirst().number())) return Optional.empty();
         return open.stream().filter(port -> ports.stream().noneMatch(own -> own.number() == port)).sorted()
             .map(String::valueOf).reduce((a, b) -> a + ", " + b);
+    }
+
+    /** The established TCP connections of all its local processes. */
+    public Set<Sockets.Connection> connections() {
+        return processes().stream().flatMap(p -> OperatingSystem.here().connections(p.pid()).stream())
+            .collect(Collectors.toSet());
+    }
+
+    /** The paths that its local processes have open for writing, without its log. */
+    public List<Path> filesOpenForWriting() {
+        return processes().stream().flatMap(p -> OperatingSystem.here().filesOpenForWriting(p.pid()).stream())
+            .filter(file -> !file.endsWith(log.getFileName())).toList();
+    }
+
+    /** Whether a process that no signal reaches listens on its port, such as one in a container. */
+    public synchronized boolean isServedByForeignProcess() {
+        return process != null && process.isServedByForeignProcess();
     }
 
     /** Spawns the process; it is not ready yet. */

@@ -3,6 +3,7 @@ package cluster;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
@@ -11,6 +12,7 @@ import kit.Lifeline;
 import kit.Patience;
 import kit.ProcessTable;
 import kit.SetupError;
+import kit.Skipped;
 import kit.Sockets;
 import kit.Unchecked;
 
@@ -22,6 +24,7 @@ final class ServerProcess {
     private static final AtomicInteger STARTS = new AtomicInteger();
     private static final int KILLED = 137;
     private static final int LOOK_MS = 5;
+    private static final int REPLACEMENT_LOOK_MS = 50;
     /** A program that says it goes on may yet fail at the next step. */
     private static final Duration LAST_WORDS = Duration.ofMillis(300);
     /** The one that was started itself. */
@@ -86,11 +89,44 @@ final class ServerProcess {
         return ports.stream().anyMatch(port -> open.contains(port.number()));
     }
 
-    /** By its name as {@code kill} knows it. Who listens gets it; while nobody does, all: then no server is there yet whose exit code would count. */
+    /** By its name as {@code kill} knows it. Who listens gets it, or the supervisor of several that do; while nobody does, all: then no server is there yet whose exit code would count. */
     void signal(String name) {
         List<ProcessHandle> all = all();
-        ProcessHandle server = listening(all);
-        send(name, server == null ? all : List.of(server));
+        List<ProcessHandle> listeners = all.size() == 1 ? all : all.stream().filter(this::listens).toList();
+        List<ProcessHandle> servers = listeners.stream().filter(p -> p.parent().filter(listeners::contains).isEmpty())
+            .toList();
+        if (servers.size() > 1) servers = servers.stream().map(p -> supervisor(p, all).orElse(p)).distinct().toList();
+        send(name, servers.isEmpty() ? all : servers);
+        if (!servers.isEmpty() && !servers.contains(first.toHandle()))
+            Thread.startVirtualThread(() -> Unchecked.await(() -> signalAgainIfReplaced(name, all)));
+    }
+
+    /** The parent of a worker, unless it is a shell: that would end without passing the signal on. */
+    private static Optional<ProcessHandle> supervisor(ProcessHandle worker, List<ProcessHandle> family) {
+        return worker.parent().filter(family::contains)
+            .filter(parent -> !parent.info().command().orElse("").matches(".*/(ba|da|z|k|a)?sh|.*/busybox"));
+    }
+
+    /** A supervisor of one worker looks like a start script, until it replaces the worker that got the signal. */
+    private void signalAgainIfReplaced(String name, List<ProcessHandle> before) throws InterruptedException {
+        for (; !over && !killed; Thread.sleep(REPLACEMENT_LOOK_MS)) {
+            List<ProcessHandle> now = family();
+            if (now.isEmpty()) return;
+            if (now.stream().noneMatch(p -> !before.contains(p) && listens(p))) continue;
+            if (before.stream().anyMatch(this::listens)) continue; // a fork of the server, which is still ending
+            send(name, now);
+            return;
+        }
+    }
+
+    /** False where the system does not list the ports of all its processes. */
+    boolean isServedByForeignProcess() {
+        if (ports.isEmpty()) return false;
+        Port port = ports.getFirst();
+        BooleanSupplier ours = () -> Stream.concat(family().stream(), Stream.of(ProcessHandle.current())).anyMatch(p ->
+            Unchecked.orElse(true, Skipped.class, () -> Sockets.listening(p.pid()).contains(port.number())));
+        // asked twice, as a server that is starting may open its port in between
+        return !ours.getAsBoolean() && Port.answers(port.address(), Duration.ofSeconds(1)) && !ours.getAsBoolean();
     }
 
     /** As {@link #signal}, to all: a pause stops whatever works. */

@@ -19,6 +19,9 @@ import kit.Unchecked;
 final class DiskFile {
     /** Within which a fault of a disk is seen. */
     static final Duration LIMIT = Duration.ofSeconds(30);
+    /** The disk does not count this file as activity of a server. */
+    static final String PROBE = "casebook-probe";
+    static final String REMEDY = "Keep its data in the node's own folder, and let clients write";
     /** The folder of all data of a case. */
     private static final Pattern DATA = Pattern.compile("casebook-\\w{1,3}-.*");
 
@@ -38,7 +41,7 @@ final class DiskFile {
 
     /** Makes a file of so many bytes, fsyncs and removes it. Returns why that did not work. */
     static Optional<IOException> triedIn(Path folder, int sizeBytes) {
-        Path file = folder.resolve("tried");
+        Path file = folder.resolve(PROBE);
         try (var channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
             for (var rest = ByteBuffer.allocate(sizeBytes); rest.hasRemaining(); ) channel.write(rest);
             channel.force(true);

@@ -25,6 +25,9 @@ public interface Fault {
     /** Breaks it, and returns the proof that it is broken. @throws NoWitness when there is none */
     Witness inject();
 
+    /** Starts a watch just before the injection. It ends with the fault, or at once for one that may stay. */
+    default Impact watch() { return Impact.CERTAIN; }
+
     /** Whether what is still broken at the end of the case must be mended then; what ends with the case anyway need not be. */
     default boolean mendedAtEnd() { return true; }
 

@@ -13,6 +13,8 @@ import kit.Unchecked;
 public record Flapping(Cut cut, int times, Duration cutFor, Duration wholeFor) implements Fault {
     @Override public String target() { return cut.target(); }
 
+    @Override public Impact watch() { return cut.watch(); }
+
     @Override public Witness inject() {
         if (times <= 0) throw new NoWitness("links that flap " + times + " times do not flap");
         String broken = "";

@@ -1,12 +1,19 @@
 package fault;
 
 import cluster.LossyDisk;
+import java.util.Optional;
 
 /** So many more bytes fit on the disk of a node. Witness: a file of our own that is a byte longer, before and after. */
 public record FullDisk(LossyDisk disk, int room) implements Fault {
     private static final String WRITTEN = "written";
 
     @Override public String target() { return disk.name(); }
+
+    @Override public Impact watch() {
+        long before = disk.activity().shortages();
+        return () -> disk.activity().shortages() > before ? Optional.empty()
+            : Optional.of("it never ran out of space. " + DiskFile.REMEDY + " more than it preallocates");
+    }
 
     @Override public Witness inject() {
         disk.fill(room);

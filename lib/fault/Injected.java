@@ -9,18 +9,36 @@ import kit.Skipped;
 
 /** A fault that took effect in a case, until it is undone: by {@link #undo}, by the end of a block, or by the end of the case. */
 public final class Injected implements AutoCloseable {
+    private final Case c;
     private final String name;
     private final FaultBand band;
     private final Witness witness;
+    private Impact impact;
     private boolean undone;
 
     /** Faults that are still there when the case ends are mended then, the last one first. */
     Injected(Case c, Fault fault) {
+        this.c = c;
         name = fault.name() + " of " + fault.target();
         band = c.faultBegins(fault.name(), fault.target());
-        witness = orNoWitness(name + " cannot be injected", fault::inject);
+        impact = orNoWitness(name + " cannot be injected", fault::watch);
+        try {
+            witness = orNoWitness(name + " cannot be injected", fault::inject);
+        } catch (RuntimeException e) {
+            var _ = impact.missed(); // ends the watch
+            throw e;
+        }
         band.tookEffect(witness.effect());
         if (fault.mendedAtEnd()) c.closeAtEnd(this);
+        else endWatch();
+    }
+
+    private void endWatch() {
+        impact.missed().ifPresent(reason -> {
+            band.missed();
+            c.untested("the " + name + " did not hit the server: " + reason);
+        });
+        impact = Impact.CERTAIN;
     }
 
     private static <T> T orNoWitness(String what, Supplier<T> work) {
@@ -37,6 +55,7 @@ public final class Injected implements AutoCloseable {
     public synchronized void undo() {
         if (undone) return;
         undone = true;
+        endWatch();
         band.undone(orNoWitness(name + " cannot be undone", witness.undoing()));
     }
 

@@ -12,7 +12,11 @@ interface LinkFault extends Fault {
     /** For what comes a little later, such as the end of closed connections; a slow answer is waited for besides. */
     Duration LIMIT = Duration.ofSeconds(2);
 
+    Links links();
+
     List<Link> over();
+
+    @Override default Impact watch() { return links().watch(over())::missed; }
 
     @Override default String target() { return names(over()); }
 

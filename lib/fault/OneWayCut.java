@@ -17,5 +17,7 @@ public record OneWayCut(Links links, String from, String to, CutMode mode) imple
 
     private List<Link> over() { return links.oneWay(Set.of(from), Set.of(to)); }
 
+    @Override public Impact watch() { return links.watch(over())::missed; }
+
     @Override public Witness inject() { return LinkFault.inject(links, over(), mode.impairment, mode.words); }
 }

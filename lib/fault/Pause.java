@@ -12,6 +12,9 @@ import java.util.function.BooleanSupplier;
 public record Pause(Node node, BooleanSupplier answers) implements Fault {
     @Override public String target() { return node.id(); }
 
+    /** Looks at the end, since a case may time the start of a pause closely. */
+    @Override public Impact watch() { return () -> ProcessState.outOfReach(node); }
+
     @Override public Witness inject() {
         long pid = node.pid();
         node.pause();

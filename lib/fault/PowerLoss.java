@@ -5,8 +5,10 @@ import cluster.Node;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import kit.NoWitness;
+import kit.Unchecked;
 
 /**
  * The machine of a node loses power: its process is gone, and so is what it had written and not fsynced. Witnesses: its pid is gone, and a file
@@ -17,11 +19,27 @@ import kit.NoWitness;
 public record PowerLoss(Node node, LossyDisk disk, BooleanSupplier answers) implements NodeEnd {
     @Override public String name() { return "power loss"; }
 
+    /** A server that never calls fsync here may keep only a log on this disk, and its data elsewhere. */
+    @Override public Impact watch() {
+        LossyDisk.Activity activity = disk.activity();
+        if (activity.fsyncs() > 0) return Impact.CERTAIN;
+        Optional<String> missed = node.filesOpenForWriting().stream().filter(this::isElsewhere).findFirst()
+            .map(file -> "it called no fsync on its disk, and writes to " + file)
+            .or(() -> Optional.of("it wrote nothing to its disk").filter(_ -> activity.writes() == 0));
+        return () -> missed.map(reason -> reason + ". " + DiskFile.REMEDY);
+    }
+
+    /** It does not touch the disk, which may answer no call by now. A JVM keeps its statistics in hsperfdata. */
+    private boolean isElsewhere(Path file) {
+        Path mount = Unchecked.get(() -> disk.folder().getParent().toRealPath()).resolve(disk.name());
+        return !file.startsWith(mount) && !file.toString().contains("/hsperfdata_") && Files.isRegularFile(file);
+    }
+
     @Override public Witness inject() {
         long pid = node.pid();
         if (disk.isDark()) return atItsMoment(pid);
         node.kill();
-        Path unsynced = disk.folder().resolve("not-fsynced");
+        Path unsynced = disk.folder().resolve(DiskFile.PROBE);
         DiskFile.write(unsynced, "gone after a power loss".getBytes(StandardCharsets.UTF_8));
         if (!Files.exists(unsynced)) throw new NoWitness(disk + " takes no file");
         String lost = disk.losePower();

@@ -2,6 +2,7 @@ package fault;
 
 import cluster.Node;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import kit.NoWitness;
 import kit.ProcessTable;
@@ -22,6 +23,13 @@ final class ProcessState {
             if (!node.isAlive()) node.start();
             return replaced(node, pid, answers);
         });
+    }
+
+    /** Explains why signals and clocks do not reach the server of this node, if they do not. */
+    static Optional<String> outOfReach(Node node) {
+        if (!node.isServedByForeignProcess()) return Optional.empty();
+        return Optional.of("its port belongs to a process that the case did not start, as behind docker run or"
+            + " systemctl. Start the server itself, or use --on compose:FILE");
     }
 
     static String stopped(Node node, long pid) { return run(pid) + " is in state " + Witness.of(run(pid) + " is stopped", SEEN_LIMIT, () -> node.state(pid), STOPPED::equals); }

@@ -2,10 +2,17 @@ package fault;
 
 import cluster.LossyDisk;
 import java.time.Duration;
+import java.util.Optional;
 
 /** Each fsync on the disk of a node takes so much longer. Witnesses: how long one of our own took, before and after. */
 public record SlowDisk(LossyDisk disk, Duration longer) implements Fault {
     @Override public String target() { return disk.name(); }
+
+    @Override public Impact watch() {
+        long before = disk.activity().fsyncs();
+        return () -> disk.activity().fsyncs() > before ? Optional.empty()
+            : Optional.of("it called no fsync meanwhile. " + DiskFile.REMEDY + " with fsync turned on");
+    }
 
     @Override public Witness inject() {
         disk.slow(longer.toMillis());

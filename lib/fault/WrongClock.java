@@ -3,7 +3,9 @@ package fault;
 import cluster.ClockSetting;
 import cluster.Node;
 import cluster.NodeClock;
+import cluster.ShortLivedPrograms;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import kit.NoWitness;
 import kit.Skipped;
@@ -20,6 +22,13 @@ public record WrongClock(Node node, Duration ahead, double gain, BooleanSupplier
     private static final Duration LIMIT = Duration.ofSeconds(10);
 
     @Override public String target() { return node.id(); }
+
+    @Override public Impact watch() {
+        if (node.pid() <= 0) return Impact.CERTAIN; // inject() skips the case
+        var programs = new ShortLivedPrograms(node);
+        return () -> !programs.stop() ? ProcessState.outOfReach(node) : Optional.of("it started short-lived programs,"
+            + " which read the machine's clock before theirs can be set. Run them as long-lived workers");
+    }
 
     @Override public Witness inject() {
         if (node.pid() <= 0)

@@ -3,11 +3,14 @@ package kit;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -67,6 +70,24 @@ final class Linux extends OperatingSystem {
     @Override Set<Integer> listening(long pid) throws IOException { return sockets.listening(pid); }
 
     @Override int established(String address) throws IOException { return sockets.established(address); }
+
+    @Override public Set<Sockets.Connection> connections(long pid) {
+        return Unchecked.orElse(Set.of(), () -> sockets.connections(pid));
+    }
+
+    @Override public Optional<Set<Integer>> recentPeerPorts(int port) {
+        return Unchecked.orElse(Optional.empty(), () -> Optional.of(sockets.recentPeerPorts(port)));
+    }
+
+    /** The link of a descriptor has the permissions with which the file was opened. */
+    @Override public List<Path> filesOpenForWriting(long pid) {
+        List<Path> files = new ArrayList<>();
+        for (Path descriptor : Leftovers.entries(proc.resolve(pid + "/fd"))) Unchecked.quietly(() -> {
+            var mode = Files.getPosixFilePermissions(descriptor, LinkOption.NOFOLLOW_LINKS);
+            if (mode.contains(PosixFilePermission.OWNER_WRITE)) files.add(Files.readSymbolicLink(descriptor));
+        });
+        return files;
+    }
 
     @Override public long availableMib() { return memory.leftMib(); }
 

@@ -14,12 +14,30 @@ import java.util.stream.Stream;
 /** What processes listen on and are connected to, as Linux tells it below /proc. */
 record LinuxSockets(Path proc) {
     private static final String ESTABLISHED = "01";
+    private static final String TIME_WAIT = "06";
     private static final String CLOSE_WAIT = "08";
     private static final String LISTEN = "0A";
 
     Set<Integer> listening(long pid) throws IOException {
-        return own(pid, LISTEN).map(row -> Integer.parseInt(row[1].substring(row[1].lastIndexOf(':') + 1), 16))
+        return own(pid, LISTEN).map(row -> port(row[1]))
             .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    private static int port(String address) {
+        return Integer.parseInt(address.substring(address.lastIndexOf(':') + 1), 16);
+    }
+
+    Set<Sockets.Connection> connections(long pid) throws IOException {
+        return own(pid, ESTABLISHED).map(row -> new Sockets.Connection(port(row[1]), port(row[2])))
+            .collect(Collectors.toSet());
+    }
+
+    Set<Integer> recentPeerPorts(int port) throws IOException {
+        Set<Integer> peers = new TreeSet<>();
+        for (String state : List.of(ESTABLISHED, CLOSE_WAIT, TIME_WAIT))
+            for (String[] row : rows(proc.resolve("self/net"), state, ":%04X ".formatted(port)))
+                peers.add(port(row[1]) == port ? port(row[2]) : port(row[1]));
+        return peers;
     }
 
     long halfClosed(long pid) throws IOException { return own(pid, CLOSE_WAIT).count(); }

@@ -46,6 +46,15 @@ public abstract class OperatingSystem {
     /** Connections that clients hold open to {@code host:port} of IPv4. */
     abstract int established(String address) throws IOException;
 
+    /** The established TCP connections of a process; none where the system does not list them. */
+    public Set<Sockets.Connection> connections(long pid) { return Set.of(); }
+
+    /** The ports at the other end of open and recently closed connections to a port; empty if that is unknown. */
+    public Optional<Set<Integer>> recentPeerPorts(int port) { return Optional.empty(); }
+
+    /** The paths of what a process has open for writing; none where the system does not list them. */
+    public List<Path> filesOpenForWriting(long pid) { return List.of(); }
+
     /** MiB that new processes can have without swapping, in a container what that has left; {@link Long#MAX_VALUE} where nobody tells. */
     public abstract long availableMib();
 

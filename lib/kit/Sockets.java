@@ -7,6 +7,13 @@ import java.util.Set;
 
 /** Addresses and connections. Those of other processes are {@link Skipped} where the system does not tell them. */
 public final class Sockets {
+    /** One end of a TCP connection within this machine. */
+    public record Connection(int localPort, int remotePort) {
+        public Connection reversed() { return new Connection(remotePort, localPort); }
+
+        @Override public String toString() { return "between the ports " + localPort + " and " + remotePort; }
+    }
+
     private Sockets() {}
 
     /** TCP ports on which this process listens, of IPv4 and IPv6. */

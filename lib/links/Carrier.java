@@ -2,6 +2,7 @@ package links;
 
 import java.util.Collection;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 
 /** Brings about what {@link Links} has just recorded: by proxies on this machine, by a packet filter on others. */
 public interface Carrier extends AutoCloseable {
@@ -19,6 +20,9 @@ public interface Carrier extends AutoCloseable {
 
     /** As {@link Links#connections}. */
     int connections(Link link);
+
+    /** Returns a test for whether a connection was opened over the link since this call; true if that is unknown. */
+    default BooleanSupplier watchConnections(Link link) { return () -> true; }
 
     /** What was seen of links without impairments and deviations, as the end of a sentence. */
     String whole();

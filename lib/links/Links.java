@@ -1,5 +1,6 @@
 package links;
 
+import cluster.Node;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Collections;
@@ -9,8 +10,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import kit.Case;
 import kit.NoWitness;
@@ -30,6 +33,10 @@ public final class Links implements AutoCloseable {
     private final Map<String, Link> links = new LinkedHashMap<>();
     private final Map<String, Map<String, Impairment>> held = new LinkedHashMap<>();
     private final AtomicInteger impairments = new AtomicInteger();
+    private final List<TrafficWatch> watches = new CopyOnWriteArrayList<>();
+    private Function<String, Node> nodeById = _ -> null;
+    private boolean needsTraffic;
+    private int suspensions;
     private boolean closed;
 
     private Links(Function<Links, Carrier> carrier) { this.carrier = carrier.apply(this); }
@@ -54,6 +61,51 @@ public final class Links implements AutoCloseable {
         return links;
     }
 
+    /** Names the local node for each id, or null, so that faults notice connections which bypass the links. */
+    public Links connecting(Function<String, Node> nodes) {
+        nodeById = nodes;
+        return this;
+    }
+
+    /** From now on, a fault counts only if a server holds or opens a connection over one of its links. */
+    public Links requiringTraffic() {
+        needsTraffic = true;
+        return this;
+    }
+
+    /** Starts the watch for a fault that is about to impair these links. */
+    public synchronized TrafficWatch watch(List<Link> over) {
+        var watch = new TrafficWatch(this, over, needsTraffic);
+        watches.add(watch);
+        return watch;
+    }
+
+    synchronized void unwatch(TrafficWatch watch) { unwatched(() -> watches.remove(watch)); }
+
+    List<TrafficWatch> watches() { return watches; }
+
+    Node node(String id) { return nodeById.apply(id); }
+
+    Carrier carrier() { return carrier; }
+
+    /** Runs the kit's own probes and changes, which no watch may take for traffic or stand in the way of. */
+    private <T> T unwatched(Supplier<T> work) {
+        suspendWatches();
+        try {
+            return work.get();
+        } finally {
+            resumeWatches();
+        }
+    }
+
+    private synchronized void suspendWatches() {
+        if (suspensions++ == 0) watches.forEach(TrafficWatch::suspend);
+    }
+
+    private synchronized void resumeWatches() {
+        if (--suspensions == 0 && !closed) watches.forEach(TrafficWatch::resume);
+    }
+
     /** Further links, such as those of servers that come later. */
     public synchronized void add(List<Link> wanted) {
         for (Link link : wanted) if (links.put(link.name(), link) != null) throw new SetupError("two links are called " + link);
@@ -63,11 +115,13 @@ public final class Links implements AutoCloseable {
     /** Ends these links, with their proxies and what impairs them; unknown ones are none. */
     public synchronized void remove(Collection<Link> gone) {
         if (closed) return;
+        suspendWatches();
         for (Link link : gone) {
             if (!links.remove(link.name(), link)) continue;
             held.remove(link.name());
             carrier.remove(link);
         }
+        resumeWatches();
     }
 
     /** Which Toxiproxy carries them. */
@@ -134,7 +188,9 @@ public final class Links implements AutoCloseable {
     public Probe probe(Link link) { return probe(link, Deviations.ANSWER_LIMIT); }
 
     /** As above; without an answer by then the link is silent. */
-    public Probe probe(Link link, Duration limit) { return Probe.of(link.listen(), link.question(), 0, limit); }
+    public Probe probe(Link link, Duration limit) {
+        return unwatched(() -> Probe.of(link.listen(), link.question(), 0, limit));
+    }
 
     /** Connections that clients hold open through a link at this moment; {@link kit.Skipped} where neither proxy nor system tells. */
     public int connections(Link link) { return carrier.connections(link); }
@@ -156,7 +212,10 @@ public final class Links implements AutoCloseable {
             synchronized (Links.this) {
                 List<Link> still = over.stream().filter(link -> impairmentsOf(link).containsKey(id)).toList();
                 still.forEach(link -> held.get(link.name()).remove(id));
-                carrier.release(still, id, impairment);
+                unwatched(() -> {
+                    carrier.release(still, id, impairment);
+                    return null;
+                });
             }
         }
     }
@@ -183,7 +242,7 @@ public final class Links implements AutoCloseable {
      * of all impairments and no other; a probe over each link meets what they make of it, and an answer over all others. A
      * link whose server does not even answer when asked directly owes no answer.
      */
-    public List<String> deviations() { return carrier.deviations(); }
+    public List<String> deviations() { return unwatched(carrier::deviations); }
 
     /** Undoes everything at once. Prove it by {@link #deviations}. */
     public synchronized void healAll() {
@@ -203,6 +262,7 @@ public final class Links implements AutoCloseable {
     @Override public synchronized void close() {
         if (closed) return;
         closed = true;
+        suspendWatches();
         carrier.close();
     }
 }

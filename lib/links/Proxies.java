@@ -2,8 +2,11 @@ package links;
 
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import kit.NoWitness;
+import kit.OperatingSystem;
 import kit.SetupError;
 import kit.Sockets;
 import toxiproxy.ProxyApi;
@@ -53,6 +56,19 @@ record Proxies(Links links, ToxiproxyServer server, ProxyApi api) implements Car
     @Override public int connections(Link link) {
         return server.embedded().map(e -> e.connections(link.name()))
             .orElseGet(() -> Sockets.established(link.listen()));
+    }
+
+    /** Toxiproxy counts no connections, but Linux lists each for a minute after its end, unless it was reset. */
+    @Override public BooleanSupplier watchConnections(Link link) {
+        if (server.embedded().isPresent()) {
+            long before = server.embedded().get().accepted(link.name());
+            return () -> server.embedded().get().accepted(link.name()) > before;
+        }
+        if (links.impairmentsOf(link).values().stream().anyMatch(it -> it.met() == Outcome.RESET)) return () -> true;
+        int port = Sockets.address(link.listen()).getPort();
+        Optional<Set<Integer>> before = OperatingSystem.here().recentPeerPorts(port);
+        return () -> before.isEmpty()
+            || !before.get().containsAll(OperatingSystem.here().recentPeerPorts(port).orElse(Set.of()));
     }
 
     @Override public String whole() { return "answer, enabled and without toxics"; }

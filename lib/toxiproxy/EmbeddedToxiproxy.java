@@ -105,6 +105,8 @@ public final class EmbeddedToxiproxy implements ProxyCommands, AutoCloseable {
     /** Connections that clients hold open through a proxy; 0 for one that is not there. */
     public int connections(String proxy) { return wire(proxy).map(Wire::connections).orElse(0); }
 
+    public long accepted(String proxy) { return wire(proxy).map(Wire::accepted).orElse(0L); }
+
     public long receivedBytesUpstream(String proxy) { return wire(proxy).map(Wire::bytesOfClients).orElse(0L); }
 
     public long receivedBytesDownstream(String proxy) { return wire(proxy).map(Wire::bytesOfServers).orElse(0L); }

@@ -34,6 +34,7 @@ public final class Wire implements AutoCloseable {
     private final Supplier<OutputStream> tapes;
     private final Set<Socket> clients = ConcurrentHashMap.newKeySet();
     private final Set<Socket> servers = ConcurrentHashMap.newKeySet();
+    private final AtomicLong accepted = new AtomicLong();
     private final AtomicLong bytesOfClients = new AtomicLong();
     private final AtomicLong bytesOfServers = new AtomicLong();
     private volatile Effects up = Effects.NONE;
@@ -148,6 +149,9 @@ public final class Wire implements AutoCloseable {
     /** How many connections to a server are open. */
     public int connections() { return servers.size(); }
 
+    /** How many connections clients have opened so far. */
+    public long accepted() { return accepted.get(); }
+
     /** How many bytes have come from clients so far. */
     public long bytesOfClients() { return bytesOfClients.get(); }
 
@@ -157,6 +161,7 @@ public final class Wire implements AutoCloseable {
     private void accept(ServerSocket mine) {
         while (!mine.isClosed()) Unchecked.quietly(() -> { // it fails once closed, or if the client has gone already
             Socket client = mine.accept();
+            accepted.incrementAndGet();
             clients.add(client);
             Thread.ofPlatform().daemon().name(name).start(() -> serve(client));
         });

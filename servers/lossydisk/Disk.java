@@ -12,12 +12,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import lossydisk.Entry.Name;
 
 /** A disk that has in memory what was not fsynced, and forgets it when its power is cut. Paths begin with a slash. */
 public final class Disk {
+    /** The file by which the kit tests a disk; it does not count as activity. */
+    private static final String PROBE = "/casebook-probe";
     private final Kept kept;
     /** Files with bytes, or a size, that are not kept yet. */
     private final Set<Entry> dirty = new LinkedHashSet<>();
@@ -26,6 +29,11 @@ public final class Disk {
     private long used;
     private long capacity = Long.MAX_VALUE;
     private long syncs;
+    /** Writes since everything was last kept. */
+    private long writes;
+    /** Writes that were refused, and questions for the free space, while that was limited. */
+    private long shortages;
+    private final AtomicLong begunSyncs = new AtomicLong();
     private volatile long slowMs;
     private final Moments moments = new Moments();
     /** Whether a name is kept only by an fsync of its file or its folder, and not by any. */
@@ -66,7 +74,9 @@ public final class Disk {
             case "strict" -> strict = true;
             case "moments" -> { return moments.toString(); }
             case "dark" -> { return String.valueOf(dark); }
+            case "activity" -> { return writes + " " + begunSyncs + " " + shortages; }
             case "sync" -> {
+                writes = 0;
                 kept.keepAll();
                 for (Entry file : List.copyOf(dirty)) store(file);
                 return "kept " + unsynced;
@@ -118,6 +128,7 @@ public final class Disk {
 
     /** Other calls go on while it takes its time. @param cut since when the file is open; empty for a folder */
     void fsync(String path, Optional<Long> cut) throws IOException {
+        if (!path.equals(PROBE)) begunSyncs.incrementAndGet();
         if (slowMs > 0) LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(slowMs));
         synchronized (this) {
             sync(path, opened(path, cut.orElse(cuts)));
@@ -176,6 +187,7 @@ public final class Disk {
             bytes.get(done, page(file, (offset + done) / Entry.PAGE, length), start, length);
             done += length;
         }
+        if (synced) begunSyncs.incrementAndGet();
         if (synced) sync(path, file);
     }
 
@@ -201,7 +213,12 @@ public final class Disk {
     }
 
     private void resize(Entry file, long size) {
-        if (size > file.size && size - file.size > capacity - used) throw new Refused(Refused.NO_SPACE);
+        boolean counts = file != root.names.get(PROBE.substring(1));
+        if (size > file.size && size - file.size > capacity - used) {
+            if (counts) shortages++;
+            throw new Refused(Refused.NO_SPACE);
+        }
+        if (counts) writes++;
         if (size < file.size) {
             file.pages.tailMap((size + Entry.PAGE - 1) / Entry.PAGE, true).clear();
             byte[] last = file.pages.get(size / Entry.PAGE);
@@ -218,7 +235,10 @@ public final class Disk {
 
     long size() { return kept.folder().toFile().getTotalSpace(); }
 
-    synchronized long free() { return Math.clamp(capacity - used, 0, kept.folder().toFile().getUsableSpace()); }
+    synchronized long free() {
+        if (capacity != Long.MAX_VALUE) shortages++;
+        return Math.clamp(capacity - used, 0, kept.folder().toFile().getUsableSpace());
+    }
 
     // ---- names
 

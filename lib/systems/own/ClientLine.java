@@ -2,11 +2,13 @@ package systems.own;
 
 import driver.Place;
 import fault.Fault;
+import fault.Impact;
 import fault.Witness;
 import java.io.IOException;
 import java.net.Socket;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 import links.Outcome;
 import links.Probe;
@@ -53,7 +55,7 @@ final class ClientLine implements AutoCloseable {
     Place place() { return ((OwnPlace) nodes.place(node)).by(nodes.clientPort(), wire.address()); }
 
     Fault cut() {
-        return new Broken("cut", "" + wire, () -> {
+        return new Broken("client cut", wire, () -> {
             cut = true;
             wire.hangUp();
             String seen = Witness.of(wire + " is cut off", PROOF, this::connections, s -> s.startsWith("0 "));
@@ -62,7 +64,7 @@ final class ClientLine implements AutoCloseable {
     }
 
     Fault silence() {
-        return new Broken("silence", "" + wire, () -> {
+        return new Broken("silence", wire, () -> {
             silent = true;
             wire.carry(Effects.silence(0), Effects.silence(0));
             Supplier<String> probe = () -> "" + Probe.of(wire.address(), Question.HTTP, 0, PROBE);
@@ -84,12 +86,20 @@ final class ClientLine implements AutoCloseable {
         }, s -> !s.startsWith("0 "));
     }
 
-    private record Broken(String name, String target, Supplier<Witness> injection) implements Fault {
+    private record Broken(String name, Wire line, Supplier<Witness> injection) implements Fault {
+        @Override public String target() { return line.toString(); }
+
+        @Override public Impact watch() {
+            boolean used = line.accepted() > 0;
+            return () -> Optional.of("the client never connected to the address that connect() was given. Use only"
+                + " that one, and turn off the library's server discovery").filter(_ -> !used);
+        }
+
         @Override public Witness inject() { return injection.get(); }
 
         @Override public boolean mendedAtEnd() { return false; }
 
-        @Override public String toString() { return name + " of " + target; }
+        @Override public String toString() { return name + " of " + line; }
     }
 
     @Override public void close() {

@@ -78,7 +78,10 @@ class OwnNodes extends Nodes {
         if (site.isEmpty()) {
             server.ports().forEach(port -> ports.put(port, addresses.forClients(0)));
             server.peerPorts().forEach(port -> peers.put(port, addresses.forPeers(port, Question.HTTP, 0)));
-            if (shape.links()) openLinks(patient(addresses.between()));
+            if (shape.links()) {
+                openLinks(patient(addresses.between()));
+                links().connecting(id -> id.matches("\\d+") ? nodes.get(Integer.valueOf(id)) : null);
+            }
             for (int id : shape.ids())
                 places.put(id, new OwnPlace(c, id, c.workspace().newDataFolder(shape.name(id)),
                     addresses.writeHosts(id, shown(shape.name(id) + ".hosts")), own.libraries(), this, Map.of()));

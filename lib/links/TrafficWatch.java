@@ -1,0 +1,100 @@
+package links;
+
+import cluster.Node;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import kit.Sockets;
+import kit.Unchecked;
+
+/** Finds out whether the servers' own traffic meets a fault on links, or goes around it. */
+public final class TrafficWatch {
+    private final Links links;
+    private final List<Link> over;
+    private final Optional<String> bypassAtStart;
+    private final List<Runnable> sensors = new ArrayList<>();
+    private volatile boolean hit;
+
+    TrafficWatch(Links links, List<Link> over, boolean needsTraffic) {
+        this.links = links;
+        this.over = over;
+        bypassAtStart = bypass();
+        hit = !needsTraffic || over.stream().anyMatch(link -> links.connections(link) > 0);
+    }
+
+    /** Ends the watch. Returns why the fault did not hit the servers, with the remedy. */
+    public Optional<String> missed() {
+        links.unwatch(this);
+        Optional<String> bypass = bypassAtStart.or(this::bypass);
+        if (bypass.isEmpty() && hit) return Optional.empty();
+        return Optional.of(bypass
+            .orElse("no node used these links meanwhile. Keep clients working during the fault")
+            + ". Nodes must reach each other only by the addresses of peer() or to(): turn off address discovery");
+    }
+
+    /** Starts to look for connections. The kit's own probes must not run meanwhile. */
+    void resume() {
+        if (hit) return;
+        for (Link link : over) {
+            if (links.impairmentsOf(link).values().stream().anyMatch(Impairment::disables)) {
+                catchFirstAttempt(link);
+            } else {
+                BooleanSupplier connected = links.carrier().watchConnections(link);
+                sensors.add(() -> { if (connected.getAsBoolean()) hit = true; });
+            }
+        }
+    }
+
+    void suspend() {
+        sensors.forEach(Runnable::run);
+        sensors.clear();
+    }
+
+    /** A closed port counts nothing. So it resets one connection, as if the cut had just met it, and refuses after. */
+    private void catchFirstAttempt(Link link) {
+        InetSocketAddress address = Sockets.address(link.listen());
+        var port = Unchecked.orElse(null, () -> new ServerSocket(address.getPort(), 0, address.getAddress()));
+        if (port == null) return; // the watch of an overlapping fault has it, and shares what it sees
+        Thread acceptor = Thread.ofPlatform().daemon().name("watch-" + link).start(() -> Unchecked.quietly(() -> {
+            try (Socket attempt = port.accept(); port) {
+                links.watches().stream().filter(watch -> watch.over.contains(link)).forEach(watch -> watch.hit = true);
+                attempt.setSoLinger(true, 0);
+            }
+        }));
+        sensors.add(() -> {
+            Unchecked.quietly(port::close);
+            Unchecked.await(acceptor::join);
+        });
+    }
+
+    /** Looks for a direct connection between two nodes all of whose links are impaired. */
+    private Optional<String> bypass() {
+        Map<String, Set<Sockets.Connection>> held = new HashMap<>();
+        for (Link link : over) {
+            if (!separates(link.from(), link.to())) continue;
+            Set<Sockets.Connection> ofTarget = held.computeIfAbsent(link.to(), this::connectionsOf);
+            for (Sockets.Connection connection : held.computeIfAbsent(link.from(), this::connectionsOf))
+                if (ofTarget.contains(connection.reversed()))
+                    return Optional.of(links.node(link.from()) + " and " + links.node(link.to())
+                        + " have a direct connection that bypasses the links, " + connection);
+        }
+        return Optional.empty();
+    }
+
+    private boolean separates(String a, String b) {
+        return links.all().stream().filter(link -> List.of(link.from(), link.to()).containsAll(List.of(a, b)))
+            .allMatch(over::contains);
+    }
+
+    private Set<Sockets.Connection> connectionsOf(String id) {
+        Node node = links.node(id);
+        return node == null ? Set.of() : node.connections();
+    }
+}
