@@ -2,6 +2,7 @@ package kit;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -105,6 +106,9 @@ public interface TestedSystem {
 
     /** What can be broken on purpose, to see its checks fail. */
     default List<SeededDefect> defects(Repository repository) { return List.of(); }
+
+    /** For each kind of fault that it has: the number of a case that applies it, or else the call that does. */
+    default Map<FaultType, String> faults() { return Map.of(); }
 
     /** Whether a run tells how many clauses of its contract the target keeps; else only what is broken. */
     default boolean countsClauses() { return false; }

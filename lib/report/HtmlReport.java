@@ -40,7 +40,7 @@ final class HtmlReport {
         String title = run.counts(ORDER, Verdict::name) + " · " + run.targets() + " · Casebook";
         return resource("report.html").formatted(html(title), resource("report.css"), counts(run), facts(run),
             html(run.commandLine()), interrupted(run), RunStrip.of(run), ScoreSection.of(run), chips(run), cases,
-            notRun(run), resource("report.js"));
+            notRun(run) + FaultSection.of(run), resource("report.js"));
     }
 
     /** Bad cases, flaky ones, the others; each by number. */

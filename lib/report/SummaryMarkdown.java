@@ -6,7 +6,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kit.FailureText;
 import kit.Few;
@@ -19,6 +18,7 @@ import kit.Unchecked;
 import kit.Verdict;
 import runner.CaseOutcome;
 import runner.Contract;
+import runner.FaultCoverage;
 import runner.RunResult;
 
 /** The run in Markdown: for a CI job, for {@code --why}, and for a bug report. Never longer than its limit. */
@@ -43,6 +43,7 @@ final class SummaryMarkdown {
         run.bad().forEach(o -> summary.add(summary.failure(o)));
         run.flaky().forEach(o -> summary.add("\n### FLAKY " + inline(o.label()) + "\n\nGood at attempt " + (o.earlier().size() + 1) + "; before it:\n" + o.earlier().stream().map(summary::failure).collect(joining())));
         summary.add(warnings(run));
+        summary.add(titled("Faults", FaultCoverage.lines(run)));
         summary.add("\n| | case | checks | s | |\n| --- | --- | ---: | ---: | --- |\n");
         HtmlReport.badFirst(run).forEach(o -> summary.add(row(o)));
         run.notRun().forEach(name -> summary.add("| not run | " + inline(name) + " | | | |\n"));

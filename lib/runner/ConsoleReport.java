@@ -61,6 +61,7 @@ record ConsoleReport(PrintStream out, Ink ink, StatusLine status, Repository rep
         if (!lines.isEmpty()) lines.addFirst("");
         if (!lines.isEmpty() || result.cases().size() > 1 || !result.notRun().isEmpty()) lines.add("");
         ClauseScore.of(result, repository).forEach(score -> lines.addAll(score(score)));
+        lines.addAll(FaultCoverage.lines(result));
         if (result.notRun().isEmpty())
             options.unusedFlagsWarning(result.usedOptions()).map(ink::yellow).ifPresent(lines::add);
         if (!result.bad().isEmpty()) lines.add("Clauses, logs, next steps: " + Typed.script("run_all.java") + " --why");

@@ -31,6 +31,7 @@ record JsonEvents(PrintStream out, List<Contract> contracts) implements RunListe
 
     @Override public void runEnded(RunResult run) {
         print(event("run-ended").put("interrupted", run.interrupted()).putPOJO("notRun", run.notRun())
+            .putPOJO("faults", FaultCoverage.of(run))
             .put("exitCode", run.interrupted() ? null : run.exitCode()));
     }
 

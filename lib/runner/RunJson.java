@@ -38,6 +38,7 @@ record RunJson(Repository repository) implements RunListener {
         ObjectNode run = Json.MAPPER.createObjectNode().put("startedAt", result.startedAt().toString()).put("commandLine", result.commandLine())
             .put("target", result.target()).put("jobs", result.jobs()).put("durationMs", result.durationMs()).put("ended", ended).put("interrupted", result.interrupted()).put("minimum", result.minimum());
         if (ended && !result.interrupted()) run.put("exitCode", result.exitCode());
+        if (ended) run.putPOJO("faults", FaultCoverage.of(result));
         ArrayNode cases = run.putArray("cases");
         result.cases().forEach(o -> describe(o, cases.addObject()));
         return Json.indented(run.putPOJO("notRun", result.notRun()));

@@ -3,6 +3,7 @@ package systems.coordination;
 import driver.CoordinationServer;
 import java.util.List;
 import java.util.Map;
+import kit.FaultType;
 import kit.NumberRange;
 import systems.own.DrivenSystem;
 import systems.own.Planted;
@@ -19,4 +20,15 @@ public final class ThisSystem extends DrivenSystem<CoordinationServer> {
     @Override public NumberRange numbers() { return new NumberRange(751, 799); }
 
     @Override protected List<Planted> planted() { return Defects.ALL; }
+
+    @Override public Map<FaultType, String> faults() {
+        return Map.of(
+            FaultType.KILL, "754",
+            FaultType.STOP, "755",
+            FaultType.PAUSE, "756",
+            FaultType.PARTITION, "757",
+            FaultType.POWER_LOSS, "758",
+            FaultType.CLOCK_SKEW, "760",
+            FaultType.UPGRADE, "759");
+    }
 }

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import kit.FaultType;
 import kit.NumberRange;
 import kit.Options;
 import kit.OptionsShown;
@@ -59,4 +60,11 @@ public final class ThisSystem implements TestedSystem {
     }
 
     @Override public List<SeededDefect> defects(Repository repository) { return Defect.all(name()); }
+
+    @Override public Map<FaultType, String> faults() {
+        return Map.of(
+            FaultType.KILL, "508",
+            FaultType.POWER_LOSS, "512",
+            FaultType.CLOCK_SKEW, "520");
+    }
 }

@@ -4,9 +4,11 @@ import driver.KeyValueServer;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import kit.ByHand;
+import kit.FaultType;
 import kit.KvOptions;
 import kit.NumberRange;
 import kit.Options;
@@ -70,5 +72,17 @@ public final class ThisSystem implements TestedSystem {
                 c.step("a value is acknowledged", () -> c.check("set.acked", cluster.client().set(cluster.key("a"), "b").said(), is(Answer.ACKED)));
             }
             """);
+    }
+
+    @Override public Map<FaultType, String> faults() {
+        return Map.of(
+            FaultType.KILL, "206",
+            FaultType.STOP, "210",
+            FaultType.PAUSE, "231",
+            FaultType.PARTITION, "211",
+            FaultType.POWER_LOSS, "234",
+            FaultType.FULL_DISK, "235",
+            FaultType.CLOCK_SKEW, "237",
+            FaultType.UPGRADE, "236");
     }
 }

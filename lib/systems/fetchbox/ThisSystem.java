@@ -2,11 +2,13 @@ package systems.fetchbox;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import kit.ByHand;
 import kit.Case;
+import kit.FaultType;
 import kit.NumberRange;
 import kit.Options;
 import kit.Repository;
@@ -78,5 +80,12 @@ public final class ThisSystem implements TestedSystem {
                 c.step("a resource is stored", () -> c.check("job.completes", box.waitForEnd(box.submit(Manifest.of("a", origin.url("/a"))).jobId()).status(), is("completed")));
             }
             """);
+    }
+
+    @Override public Map<FaultType, String> faults() {
+        return Map.of(
+            FaultType.KILL, "315",
+            FaultType.STOP, "320",
+            FaultType.PAUSE, "314");
     }
 }

@@ -4,10 +4,12 @@ import driver.LogServer;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import kit.ByHand;
 import kit.Case;
+import kit.FaultType;
 import kit.LogOptions;
 import kit.NumberRange;
 import kit.Options;
@@ -82,5 +84,16 @@ public final class ThisSystem implements TestedSystem {
                 c.step("a record is acknowledged", () -> c.check("write.acked", cluster.producer().send(topic, c.bytes(100)).acked(), is(true)));
             }
             """);
+    }
+
+    @Override public Map<FaultType, String> faults() {
+        return Map.of(
+            FaultType.KILL, "102",
+            FaultType.STOP, "129",
+            FaultType.PARTITION, "115",
+            FaultType.SLOW_NETWORK, "122",
+            FaultType.POWER_LOSS, "138",
+            FaultType.CLOCK_SKEW, "142",
+            FaultType.UPGRADE, "139");
     }
 }

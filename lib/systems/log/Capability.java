@@ -5,7 +5,8 @@ public enum Capability {
     TERM_VISIBLE("terms are not visible"),
     TUNABLE_TIMEOUTS("timeouts not tunable"),
     PER_NODE_READ("what one node stores cannot be read"),
-    LINK_FAULTS("links between nodes cannot be broken"),
+    LINK_FAULTS("links between nodes cannot be broken; a driver needs peerPorts(), and nodes that reach each other"
+        + " only by the addresses of peer()"),
     CLIENT_PINNING("clients cannot be held to one side"),
     /** The leader of a partition tells which replicas are in sync. */
     IN_SYNC_VISIBLE("which replicas are in sync is not told"),

@@ -3,6 +3,7 @@ package systems.queue;
 import driver.QueueServer;
 import java.util.List;
 import java.util.Map;
+import kit.FaultType;
 import kit.NumberRange;
 import systems.own.DrivenSystem;
 import systems.own.Planted;
@@ -16,4 +17,14 @@ public final class ThisSystem extends DrivenSystem<QueueServer> {
     @Override public NumberRange numbers() { return new NumberRange(701, 749); }
 
     @Override protected List<Planted> planted() { return Defects.ALL; }
+
+    @Override public Map<FaultType, String> faults() {
+        return Map.of(
+            FaultType.KILL, "704",
+            FaultType.STOP, "705",
+            FaultType.PAUSE, "706",
+            FaultType.PARTITION, "707",
+            FaultType.POWER_LOSS, "708",
+            FaultType.UPGRADE, "709");
+    }
 }

@@ -2,11 +2,13 @@ package systems.rimio;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import kit.ByHand;
 import kit.Case;
+import kit.FaultType;
 import kit.NumberRange;
 import kit.Options;
 import kit.Repository;
@@ -82,5 +84,16 @@ public final class ThisSystem implements TestedSystem {
                     c.check("health.answers-200", node.blobs().healthz().status(), is(200))));
             }
             """);
+    }
+
+    @Override public Map<FaultType, String> faults() {
+        return Map.of(
+            FaultType.KILL, "032",
+            FaultType.STOP, "005",
+            FaultType.PAUSE, "034",
+            FaultType.POWER_LOSS, "057",
+            FaultType.FULL_DISK, "067",
+            FaultType.CLOCK_SKEW, "068",
+            FaultType.UPGRADE, "058");
     }
 }

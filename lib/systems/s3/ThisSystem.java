@@ -1,8 +1,10 @@
 package systems.s3;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import kit.FaultType;
 import kit.NumberRange;
 import kit.Options;
 import kit.Repository;
@@ -71,5 +73,13 @@ public final class ThisSystem implements TestedSystem {
                 c.check("get.whole-body", s3.get("a").value(ResponseBytes::asByteArray), sameBytes(body));
             });
             """);
+    }
+
+    @Override public Map<FaultType, String> faults() {
+        return Map.of(
+            FaultType.KILL, "428",
+            FaultType.PAUSE, "429",
+            FaultType.POWER_LOSS, "431",
+            FaultType.CLOCK_SKEW, "435");
     }
 }

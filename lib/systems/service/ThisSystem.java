@@ -1,6 +1,8 @@
 package systems.service;
 
 import java.util.List;
+import java.util.Map;
+import kit.FaultType;
 import kit.NumberRange;
 import kit.Options;
 import kit.Repository;
@@ -46,5 +48,19 @@ public final class ThisSystem implements TestedSystem {
             });
             c.check("lock.held-by-one", held.judge(), linearizable());
             """);
+    }
+
+    @Override public Map<FaultType, String> faults() {
+        return Map.of(
+            FaultType.KILL, "node.kill()",
+            FaultType.STOP, "node.stop()",
+            FaultType.PAUSE, "node.pause()",
+            FaultType.PARTITION, "cluster.cut()",
+            FaultType.SLOW_NETWORK, "cluster.delay()",
+            FaultType.POWER_LOSS, "node.losePower()",
+            FaultType.FULL_DISK, "node.fillDisk()",
+            FaultType.SLOW_DISK, "node.slowDisk()",
+            FaultType.CLOCK_SKEW, "node.clock()",
+            FaultType.UPGRADE, "node.upgrade()");
     }
 }
