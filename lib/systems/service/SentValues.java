@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -12,6 +13,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import kit.Case;
 import kit.Causes;
+import kit.Evidence;
+import kit.FailureKind;
+import kit.RequestOutcome;
 import org.hamcrest.Description;
 import org.hamcrest.Matcher;
 import org.hamcrest.TypeSafeDiagnosingMatcher;
@@ -23,6 +27,7 @@ public final class SentValues {
     /** The map from each value to its request keeps the order of sending. */
     private final Map<String, Sent> all = new LinkedHashMap<>();
     private final Map<String, Integer> numbers = new ConcurrentHashMap<>();
+    private final Map<Thread, String> clientNames = new HashMap<>();
 
     private record Sent(String client, int number, String told, boolean acknowledged) {}
 
@@ -42,7 +47,7 @@ public final class SentValues {
      * it arrives. Each client waits for its answer before it sends the next one.
      */
     public void send(ServiceNode node, Request request) throws Exception {
-        String client = Thread.currentThread().getName().replaceAll("[^a-zA-Z0-9]", "");
+        String client = clientName();
         int number = numbers.merge(client, 1, Integer::sum);
         String value = client + "-" + number;
         String asked = "sent %s to %s at %d ms -> ".formatted(value, node.name(), c.elapsedMs());
@@ -54,9 +59,20 @@ public final class SentValues {
             c.trail().exchange(told);
         } catch (Exception e) {
             note(value, new Sent(client, number, asked + Causes.told(e), false));
-            c.trail().exchange(asked + Causes.told(e));
+            c.trail().failed(RequestOutcome.of(e), asked + Causes.told(e));
             throw e;
         }
+    }
+
+    /** Threads may share a name or have none, and only the values of one thread have an order. */
+    private synchronized String clientName() {
+        Thread thread = Thread.currentThread();
+        if (!clientNames.containsKey(thread)) {
+            String name = thread.getName().replaceAll("[^a-zA-Z0-9]", "");
+            boolean ambiguous = name.isEmpty() || clientNames.containsValue(name);
+            clientNames.put(thread, ambiguous ? name + "t" + thread.threadId() : name);
+        }
+        return clientNames.get(thread);
     }
 
     private synchronized void note(String value, Sent sent) { all.put(value, sent); }
@@ -65,10 +81,10 @@ public final class SentValues {
 
     /** Each acknowledged value is there, and none that nobody sent. */
     public Matcher<Collection<String>> areAllThere() {
-        return matcher("each acknowledged value, and no other than were sent", there -> {
+        return new Promise("each acknowledged value, and no other than were sent", there -> {
             List<String> wrong = new ArrayList<>();
             Map<String, Sent> sent = soFar();
-            Set<String> found = Set.copyOf(there);
+            Set<String> found = new LinkedHashSet<>(there);
             sent.forEach((value, it) -> {
                 if (it.acknowledged() && !found.contains(value)) wrong.add(value + " is missing: " + it.told());
             });
@@ -78,9 +94,12 @@ public final class SentValues {
         });
     }
 
-    /** No value comes twice, and those of each client come in the order in which it sent them. */
+    /**
+     * No value comes twice, and none after a later one of its client. A value that was not acknowledged may be applied
+     * late, and so come anywhere after those that were acknowledged before it.
+     */
     public Matcher<Collection<String>> comeOnceAndInOrder() {
-        return matcher("each value once, those of a client in its order", there -> {
+        return new Promise("each value once, those of a client in its order", there -> {
             List<String> wrong = new ArrayList<>();
             Map<String, Sent> sent = soFar();
             Map<String, Integer> latest = new HashMap<>();
@@ -89,26 +108,43 @@ public final class SentValues {
                 Sent it = sent.getOrDefault(value, UNKNOWN);
                 int before = latest.getOrDefault(it.client(), 0);
                 if (!seen.add(value)) wrong.add(value + " comes twice: " + it.told());
-                else if (it.number() < before) wrong.add(value + " comes after number " + before + ": " + it.told());
+                else if (it.acknowledged() && it.number() < before)
+                    wrong.add(value + " comes after number " + before + ": " + it.told());
                 latest.merge(it.client(), it.number(), Math::max);
             }
             return wrong;
         });
     }
 
-    /** @param wrong names what breaks the promise, a line each */
-    private static Matcher<Collection<String>> matcher(String promise,
-                                                       Function<Collection<String>, List<String>> wrong) {
-        return new TypeSafeDiagnosingMatcher<>() {
-            @Override protected boolean matchesSafely(Collection<String> there, Description mismatch) {
-                List<String> found = wrong.apply(there);
-                mismatch.appendText(there.size() + " values found, " + found.size() + " wrong or missing:");
-                found.stream().limit(SHOWN).forEach(line -> mismatch.appendText("\n  " + line));
-                if (found.size() > SHOWN) mismatch.appendText("\n  and the last: " + found.getLast());
-                return found.isEmpty();
-            }
+    /** A promise about the values that were found. */
+    private final class Promise extends TypeSafeDiagnosingMatcher<Collection<String>>
+        implements FailureKind.Declared, Evidence.Source {
+        private final String text;
+        /** Names what breaks the promise, a line each. */
+        private final Function<Collection<String>, List<String>> wrong;
 
-            @Override public void describeTo(Description d) { d.appendText(promise); }
-        };
+        Promise(String text, Function<Collection<String>, List<String>> wrong) {
+            this.text = text;
+            this.wrong = wrong;
+        }
+
+        @Override protected boolean matchesSafely(Collection<String> there, Description mismatch) {
+            List<String> found = wrong.apply(there);
+            mismatch.appendText(there.size() + " values found, " + found.size() + " wrong or missing:");
+            found.stream().limit(SHOWN).forEach(line -> mismatch.appendText("\n  " + line));
+            if (found.size() > SHOWN) mismatch.appendText("\n  and the last: " + found.getLast());
+            return found.isEmpty();
+        }
+
+        @Override public void describeTo(Description d) { d.appendText(text); }
+
+        @Override public FailureKind failureKind() { return FailureKind.SAFETY; }
+
+        @Override public Evidence evidenceFor(Object found) {
+            Map<String, Sent> sent = soFar();
+            long acknowledged = sent.values().stream().filter(Sent::acknowledged).count();
+            boolean anyFound = ((Collection<?>) found).stream().anyMatch(sent::containsKey);
+            return Evidence.ofFinalRead(sent.size(), acknowledged, anyFound);
+        }
     }
 }

@@ -50,8 +50,9 @@ public final class Service {
     }
 
     /**
-     * The command line of each node. It runs in the node's own folder. Words with a dot or a slash that name a file
-     * beside the case, such as {@code locks.py} or {@code target/debug/locks}, are passed as whole paths.
+     * The command line of each node. It runs in the node's own folder. Words with a dot or a slash that name a program
+     * beside the case, such as {@code locks.py} or {@code target/debug/locks}, are passed as whole paths. A node gets
+     * its own copy of a configuration, and never a data file; see {@link ServicePlace#beside}.
      */
     public Service command(PerNode<List<String>> line) {
         command = line;

@@ -2,8 +2,14 @@ package systems.service;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import kit.Case;
 import kit.Causes;
+import kit.ClientThreads;
 import kit.Inconclusive;
+import kit.Patience;
 import systems.quorum.SteadyLoad;
 
 /** Clients that take one turn after the other, each in a thread of its own: {@code c1}, {@code c2} and so on. */
@@ -11,12 +17,17 @@ public final class ServiceClients extends SteadyLoad implements AutoCloseable {
     /** Between two turns, so that a history stays short enough to be judged. */
     private static final Duration PAUSE = Duration.ofMillis(5);
     private static final Duration LAST_TURN = Duration.ofSeconds(10);
+    private static final Duration TURN_AFTER_FAULT = Duration.ofSeconds(1);
+    private final Case c;
+    /** For each client, the start of its last finished turn. */
+    private final Map<Integer, Long> lastTurnNanos = new ConcurrentHashMap<>();
     private volatile Exception last;
 
-    /** The requests of one turn. An exception ends the turn, and the next one begins. */
+    /** The requests of one turn. A failed request ends the turn; an assertion or a bug reaches the verdict. */
     @FunctionalInterface public interface Turn { void take(ServiceNode node, int client) throws Exception; }
 
-    ServiceClients(List<ServiceNode> nodes, int count, Turn turn) {
+    ServiceClients(Case c, List<ServiceNode> nodes, int count, Turn turn) {
+        this.c = c;
         for (int i = 1; i <= count; i++) {
             int client = i;
             ServiceNode node = nodes.get((i - 1) % nodes.size());
@@ -26,23 +37,43 @@ public final class ServiceClients extends SteadyLoad implements AutoCloseable {
 
     private void run(Turn turn, ServiceNode node, int client) {
         while (!stopped) {
+            long start = System.nanoTime();
             try {
                 turn.take(node, client);
                 countAck();
+                node.traffic.record("a turn", start, true);
             } catch (InterruptedException e) {
                 return;
             } catch (Exception e) {
+                if (ClientThreads.isFatal(e)) {
+                    ClientThreads.report(e);
+                    return;
+                }
                 last = e;
+                node.traffic.record("a turn", start, false);
             }
+            lastTurnNanos.put(client, start);
             java.util.concurrent.locks.LockSupport.parkNanos(PAUSE.toNanos());
         }
     }
 
-    /** What nobody was told cannot be judged. */
-    void requireAnswers() {
-        if (acked() > 0) return;
-        throw new Inconclusive("no client ever finished a turn" + (last == null ? "" : "; the last one ended by " + Causes.told(last)));
+    /** Whether a client has ended by an error, which the verdict reports. */
+    boolean isBroken() { return !clients.stream().allMatch(Thread::isAlive); }
+
+    /** Gives the client of each node, a restarted one too, time for a whole turn. */
+    void awaitTurnsAfterLastFault() {
+        c.lastFaultNanos().ifPresent(fault -> Patience.lastWhile(done -> done < clients.size(), TURN_AFTER_FAULT,
+            () -> lastTurnNanos.values().stream().filter(start -> start >= fault).count()));
     }
+
+    /** The reason for which these clients prove nothing, if none of their turns succeeded. */
+    Optional<String> withoutAnswers() {
+        if (acked() > 0) return Optional.empty();
+        String cause = last == null ? "" : "; the last one ended by " + Causes.told(last);
+        return Optional.of("no client ever finished a turn" + cause + c.trail().failedRequests().mostFrequentError());
+    }
+
+    void requireAnswers() { withoutAnswers().ifPresent(reason -> { throw new Inconclusive(reason); }); }
 
     /** Lets each finish its turn; one that never does is interrupted. */
     @Override public void close() {

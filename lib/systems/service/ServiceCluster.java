@@ -9,7 +9,6 @@ import fault.CutMode;
 import fault.Injected;
 import fault.Latency;
 import history.linear.Model;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -28,6 +27,7 @@ import systems.quorum.JudgedCluster;
 /** The running nodes of a {@link Service}, clients that ask them, and what is broken between them. */
 public final class ServiceCluster extends JudgedCluster {
     private final Service described;
+    private final ServiceTraffic traffic;
     private final List<ServiceNode> nodes = new ArrayList<>();
     private final List<ServiceClients> clients = new ArrayList<>();
     /** Whether an end that nobody asked for is a finding from now on. */
@@ -37,13 +37,13 @@ public final class ServiceCluster extends JudgedCluster {
     ServiceCluster(Service described) {
         super(described.c);
         this.described = described;
+        traffic = new ServiceTraffic(c);
         requireNameOfItsOwn();
         List<ServicePlace> places = places();
         places.forEach(c::closeAtEnd);
         if (described.onLossyDisks) LossyDisks.under(c, places.stream().map(ServicePlace::name).toList());
-        Path beside = c.header().file().toAbsolutePath().getParent();
         // all are told before the first node is made: each may ask for ports of the others
-        var lines = places.stream().map(place -> place.line(described.command, beside)).toList();
+        var lines = places.stream().map(place -> place.line(described.command)).toList();
         var variables = places.stream().map(this::environment).toList();
         for (int i = 0; i < places.size(); i++) nodes.add(node(places.get(i), lines.get(i), variables.get(i)));
         consistsOf(new Cluster(nodes.stream().map(ServiceNode::process).toList(), described.judged));
@@ -77,8 +77,9 @@ public final class ServiceCluster extends JudgedCluster {
     private ServiceNode node(ServicePlace place, List<String> line, Map<String, String> environment) {
         Node server = new Node(c, place.name(), place.ports(), line, environment);
         server.worksIn(place.folder());
+        ServiceLinks.of(c).register(server);
         return new ServiceNode(c, place.id(), server, place::at, described.ready, described.startLimit,
-            described.stopLimit);
+            described.stopLimit, traffic);
     }
 
     static <T> T told(ServicePlace place, String word, Service.PerNode<T> what) {
@@ -112,13 +113,18 @@ public final class ServiceCluster extends JudgedCluster {
     public <S, A, R> SharedObject<S, A, R> judgedBy(Model<S, A, R> model) { return new SharedObject<>(c, this, model); }
 
     /** Clients that take turns from now on, client i at node i, until a judgement or {@link #stopClients}. */
-    public void clients(int count, ServiceClients.Turn turn) { clients.add(new ServiceClients(nodes, count, turn)); }
+    public void clients(int count, ServiceClients.Turn turn) { clients.add(new ServiceClients(c, nodes, count, turn)); }
 
-    /** Lets each client finish its turn. An exception tells when not one of them was ever answered. */
+    /** Stops the clients once they were served after the last fault. Throws if not one of them was ever answered. */
     public void stopClients() {
         List<ServiceClients> all = List.copyOf(clients);
+        if (!all.isEmpty() && all.stream().noneMatch(ServiceClients::isBroken)) {
+            traffic.awaitRecovery(described.startLimit);
+            all.forEach(ServiceClients::awaitTurnsAfterLastFault);
+        }
         clients.clear();
         all.forEach(ServiceClients::close);
+        traffic.forgetOperations();
         all.forEach(ServiceClients::requireAnswers);
     }
 
@@ -141,7 +147,12 @@ public final class ServiceCluster extends JudgedCluster {
         return links().around(names);
     }
 
-    @Override protected void judgeAtEnd() { if (served) super.judgeAtEnd(); }
+    @Override protected void judgeAtEnd() {
+        if (!served) return;
+        super.judgeAtEnd();
+        traffic.requireAcceptedWrite(described.name);
+        clients.forEach(group -> group.withoutAnswers().ifPresent(c::untested));
+    }
 
     @Override public void close() {
         clients.forEach(ServiceClients::close);

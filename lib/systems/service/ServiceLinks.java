@@ -1,11 +1,13 @@
 package systems.service;
 
+import cluster.Node;
 import cluster.Port;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import kit.Case;
 import kit.NoWitness;
 import links.Link;
@@ -19,6 +21,7 @@ final class ServiceLinks implements AutoCloseable {
     /** Ports of links that ended: nothing else of this machine shall answer where a node may still ask. */
     private final List<Port> ended = new ArrayList<>();
     private final List<Link> wanted = new ArrayList<>();
+    private final Map<String, Node> nodesByName = new ConcurrentHashMap<>();
     private Links links;
 
     private ServiceLinks(Case c) { this.c = c; }
@@ -37,11 +40,13 @@ final class ServiceLinks implements AutoCloseable {
         }).address();
     }
 
+    void register(Node node) { nodesByName.put(node.id(), node); }
+
     /** Lets connections pass over those that were asked for since the last call. */
     synchronized void open() {
         if (wanted.isEmpty()) return;
         wanted.forEach(link -> listening.get(link.name()).release());
-        if (links == null) links = Links.open(c, wanted);
+        if (links == null) links = Links.open(c, wanted).connecting(nodesByName::get).requiringTraffic();
         else links.add(wanted);
         wanted.clear();
     }

@@ -4,6 +4,7 @@ import cluster.Node;
 import cluster.Port;
 import cluster.Wait;
 import cluster.Wait.Seen;
+import http.ConnectionReuse;
 import http.Http;
 import http.Reply;
 import java.nio.charset.StandardCharsets;
@@ -27,17 +28,19 @@ public class ServiceNode extends Machine {
     private final UnaryOperator<String> ports;
     private final Service.Ready ready;
     private final Duration startLimit;
+    final ServiceTraffic traffic;
     private Http http;
 
     /** A server that is described elsewhere. @param ready whether it serves now */
     protected ServiceNode(Case c, Node server, Callable<Boolean> ready, Duration startLimit, Duration stopLimit) {
-        this(c, 1, server, port -> server.address(), n -> ready.call(), startLimit, stopLimit);
+        this(c, 1, server, port -> server.address(), n -> ready.call(), startLimit, stopLimit, new ServiceTraffic(c));
     }
 
     /** @param ports their addresses by their names; @param ready an exception tells why it does not serve yet */
     ServiceNode(Case c, int id, Node server, UnaryOperator<String> ports, Service.Ready ready, Duration startLimit,
-                Duration stopLimit) {
+                Duration stopLimit, ServiceTraffic traffic) {
         super(c, n -> server, id, stopLimit);
+        this.traffic = traffic;
         this.ports = ports;
         this.ready = ready;
         this.startLimit = startLimit;
@@ -45,7 +48,7 @@ public class ServiceNode extends Machine {
 
     /** The same process by another name of its type. */
     protected ServiceNode(ServiceNode it) {
-        this(it.c, it.id(), it.process, it.ports, it.ready, it.startLimit, it.stopLimit());
+        this(it.c, it.id(), it.process, it.ports, it.ready, it.startLimit, it.stopLimit(), it.traffic);
     }
 
     @Override protected boolean answers() {
@@ -63,7 +66,9 @@ public class ServiceNode extends Machine {
 
     /** Any request by HTTP. Each exchange stands in the log of the case, and under the next check that fails. */
     public synchronized Http http() {
-        if (http == null) http = c.closeAtEnd(new Http(name(), "http://" + address(), REQUEST_LIMIT, c.trail()));
+        if (http == null)
+            http = c.closeAtEnd(new Http(name(), "http://" + address(), REQUEST_LIMIT, traffic.listener()))
+                .reusing(ConnectionReuse.NEVER);
         return http;
     }
 

@@ -99,21 +99,20 @@ public final class ServicePlace implements AutoCloseable {
         return Stream.concat(line.stream(), Stream.of(arguments)).toList();
     }
 
-    /** The command line of the node, with files beside the case as whole paths: the process runs in its own folder. */
-    List<String> line(Service.PerNode<List<String>> command, Path beside) {
+    /** The absolute path of a file or folder beside the case. All nodes that get it share it, and may change it. */
+    public String beside(String path) { return caseFolder().resolve(path).normalize().toString(); }
+
+    private Path caseFolder() { return c.header().file().toAbsolutePath().normalize().getParent(); }
+
+    /** The command line of the node, with {@link CaseFiles} resolved: the process runs in its own folder. */
+    List<String> line(Service.PerNode<List<String>> command) {
+        Path beside = caseFolder();
         List<String> said = ServiceCluster.told(this, "command", command);
         if (said.isEmpty())
             throw new SetupError(name + " has no command line: command(n -> List.of(\"./server\", n.address()))");
-        List<String> line = said.stream().map(word -> whole(word, beside)).toList();
+        List<String> line = new CaseFiles(c, beside, folder).resolve(said);
         requireProgram(line.getFirst(), beside);
         return line;
-    }
-
-    /** A plain word is a name or a number, and no file, whatever lies beside the case. */
-    private static String whole(String word, Path beside) {
-        if (!word.contains(".") && !word.contains("/") || word.startsWith("-")) return word;
-        Path file = beside.resolve(word).normalize();
-        return Files.isRegularFile(file) ? file.toString() : word;
     }
 
     private void requireProgram(String program, Path beside) {

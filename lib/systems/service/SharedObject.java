@@ -9,6 +9,7 @@ import java.net.ConnectException;
 import java.util.concurrent.Callable;
 import kit.Case;
 import kit.Causes;
+import kit.RequestOutcome;
 import org.apache.commons.lang3.exception.ExceptionUtils;
 
 /** An object that clients share, such as a lock: a model judges what they ask and hear (docs/linearizability.md). */
@@ -30,17 +31,21 @@ public final class SharedObject<S, A, R> {
      */
     public R ask(ServiceNode node, A action, Callable<R> request) throws Exception {
         String what = "asked " + action + " on " + node.name() + " -> ";
+        long start = System.nanoTime();
+        String operation = action instanceof Enum<?> ? action.toString() : action.getClass().getSimpleName();
         var call = asked.call(Thread.currentThread().getName(), node.name(), action);
         try {
             R answer = request.call();
             call.ok(answer);
+            node.traffic.record(operation, start, true);
             c.trail().exchange(what + answer);
             return answer;
         } catch (Exception e) {
             boolean never = isNeverSent(e);
             if (never) call.failed();
             else call.unknown();
-            c.trail().exchange(what + (never ? "not sent: " : "unknown: ") + Causes.told(e));
+            node.traffic.record(operation, start, false);
+            c.trail().failed(RequestOutcome.of(e), what + (never ? "not sent: " : "unknown: ") + Causes.told(e));
             throw e;
         }
     }
