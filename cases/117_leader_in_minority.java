@@ -16,9 +16,10 @@ import static org.hamcrest.Matchers.*;
 import history.Append;
 import java.util.Set;
 import kit.Case;
+import kit.Skipped;
 import systems.ReplicatedLog;
-import systems.log.Capability;
 import systems.log.Acknowledged;
+import systems.log.Capability;
 import systems.log.LogCluster;
 import systems.log.Side;
 import systems.log.Topic;
@@ -44,6 +45,7 @@ class LeaderInMinority {
     }
 
     static void check(Case c) {
+        if (c.options().maxNodes() < 5) throw new Skipped("it needs 5 nodes; give --max-nodes 5");
         for (int nodes : new int[] {3, 5}) {
             try (var cluster = ReplicatedLog.cluster(c).named("of" + nodes).nodes(nodes).links().needing(Capability.PER_NODE_READ).start()) {
                 var run = new LeaderInMinority(c, cluster);

@@ -19,6 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import kit.Case;
+import kit.Skipped;
 import systems.KeyValue;
 import systems.kv.KvCluster;
 import systems.kv.KvNode;
@@ -51,6 +52,7 @@ class KvLoad {
     }
 
     static void check(Case c) {
+        if (!KeyValue.hasTls(c)) throw new Skipped("it compares plain text with TLS, and a driver has no certificates");
         for (TlsMode mode : List.of(TlsMode.OFF, TlsMode.TLS)) {
             try (var cluster = KeyValue.cluster(c).named(mode.name().toLowerCase()).nodes(3).tls(mode).start()) {
                 var run = new KvLoad(c, cluster, mode);

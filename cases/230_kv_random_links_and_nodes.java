@@ -41,7 +41,8 @@ class KvRandomLinksAndNodes {
     }
 
     static void check(Case c) {
-        new RandomRuns(c, KeyValue.namesMembers(c) ? Alphabet.NODES_CUTS_AND_MEMBERS : Alphabet.NODES_AND_CUTS, RUNS).each(run -> follow(c, run, run.seed() % 2 == 0 ? TlsMode.OFF : TlsMode.TLS));
+        new RandomRuns(c, KeyValue.namesMembers(c) ? Alphabet.NODES_CUTS_AND_MEMBERS : Alphabet.NODES_AND_CUTS, RUNS)
+            .each(run -> follow(c, run, run.seed() % 2 == 0 || !KeyValue.hasTls(c) ? TlsMode.OFF : TlsMode.TLS));
     }
 
     static void follow(Case c, RandomRun run, TlsMode mode) {

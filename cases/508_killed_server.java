@@ -10,6 +10,7 @@
 //TIMEOUT 240
 
 import kit.Case;
+import kit.Skipped;
 import systems.Database;
 import systems.database.Orders;
 
@@ -17,6 +18,7 @@ class KilledServer {
     static void main(String[] args) { Case.run(args, KilledServer::check); }
 
     static void check(Case c) {
+        if (!c.options().at().isEmpty()) throw new Skipped("it kills the server, and that of --at is its owner's");
         try (var database = Database.cluster(c).start()) {
             Orders.judgeAcross(c, database, "kill", database::kill);
         }

@@ -64,19 +64,30 @@ public final class KeyValue {
     public static List<Integer> sizes(Case c, Integer... wanted) {
         var there = Stream.of(wanted).filter(n -> Site.of(c).map(site -> site.gives(n)).orElse(true)).toList();
         if (there.isEmpty()) return List.of(wanted);
+        there.forEach(count -> requireAllowed(c, count)); // before the case works on a smaller cluster
         if (there.size() < wanted.length) c.note("of clusters of " + List.of(wanted) + " nodes, it judges " + there);
         return there;
     }
 
     /** Whether members of the target are named by whoever adds them, so that one that has left can come back as itself. */
-    public static boolean namesMembers(Case c) { return !c.options().target(c.header()).equals("etcd"); }
+    public static boolean namesMembers(Case c) {
+        return c.options().driver().isEmpty() && !c.options().target(c.header()).equals("etcd");
+    }
+
+    /** Whether the target can run with TLS. */
+    public static boolean hasTls(Case c) { return c.options().driver().isEmpty(); }
+
+    private static void requireAllowed(Case c, int nodes) {
+        if (nodes > c.options().maxNodes())
+            throw new Skipped("it needs " + nodes + " nodes; give --max-nodes " + nodes);
+    }
 
     /** This many, by default 3, with the ids 1, 2 and so on. The case is skipped where {@code --max-nodes} allows fewer. */
     public KeyValue nodes(int count) { return ids(IntStream.rangeClosed(1, count).boxed().toArray(Integer[]::new)); }
 
     /** Nodes with these ids, 1 to 250 each; the first one is told to initialize the cluster. */
     public KeyValue ids(Integer... wanted) {
-        if (wanted.length > c.options().maxNodes()) throw new Skipped("it needs " + wanted.length + " nodes; give --max-nodes " + wanted.length);
+        requireAllowed(c, wanted.length);
         ids = List.of(wanted);
         return this;
     }
