@@ -3,6 +3,7 @@ package cluster;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import kit.Unchecked;
 
 /** A folder that forgets, when told, what was not fsynced there. */
 public record LossyDisk(LossyDisks all, Path folder) {
@@ -23,6 +24,11 @@ public record LossyDisk(LossyDisks all, Path folder) {
 
     /** Counts of what servers did: writes since {@link #settle}, fsyncs, and calls that met a full disk. */
     public record Activity(long writes, long fsyncs, long shortages) {}
+
+    /** Whether a real path lies on it. This does not touch the disk, which answers no call once its power is gone. */
+    public boolean holds(Path file) {
+        return file.startsWith(Unchecked.get(() -> folder.getParent().toRealPath()).resolve(name()));
+    }
 
     public Activity activity() {
         long[] counts = Stream.of(all.ask("activity " + name()).split(" ")).mapToLong(Long::parseLong).toArray();

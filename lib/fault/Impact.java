@@ -10,4 +10,7 @@ public interface Impact {
 
     /** Ends the watch. Returns why the server was untouched, with the remedy; empty if the fault hit it. */
     Optional<String> missed();
+
+    /** Whether a miss leaves the server in a state that no real fault causes, so that the case must stop. */
+    default boolean missStopsCase() { return false; }
 }

@@ -1,5 +1,6 @@
 package fault;
 
+import java.util.Optional;
 import java.util.function.Supplier;
 import kit.Case;
 import kit.FaultBand;
@@ -13,7 +14,8 @@ public final class Injected implements AutoCloseable {
     private final String name;
     private final FaultBand band;
     private final Witness witness;
-    private Impact impact;
+    private final Impact impact;
+    private boolean watching = true;
     private boolean undone;
 
     /** Faults that are still there when the case ends are mended then, the last one first. */
@@ -33,12 +35,16 @@ public final class Injected implements AutoCloseable {
         else endWatch();
     }
 
-    private void endWatch() {
-        impact.missed().ifPresent(reason -> {
+    /** Returns the reason if the fault missed the server. */
+    private Optional<String> endWatch() {
+        if (!watching) return Optional.empty();
+        watching = false;
+        Optional<String> missed = impact.missed().map(reason -> "the " + name + " did not hit the server: " + reason);
+        missed.ifPresent(reason -> {
             band.missed();
-            c.untested("the " + name + " did not hit the server: " + reason);
+            c.untested(reason);
         });
-        impact = Impact.CERTAIN;
+        return missed;
     }
 
     private static <T> T orNoWitness(String what, Supplier<T> work) {
@@ -55,8 +61,9 @@ public final class Injected implements AutoCloseable {
     public synchronized void undo() {
         if (undone) return;
         undone = true;
-        endWatch();
+        Optional<String> missed = endWatch();
         band.undone(orNoWitness(name + " cannot be undone", witness.undoing()));
+        if (missed.isPresent() && impact.missStopsCase()) throw new NoWitness(missed.get());
     }
 
     @Override public void close() { undo(); }

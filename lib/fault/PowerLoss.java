@@ -5,10 +5,10 @@ import cluster.Node;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import kit.NoWitness;
-import kit.Unchecked;
 
 /**
  * The machine of a node loses power: its process is gone, and so is what it had written and not fsynced. Witnesses: its pid is gone, and a file
@@ -23,16 +23,19 @@ public record PowerLoss(Node node, LossyDisk disk, BooleanSupplier answers) impl
     @Override public Impact watch() {
         LossyDisk.Activity activity = disk.activity();
         if (activity.fsyncs() > 0) return Impact.CERTAIN;
-        Optional<String> missed = node.filesOpenForWriting().stream().filter(this::isElsewhere).findFirst()
+        List<Path> open = node.filesOpenForWriting();
+        boolean sharesStorage = disk.all().all().stream()
+            .anyMatch(other -> !other.equals(disk) && open.stream().anyMatch(other::holds));
+        if (sharesStorage) return Impact.CERTAIN; // a standby on the files of another node has none of its own
+        Optional<String> missed = open.stream().filter(this::isElsewhere).findFirst()
             .map(file -> "it called no fsync on its disk, and writes to " + file)
             .or(() -> Optional.of("it wrote nothing to its disk").filter(_ -> activity.writes() == 0));
         return () -> missed.map(reason -> reason + ". " + DiskFile.REMEDY);
     }
 
-    /** It does not touch the disk, which may answer no call by now. A JVM keeps its statistics in hsperfdata. */
+    /** A JVM keeps its statistics in hsperfdata. */
     private boolean isElsewhere(Path file) {
-        Path mount = Unchecked.get(() -> disk.folder().getParent().toRealPath()).resolve(disk.name());
-        return !file.startsWith(mount) && !file.toString().contains("/hsperfdata_") && Files.isRegularFile(file);
+        return !disk.holds(file) && !file.toString().contains("/hsperfdata_") && Files.isRegularFile(file);
     }
 
     @Override public Witness inject() {

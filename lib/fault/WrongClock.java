@@ -26,8 +26,16 @@ public record WrongClock(Node node, Duration ahead, double gain, BooleanSupplier
     @Override public Impact watch() {
         if (node.pid() <= 0) return Impact.CERTAIN; // inject() skips the case
         var programs = new ShortLivedPrograms(node);
-        return () -> !programs.stop() ? ProcessState.outOfReach(node) : Optional.of("it started short-lived programs,"
-            + " which read the machine's clock before theirs can be set. Run them as long-lived workers");
+        return new Impact() {
+            @Override public Optional<String> missed() {
+                if (!programs.stop()) return ProcessState.outOfReach(node);
+                return Optional.of("it started short-lived programs, which read the machine's clock before theirs can"
+                    + " be set. Run them as long-lived workers");
+            }
+
+            /** No real machine has two clocks. */
+            @Override public boolean missStopsCase() { return true; }
+        };
     }
 
     @Override public Witness inject() {

@@ -2,6 +2,7 @@ package fault;
 
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.*;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import cluster.LossyDisk;
@@ -76,6 +77,8 @@ class DiskFaultTest {
             LossyDisks.under(c, List.of("n1"));
             LossyDisk disk = LossyDisks.of(c, "n1");
             try (var full = new FullDisk(disk, 0).in(c); var slow = new SlowDisk(disk, Duration.ofMillis(300)).in(c)) {
+                assertThrows(IOException.class, () -> write(disk.folder().resolve("data"), "x", true));
+                write(disk.folder().resolve("empty"), "", true);
                 c.check("disk.is-full", DiskFile.triedIn(disk.folder(), 1).isPresent(), is(true));
             }
             c.check("disk.has-room-again", DiskFile.triedIn(disk.folder(), 1).isPresent(), is(false));

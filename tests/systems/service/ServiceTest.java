@@ -4,6 +4,7 @@ import static history.linear.Linearizable.linearizable;
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.*;
 
+import cluster.LossyDisks;
 import history.models.Lock;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -67,8 +68,14 @@ class ServiceTest {
     /** Each fault brings its own proof: without one the case would be inconclusive. */
     @Test void aNodeLosesPowerAndItsDiskRunsFull() {
         Result result = run(c -> {
-            var node = shell(c, "exec sleep 60").onLossyDisks().start().node(1);
-            try (var full = node.fillDisk()) { c.check("full.it-still-runs", node.isAlive(), is(true)); }
+            var node = shell(c, "while :; do echo >>data || echo refused; sleep 0.05; done").onLossyDisks().start()
+                .node(1);
+            var disk = LossyDisks.of(c, node.name());
+            c.requireWithin(Duration.ofSeconds(30), "it.writes", () -> disk.activity().writes(), greaterThan(0L));
+            try (var full = node.fillDisk()) {
+                c.checkWithin(Duration.ofSeconds(30), "full.refuses", node.process()::logTail, containsString("refused"));
+                c.check("full.it-still-runs", node.isAlive(), is(true));
+            }
             node.losePower();
             node.start();
         });
