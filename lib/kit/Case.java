@@ -1,6 +1,7 @@
 package kit;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -95,8 +96,9 @@ public final class Case {
     public <T> boolean check(String id, T actual, Matcher<? super T> expected) { return judge(id, actual, expected, Claim.MUST); }
 
     private <T> boolean judge(String id, T actual, Matcher<? super T> expected, Claim claim) {
-        if (expected.matches(actual)) {
-            Evidence.of(actual, expected).ifPresent(evidence -> requireEvidence(id, evidence));
+        List<Evidence> evidence = new ArrayList<>();
+        if (Evidence.match(actual, expected, evidence)) {
+            evidence.forEach(it -> requireEvidence(id, it));
             return run.passed(id, claim);
         }
         var mismatch = new StringDescription();

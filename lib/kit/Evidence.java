@@ -14,12 +14,10 @@ import java.util.stream.LongStream;
  */
 public final class Evidence {
     private static final List<Attachment> ATTACHMENTS = new ArrayList<>();
+    private static final ScopedValue<List<Evidence>> OF_MATCH = ScopedValue.newInstance();
     private final int requests;
     private final int acknowledgedWrites;
     private final long[] observationNanos;
-
-    /** A matcher that knows the evidence for its own match. */
-    public interface Source { Evidence evidenceFor(Object actual); }
 
     private record Attachment(WeakReference<Object> result, Evidence evidence) {}
 
@@ -47,9 +45,16 @@ public final class Evidence {
         return result;
     }
 
-    static Optional<Evidence> of(Object actual, Matcher<?> expected) {
-        if (expected instanceof FailureKind.TypedMatcher<?> typed) return of(actual, typed.delegate);
-        if (expected instanceof Source source) return Optional.of(source.evidenceFor(actual));
+    /** Called by a matcher that holds: the check that runs it, also within allOf(), depends on this evidence. */
+    public void supportsMatch() { if (OF_MATCH.isBound()) OF_MATCH.get().add(this); }
+
+    /** Runs a matcher, and adds the evidence on which its result rests to the list. */
+    static boolean match(Object actual, Matcher<?> expected, List<Evidence> found) {
+        attachedTo(actual).ifPresent(found::add);
+        return ScopedValue.where(OF_MATCH, found).call(() -> expected.matches(actual));
+    }
+
+    private static Optional<Evidence> attachedTo(Object actual) {
         if (actual == null) return Optional.empty();
         synchronized (ATTACHMENTS) {
             return ATTACHMENTS.stream().filter(it -> it.result.refersTo(actual)).findFirst().map(Attachment::evidence);

@@ -25,8 +25,8 @@ public enum FailureKind {
     /** The same matcher, with mismatches of this type. */
     public <T> Matcher<T> of(Matcher<T> expected) { return new TypedMatcher<>(this, expected); }
 
-    static final class TypedMatcher<T> extends BaseMatcher<T> implements Declared {
-        final Matcher<T> delegate;
+    private static final class TypedMatcher<T> extends BaseMatcher<T> implements Declared {
+        private final Matcher<T> delegate;
         private final FailureKind kind;
 
         TypedMatcher(FailureKind kind, Matcher<T> delegate) {

@@ -5,12 +5,14 @@ import static org.hamcrest.Matchers.empty;
 
 import cluster.Node;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import kit.Case;
+import kit.Patience;
 import kit.ProcessTable;
 import kit.RequestOutcome;
 
@@ -24,14 +26,18 @@ final class DamageWatch {
      */
     private static final Set<Integer> CORRUPTION_CODES = Set.of(1033, 1034, 1194, 1195, 1712, 1812, 1817, 1877, 1932);
     private static final String CHECKPOINTER = "select pid from pg_stat_activity where backend_type = 'checkpointer'";
+    private static final String CONNECTION_ERRORS = "08";
+    private static final Duration RESTART_DELAY = Duration.ofSeconds(1);
     private final Case c;
     private final Map<Node, Long> checkpointers = new HashMap<>();
+    private volatile boolean connectionLost;
 
     DamageWatch(Case c) { this.c = c; }
 
     /** Sees every error that a session gets. */
     void failed(SQLException error) {
         String state = Objects.toString(error.getSQLState(), "");
+        if (state.startsWith(CONNECTION_ERRORS)) connectionLost = true;
         String text = state + ": " + error.getMessage();
         c.trail().failedRequests().add(RequestOutcome.of(error), text);
         if (CORRUPTION_STATES.contains(state) || CORRUPTION_CODES.contains(error.getErrorCode()))
@@ -43,6 +49,7 @@ final class DamageWatch {
         if (server.process().isEmpty() || server.address().dialect() != Dialect.POSTGRESQL) return;
         Node node = server.process().get();
         checkpointers.remove(node);
+        connectionLost = false;
         try (var connection = server.address().connect(); var statement = connection.createStatement();
              var rows = statement.executeQuery(CHECKPOINTER)) {
             if (rows.next()) checkpointers.put(node, rows.getLong(1));
@@ -53,9 +60,15 @@ final class DamageWatch {
 
     /** To be called before a server is ended on purpose. */
     synchronized void checkForCrashes() {
-        List<String> crashed = checkpointers.keySet().stream()
+        // the client of a crashed backend learns of it before the server does
+        List<String> crashed =
+            connectionLost ? Patience.lastWhile(List::isEmpty, RESTART_DELAY, this::crashed) : crashed();
+        if (!crashed.isEmpty()) c.check("cluster.no-node-ends-by-itself", crashed, safety(empty()));
+    }
+
+    private List<String> crashed() {
+        return checkpointers.keySet().stream()
             .filter(node -> node.isAlive() && node.state(checkpointers.get(node)).equals(ProcessTable.GONE))
             .map(node -> node + " restarted its processes; its last log lines:\n" + node.logTail()).toList();
-        if (!crashed.isEmpty()) c.check("cluster.no-node-ends-by-itself", crashed, safety(empty()));
     }
 }

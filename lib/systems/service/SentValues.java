@@ -117,8 +117,7 @@ public final class SentValues {
     }
 
     /** A promise about the values that were found. */
-    private final class Promise extends TypeSafeDiagnosingMatcher<Collection<String>>
-        implements FailureKind.Declared, Evidence.Source {
+    private final class Promise extends TypeSafeDiagnosingMatcher<Collection<String>> implements FailureKind.Declared {
         private final String text;
         /** Names what breaks the promise, a line each. */
         private final Function<Collection<String>, List<String>> wrong;
@@ -133,6 +132,7 @@ public final class SentValues {
             mismatch.appendText(there.size() + " values found, " + found.size() + " wrong or missing:");
             found.stream().limit(SHOWN).forEach(line -> mismatch.appendText("\n  " + line));
             if (found.size() > SHOWN) mismatch.appendText("\n  and the last: " + found.getLast());
+            if (found.isEmpty()) evidenceFor(there).supportsMatch();
             return found.isEmpty();
         }
 
@@ -140,10 +140,10 @@ public final class SentValues {
 
         @Override public FailureKind failureKind() { return FailureKind.SAFETY; }
 
-        @Override public Evidence evidenceFor(Object found) {
+        private Evidence evidenceFor(Collection<String> found) {
             Map<String, Sent> sent = soFar();
             long acknowledged = sent.values().stream().filter(Sent::acknowledged).count();
-            boolean anyFound = ((Collection<?>) found).stream().anyMatch(sent::containsKey);
+            boolean anyFound = found.stream().anyMatch(sent::containsKey);
             return Evidence.ofFinalRead(sent.size(), acknowledged, anyFound);
         }
     }

@@ -69,7 +69,8 @@ public final class TinyStore {
         if (flaw.equals("to-be-formed") && !formed) return "ERROR no cluster yet";
         return switch (words[0]) {
             case "TELL" -> (flaw.equals("no-leader") ? 0 : LEADER) + " " + (flaw.equals("applied-stays") ? 7 : applied);
-            case "COPY" -> flaw.equals("loses") ? "OK" : apply(words[1], words[2]);
+            case "COPY" -> flaw.equals("loses") ? "OK"
+                : apply(words[1], flaw.equals("skips-a-key") && words[1].equals("skipped") ? "-" : words[2]);
             case "ALL" -> String.join(",", values.entrySet().stream().map(e -> e.getKey() + " " + e.getValue()).toList());
             case "FORM" -> "OK";
             case "GET" -> (flaw.equals("reads-lag") ? before : values).getOrDefault(words[1], "-");

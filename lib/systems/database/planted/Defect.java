@@ -14,6 +14,8 @@ public enum Defect {
         "each statement is committed at once, and nothing is rolled back", "set local ", "set "),
     COMMIT_LOST("1, 11, 12, 21, 26", "every fourth commit is acknowledged and rolled back"),
     ALL_REFUSED("501, 502, 503, 510", "every commit is refused"),
+    WRITES_IGNORED("1, 12", "every insert, update and delete is acknowledged and undone"),
+    WRITES_REFUSED("1, 12", "every insert, update and delete fails"),
     READS_MISSED("9", "each fourth reader finds no rows of lists and registers"),
     READS_NOTHING("2, 11, 511", "a reader finds no rows of lists and registers", " where name = ?", " where name = ? and 1 = 0"),
     NO_UNIQUE_KEYS("4, 24", "a unique key is none", " primary key", ""),

@@ -51,6 +51,9 @@ public final class FalseConnections implements UnaryOperator<Connection> {
     }
 
     private String sent(String sql) {
+        boolean writes = sql.matches("(?s)(insert|update|delete) .*");
+        if (writes && planted.contains(Defect.WRITES_REFUSED)) return "refused " + sql;
+        if (writes && planted.contains(Defect.WRITES_IGNORED)) return "savepoint w; " + sql + "; rollback to w";
         String sent = planted.contains(Defect.READS_MISSED) && sql.endsWith(READ) && reads.incrementAndGet() % MISSED == 0 ? sql + " and 1 = 0" : sql;
         if (planted.contains(Defect.LEVEL_IGNORED)) sent = sent.replaceFirst("level [a-z ]+", "level read committed");
         for (Defect defect : planted)
