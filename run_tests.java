@@ -75,6 +75,8 @@ class run_tests {
                 --jobs N  classes side by side, three for each core by default
             ./jbang run_tests.java --defects [CASES ...]    proves that cases can fail: as they are, with answers tampered with, under seeded defects
                 --kills-only  only which defect is noticed by whom    --jobs N  trials side by side, 2 by default    --resume  go on where the last proof was broken off
+                --part K/N  with --kills-only: the Kth of N parts of the defects
+            ./jbang run_tests.java benchmark --jobs 1       the tests of speed, with their bounds on elapsed time
             ./jbang run_tests.java --clauses                writes the generated tables of docs/: checks by clause, options, ledgers
             ./jbang run_tests.java --bench FILE URL [PYTHON]  times cases on this program and Redis beside Python
             Exit code: 0 good, 1 a test failed or a defect or check is left over, 2 wrong command line,

@@ -39,6 +39,7 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/setup-java@v6
         with: {distribution: temurin, java-version: 25}
+      - run: /bin/bash -n jbang
       - run: ./jbang run_all.java --tags first --min 5
       - run: ./jbang run_tests.java
         if: always()
@@ -57,12 +58,39 @@ jobs:
           - {system: log, minutes: 180, cases: "107,108,119,120,129,133 --slow --max-nodes 7 --min 6"}
           - {system: key-value, minutes: 125, cases: "220,221,229,230 --slow --min 4"}
           - {system: pipeline, minutes: 75, cases: 323 --slow --min 1}
+          - {system: crash-points, minutes: 190, cases: "239,242,519 --slow --min 3"}
+          - {system: s3-sizes, minutes: 70, cases: 433 --slow --min 1}
           - {system: highest-rate, minutes: 25, cases: 605 --find-max --min 1}
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-java@v6
         with: {distribution: temurin, java-version: 25}
+      - run: sudo apt-get update && sudo apt-get install -y fuse3
       - run: ./jbang run_all.java ${{ matrix.cases }} --jobs 1
       - uses: actions/upload-artifact@v7
         if: failure()
         with: {name: "runs-${{ matrix.system }}", path: "runs\n!runs/latest\n!runs/**/data"}
+
+  self-checks:
+    runs-on: ubuntu-latest
+    timeout-minutes: 180
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - {name: released, command: tests/released_cases.sh}
+          - {name: benchmarks, command: ./jbang run_tests.java benchmark --jobs 1}
+          - {name: defects, command: "./jbang run_tests.java --defects --kills-only --part $((GITHUB_RUN_NUMBER % 14 + 1))/14"}
+    steps:
+      - uses: actions/checkout@v7
+        with: {fetch-depth: 0} # the released cases come from the history
+      - uses: actions/setup-java@v6
+        with: {distribution: temurin, java-version: 25}
+      - run: sudo apt-get update && sudo apt-get install -y fuse3 etcd-server
+      - run: ${{ matrix.command }}
+      - uses: actions/upload-artifact@v7
+        if: failure()
+        with:
+          name: "runs-${{ matrix.name }}"
+          path: "runs\n.cache/released/runs\n!**/latest\n!**/data"
+          include-hidden-files: true

@@ -6,6 +6,7 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.DoubleSupplier;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -22,11 +23,14 @@ public final class Patience {
         new ScheduledThreadPoolExecutor(1, Thread.ofPlatform().daemon().name("alarms").factory());
     private final long limit;
     private final DoubleSupplier slowdown;
-    private long looked = System.nanoTime();
+    private final LongSupplier clockNanos;
+    private long looked;
     private double passed;
     private double pace;
 
-    private Patience(Duration limit, DoubleSupplier slowdown) {
+    Patience(Duration limit, DoubleSupplier slowdown, LongSupplier clockNanos) {
+        this.clockNanos = clockNanos;
+        looked = clockNanos.getAsLong();
         this.limit = limit.toNanos();
         this.slowdown = slowdown;
         pace = pace();
@@ -35,7 +39,9 @@ public final class Patience {
     public static Patience of(Duration limit) { return of(limit, Processors::slowdown); }
 
     /** @param slowdown how many times slower than alone the servers are */
-    static Patience of(Duration limit, DoubleSupplier slowdown) { return new Patience(limit, slowdown); }
+    static Patience of(Duration limit, DoubleSupplier slowdown) {
+        return new Patience(limit, slowdown, System::nanoTime);
+    }
 
     /** The longest that a wait with this limit can take. */
     public static Duration longest(Duration limit) { return limit.multipliedBy(MOST); }
@@ -44,7 +50,7 @@ public final class Patience {
 
     /** To be asked again and again. */
     public synchronized boolean isOver() {
-        long now = System.nanoTime();
+        long now = clockNanos.getAsLong();
         if (passed + (now - looked) * pace >= limit) return true;
         if (now - looked >= LOOK_NANOS) {
             passed += (now - looked) * pace;

@@ -55,10 +55,8 @@ class NodeTest {
 
     @Test void aRunThatSaysItGoesOnIsNotWaitedFor() throws Exception {
         try (var port = Port.free(); var node = node(port, "sleep", "60")) {
-            long start = System.nanoTime();
-            var goesOn = node.hear(List.of("sh", "-c", "echo I serve; sleep 60"), temp, Duration.ofSeconds(30), Pattern.compile("serve"));
-            assertThat(goesOn.outcome(), is("runs on"));
-            assertThat(Duration.ofNanos(System.nanoTime() - start), lessThan(Duration.ofSeconds(10)));
+            var goesOn = node.hear(List.of("sh", "-c", "echo I serve; sleep 20"), temp, Duration.ofSeconds(30), Pattern.compile("serve"));
+            assertThat("a wait would have seen its exit", goesOn.outcome(), is("runs on"));
             var failsAfterAll = node.hear(List.of("sh", "-c", "echo I serve; sleep 0.2; exit 1"), temp, Duration.ofSeconds(30), Pattern.compile("serve"));
             assertThat("its last words may be wrong", failsAfterAll.outcome(), is("exit 1"));
         }
@@ -118,9 +116,8 @@ class NodeTest {
         try (var port = Port.free(); var node = node(port, "sleep", "60")) {
             node.start();
             node.pause();
-            long before = System.nanoTime();
             node.stop();
-            assertThat(Duration.ofNanos(System.nanoTime() - before).toMillis(), lessThan(3000L));
+            assertThat("ended by SIGTERM, not by the SIGKILL after the limit", node.exitCode(), is(143));
         }
     }
 

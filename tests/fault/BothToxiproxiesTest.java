@@ -24,8 +24,10 @@ import links.Link;
 import links.Links;
 import links.Question;
 import links.Ring;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import suite.Speed;
 import toxiproxy.Echo;
 import toxiproxy.RealToxiproxy;
 import toxiproxy.ToxiproxyServer;
@@ -83,6 +85,7 @@ class BothToxiproxiesTest {
     }
 
     /** Prints what it measures, the best of three rounds: the figures of docs/faults.md. */
+    @Tag(Speed.BENCHMARK)
     @Test void bothAreAboutAsFast() throws IOException {
         Map<String, List<Measured>> all = new LinkedHashMap<>();
         String binary = RealToxiproxy.binary();
@@ -100,8 +103,8 @@ class BothToxiproxiesTest {
         Map<String, Measured> best = new LinkedHashMap<>();
         all.forEach((path, rounds) -> best.put(path, Measured.best(rounds)));
         best.forEach((path, m) -> System.out.printf("    %-8s %4.0f us a round trip, %4.0f MB/s, %.2f ms under a latency of %d ms%n", path, m.microsPerRoundTrip, m.megabytesPerSecond, m.delayedMs, ASKED_MS));
-        assertThat(best.get("embedded").microsPerRoundTrip, lessThan(5 * best.get("real").microsPerRoundTrip));
-        assertThat(best.get("embedded").megabytesPerSecond, greaterThan(best.get("real").megabytesPerSecond / 5));
+        Speed.bound("latency", best.get("embedded").microsPerRoundTrip, lessThan(5 * best.get("real").microsPerRoundTrip));
+        Speed.bound("throughput", best.get("embedded").megabytesPerSecond, greaterThan(best.get("real").megabytesPerSecond / 5));
         for (String path : List.of("real", "embedded")) assertThat(best.get(path).delayedMs, greaterThanOrEqualTo((double) ASKED_MS));
     }
 

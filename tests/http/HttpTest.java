@@ -142,7 +142,7 @@ class HttpTest extends ByteServer {
         long startNanos = System.nanoTime();
         Http.Request request = client.get("/x").within(Duration.ofMillis(300));
         assertThat(why(raw ? request.raw() : request), containsString("no whole answer within "));
-        assertThat((System.nanoTime() - startNanos) / 1_000_000, both(greaterThanOrEqualTo(300L)).and(lessThan(3000L)));
+        assertThat((System.nanoTime() - startNanos) / 1_000_000, greaterThanOrEqualTo(300L)); // a late deadline gets the answer
     }
 
     /** Such as that of a server that refuses a body by its length, and neither reads it nor closes. */

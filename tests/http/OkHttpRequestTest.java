@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import kit.RequestOutcome;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -164,9 +165,8 @@ class OkHttpRequestTest extends ByteServer {
                 Thread.sleep(50);
             }
         };
-        long startNanos = System.nanoTime();
-        assertThat(new Bound(Duration.ZERO).status(() -> client.get("/a").within(Duration.ofMillis(300)).send()), is("no answer"));
-        assertThat((System.nanoTime() - startNanos) / 1_000_000, lessThan(3000L));
+        var none = assertThrows(NoAnswer.class, () -> client.get("/a").within(Duration.ofMillis(300)).send());
+        assertThat("the deadline, not the server, ended it", RequestOutcome.of(none), is(RequestOutcome.TIMED_OUT));
     }
 
     /** The strict reader is the measure: what it takes for an answer, okhttp hears as the same. */

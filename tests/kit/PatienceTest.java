@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.DoubleSupplier;
 import org.junit.jupiter.api.Test;
 
@@ -15,17 +15,18 @@ import org.junit.jupiter.api.Test;
 class PatienceTest {
     private static final Duration LIMIT = Duration.ofMillis(300);
 
-    private static long waitedMs(double slowdown) {
-        Patience patience = Patience.of(LIMIT, () -> slowdown);
-        long start = System.nanoTime();
-        while (!patience.isOver()) LockSupport.parkNanos(5_000_000);
-        return (System.nanoTime() - start) / 1_000_000;
+    /** On a fake clock that advances by a millisecond at a time. */
+    private static long waitedMs(DoubleSupplier slowdown) {
+        var nanos = new AtomicLong();
+        var patience = new Patience(LIMIT, slowdown, nanos::get);
+        while (!patience.isOver()) nanos.addAndGet(1_000_000);
+        return nanos.get() / 1_000_000;
     }
 
     @Test void aStarvedMachineHasMoreTime() {
-        assertThat(waitedMs(0.5), allOf(greaterThanOrEqualTo(300L), lessThan(590L)));
-        assertThat(waitedMs(2), greaterThanOrEqualTo(595L));
-        assertThat(waitedMs(100), allOf(greaterThanOrEqualTo(2390L), lessThan(6000L)));
+        assertThat(waitedMs(() -> 0.5), is(300L));
+        assertThat(waitedMs(() -> 2), is(600L));
+        assertThat(waitedMs(() -> 100), is(2400L));
     }
 
     private static long alarmedMs(Duration limit, DoubleSupplier slowdown) {
@@ -39,10 +40,12 @@ class PatienceTest {
 
     @Test void aSlowMomentDelaysAnAlarmOnlyByItself() {
         var looks = new AtomicInteger();
-        assertThat(alarmedMs(Duration.ofSeconds(1), () -> looks.getAndIncrement() == 0 ? 8 : 1),
-            allOf(greaterThan(1000L), lessThan(4000L)));
+        assertThat(waitedMs(() -> looks.getAndIncrement() == 0 ? 4 : 1), is(375L));
         assertThat("slow throughout", alarmedMs(LIMIT, () -> 4), greaterThanOrEqualTo(1200L));
-        assertThat("over already", alarmedMs(LIMIT.negated(), () -> 1), lessThan(4000L));
+        var rang = new CompletableFuture<Boolean>();
+        var alarm = new Patience(LIMIT.negated(), () -> 1, () -> 0).whenOver(() -> rang.complete(true));
+        assertThat("over already, on a stopped clock", rang.orTimeout(1, TimeUnit.MINUTES).join(), is(true));
+        alarm.cancel(false);
     }
 
     @Test void aStarvedServerIsAskedLessOften() {
@@ -59,5 +62,5 @@ class PatienceTest {
         assertThat(Patience.ends(process, Duration.ofSeconds(30)), is(true));
     }
 
-    @Test void whereTheSystemTellsNothingTimeIsTime() { assertThat(waitedMs(-1), allOf(greaterThanOrEqualTo(300L), lessThan(590L))); }
+    @Test void whereTheSystemTellsNothingTimeIsTime() { assertThat(waitedMs(() -> -1), is(300L)); }
 }

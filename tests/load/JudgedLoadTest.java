@@ -14,9 +14,11 @@ import kit.Result;
 import kit.Result.CheckResult;
 import kit.TestCase;
 import kit.Verdict;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import suite.Measures;
+import suite.Speed;
 
 /** What a load's checks say of a server that fails while something is broken. */
 @Measures("a generator that gets no processor makes a load invalid")
@@ -82,6 +84,7 @@ class JudgedLoadTest {
     }
 
     /** A restart that takes long must not use up the time after it. */
+    @Tag(Speed.BENCHMARK)
     @Test void eachPhaseHasItsTime() throws Exception {
         try (var server = new TalkingServer((n, line) -> OK)) {
             var results = new ArrayList<LoadResult>();
@@ -91,7 +94,7 @@ class JudgedLoadTest {
                 results.add(judged.result());
             });
             LoadResult result = results.getFirst();
-            assertThat("a hundred a second", result.phase("after").all().all(), is(both(greaterThan(70L)).and(lessThan(130L))));
+            Speed.bound("a hundred a second", result.phase("after").all().all(), is(both(greaterThan(70L)).and(lessThan(130L))));
             assertThat(result.generator().planned(), is(result.all().all()));
         }
     }

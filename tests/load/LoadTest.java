@@ -12,6 +12,7 @@ import java.util.Set;
 import kit.Inconclusive;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import suite.Speed;
 
 /** Loads on servers that do what a test wants. */
 @Tag("long")
@@ -34,6 +35,7 @@ class LoadTest {
     }
 
     /** The server stops for a second, and asks for no load meanwhile. Only a latency from the moment a request fell due tells what its users saw. */
+    @Tag(Speed.BENCHMARK)
     @Test void aStallShowsInTheCorrectedLatencyAlone() throws Exception {
         try (var server = new TalkingServer((n, line) -> {
             if (n == 150) Thread.sleep(1000);
@@ -43,11 +45,12 @@ class LoadTest {
             assertThat(result.told(), result.all().right(), is(400L));
             assertThat("a hundred fell due while it stood still", result.all().percentileMs(99), is(greaterThan(800.0)));
             assertThat(result.all().percentileMs(85), is(greaterThan(200.0)));
-            assertThat("but a single one was sent then", result.all().servicePercentileMs(99), is(lessThan(400.0)));
+            Speed.bound("but a single one was sent then", result.all().servicePercentileMs(99), is(lessThan(400.0)));
             assertThat(result.all().servicePercentileMs(100), is(greaterThan(990.0)));
         }
     }
 
+    @Tag(Speed.BENCHMARK)
     @Test void aServerThatIsTooSlowIsNotTheGeneratorsFault() throws Exception {
         try (var server = new TalkingServer((n, line) -> {
             Thread.sleep(100);
@@ -56,7 +59,7 @@ class LoadTest {
             var result = load(30, 1).to(server.address()).connections(1).run();
             assertThat("it does ten a second", result.generator().rateError(), is(greaterThan(0.3)));
             assertThat(result.all().percentileMs(100), is(greaterThan(1500.0)));
-            assertThat("free connections were used at once", result.generator().lagMs(50), is(lessThan(100.0)));
+            Speed.bound("free connections were used at once", result.generator().lagMs(50), is(lessThan(100.0)));
             assertThat(result.requireValid(), is(result));
         }
     }
@@ -117,6 +120,7 @@ class LoadTest {
         }
     }
 
+    @Tag(Speed.BENCHMARK)
     @Test void aLoadEndsWhereItIsCut() throws Exception {
         try (var server = new TalkingServer((n, line) -> OK); var running = load(100, 60).to(server.address()).start()) {
             running.until(Duration.ofMillis(300));
@@ -124,7 +128,7 @@ class LoadTest {
             var result = running.finish();
             assertThat(result.all().right(), is(100L));
             assertThat(result.generator().planned(), is(100L));
-            assertThat(result.rate().ofPlanned(), is(closeTo(1, 0.1)));
+            Speed.bound("rate", result.rate().ofPlanned(), is(closeTo(1, 0.1)));
         }
     }
 
@@ -204,6 +208,7 @@ class LoadTest {
         }
     }
 
+    @Tag(Speed.BENCHMARK)
     @Test void phasesAreToldApart() throws Exception {
         try (var server = new TalkingServer((n, line) -> {
             if (n > 100 && n <= 200) Thread.sleep(300);
@@ -216,7 +221,7 @@ class LoadTest {
             var result = running.finish();
             assertThat(result.phases().stream().map(Phase::name).toList(), contains(Phase.STEADY, "during", "after"));
             assertThat(result.phase("during").all().percentileMs(50), is(greaterThan(290.0)));
-            assertThat(result.phase("after").all().percentileMs(50), is(lessThan(290.0)));
+            Speed.bound("median", result.phase("after").all().percentileMs(50), is(lessThan(290.0)));
             assertThat(result.all().right(), is(300L));
         }
     }

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import suite.Speed;
 
 /** A set-up that cannot work ends as ERROR, soon, with a message that says what to do, and leaves nothing behind. */
 @Tag("long")
@@ -54,6 +55,7 @@ class BadSetUpTest {
         assertThat(error("--binary", temp + "/target/release/none", "--build-if-missing"), containsString("is not TREE/target/release/NAME with a Cargo.toml in TREE"));
     }
 
+    @Tag(Speed.BENCHMARK)
     @Test void nodeThatExitsDuringItsStart() throws Exception {
         Path program = Files.writeString(temp.resolve("quits"), "#!/bin/sh\nfor i in $(seq 1 30); do echo line $i; done\nprintf 'long %01000d\\n' 1\nexit 7\n");
         assertThat(program.toFile().setExecutable(true), is(true));
@@ -61,7 +63,7 @@ class BadSetUpTest {
         assertThat(reason, containsString("exited with code 7; its last log lines:"));
         assertThat(reason, both(containsString("| line 30")).and(containsString("| line 12")).and(not(containsString("| line 11\n"))));
         assertThat("long lines are cut", reason, both(containsString("| long 000")).and(not(containsString("0001"))));
-        assertThat("told within two seconds", Result.read(repository.caseFolder(CASE).resolve("result.json")).durationMs(), lessThan(4000L));
+        Speed.bound("ms until it is reported", Result.read(repository.caseFolder(CASE).resolve("result.json")).durationMs(), lessThan(4000L));
     }
 
     /** Even then the case does not go on without them. */

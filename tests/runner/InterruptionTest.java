@@ -14,6 +14,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import suite.Speed;
 
 /** (Linux: it reads /proc.) run_all is told to end, or killed, while two cases hold a process and a folder each. */
 @Tag("long")
@@ -56,6 +57,7 @@ class InterruptionTest {
     }
 
     /** The first waits for a case that takes its time to stop; the second does not. */
+    @Tag(Speed.BENCHMARK)
     @Test void theSecondStopsAtOnce() throws Exception {
         repository.with("001_holds", "", SLOW_TO_STOP + HOLDS);
         Process run = startAndAwaitSleepers();
@@ -67,7 +69,7 @@ class InterruptionTest {
         var ended = repository.await(run);
         assertThat(ended.output(), ended.exitCode(), is(130));
         assertThat(ended.output(), endsWith("Stopped at once; run.json holds the cases that had ended.\n"));
-        assertThat(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos), lessThan(3000L));
+        Speed.bound("ms", TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos), lessThan(3000L));
         assertNothingLeft();
     }
 
@@ -80,8 +82,8 @@ class InterruptionTest {
 
     private Process startAndAwaitSleepers() throws Exception {
         Process run = repository.start(Map.of("JDK_JAVA_OPTIONS", "-Djava.io.tmpdir=" + temp, "NO_COLOR", "1", "CASEBOOK_TRIAL", temp.toString()));
-        for (int i = 0; sleepers().size() < 2; i++) {
-            assertThat("the cases began; " + repository.output(), i, lessThan(200));
+        while (sleepers().size() < 2) { // the run ends by the deadlines of its cases
+            assertThat("the cases began; " + repository.output(), run.isAlive(), is(true));
             TimeUnit.MILLISECONDS.sleep(50);
         }
         return run;

@@ -7,8 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import kit.Repository;
 import kit.SeededDefect;
 import kit.UsageError;
@@ -83,10 +85,10 @@ class KillTableTest {
         assertThat(known.noticed(), is(false));
     }
 
-    @Test void aDefectThatItsTargetDoesNotKnowIsNotNoticed() {
+    @Test void anErrorIsNoFind() {
         Trial.Outcome refused = new Trial.Outcome(Trial.defect(CASE, SURVIVOR), Verdict.ERROR, List.of(), List.of(), List.of(), "--defect loses-names: there is [loses-writes]");
         assertThat(refused.noticed(), is(false));
-        assertThat(new Trial.Outcome(Trial.defect(CASE, SURVIVOR), Verdict.ERROR, List.of(), List.of(), List.of(), "n1 exited with code 7").noticed(), is(true));
+        assertThat(new Trial.Outcome(Trial.defect(CASE, SURVIVOR), Verdict.ERROR, List.of(), List.of(), List.of(), "n1 exited with code 7").noticed(), is(false));
     }
 
     @Test void anUndecidedCaseNoticesOnlyTheDefectOfItsWitness() {
@@ -116,5 +118,12 @@ class KillTableTest {
         KillTable table = KillTable.resumed(temp.resolve("none.json"));
         assertThat(table.hasRun(CASE), is(false));
         assertThat(table.lines(), hasItem("Checks seen red: 0 of 0"));
+    }
+
+    @Test void thePartsOfARotationCoverEachDefectOnce() {
+        List<Integer> all = IntStream.range(0, 100).boxed().toList();
+        var parts = IntStream.rangeClosed(1, 14).mapToObj(k -> new ArrayList<>(List.of("--part", k + "/14")));
+        assertThat(parts.flatMap(words -> DefectPart.takeFrom(words).of(all).stream()).toList(), is(all));
+        assertThrows(UsageError.class, () -> DefectPart.takeFrom(new ArrayList<>(List.of("--part", "3/2"))));
     }
 }

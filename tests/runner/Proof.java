@@ -10,6 +10,7 @@ import kit.Repository;
 import kit.SeededDefect;
 import kit.TestedSystem;
 import kit.TestedSystems;
+import kit.UsageError;
 import kit.Workspace;
 
 /**
@@ -23,6 +24,8 @@ public final class Proof {
     static final String RESUME = "--resume";
     /** How many trials run side by side, a number; many of them wait for time to pass. */
     static final String JOBS = "--jobs";
+    /** Takes K/N: only the Kth of N equal parts of the defects. */
+    static final String PART = "--part";
     private static final int USUAL_JOBS = 2;
     private static final int VAIN_WAYS = 4;
     private final Repository repository = Repository.find();
@@ -55,13 +58,15 @@ public final class Proof {
         }
         int jobs = at < 0 ? USUAL_JOBS : Integer.parseInt(selectors.remove(at + 1));
         selectors.remove(JOBS);
+        DefectPart part = DefectPart.takeFrom(selectors);
+        if (part.count() > 1 && !killsOnly) throw new UsageError(PART + " needs " + KILLS_ONLY);
         var proof = new Proof(System.out, selectors, jobs, resumes);
-        return killsOnly ? proof.kills() : proof.prove(selectors.isEmpty());
+        return killsOnly ? proof.kills(part) : proof.prove(selectors.isEmpty());
     }
 
     private int prove(boolean all) {
         List<SeededDefect> defects = defects();
-        asTheyAre();
+        asTheyAre(cases);
         out.println("Answers tampered with, in " + Tamper.values().length + " ways:");
         lanes.run(cases.stream().filter(f -> !table.hasTampered(f)).map(f -> (TrialLanes.Work) lane -> tampered(lane, f)).toList());
         List<SeededDefect> owned = owned(defects);
@@ -74,9 +79,9 @@ public final class Proof {
     }
 
     /** Only which defects are noticed, each until the first check does: the case that did last, then the quickest. */
-    private int kills() {
-        asTheyAre();
-        List<SeededDefect> owned = owned(defects());
+    private int kills(DefectPart part) {
+        List<SeededDefect> owned = owned(part.of(defects()));
+        asTheyAre(cases.stream().filter(f -> owned.stream().anyMatch(d -> brokenIn(d, f))).toList());
         List<CaseFile> quickestFirst = new PastRuns(repository, "reference").longestFirst(cases).reversed();
         lanes.run(owned.stream().filter(d -> !table.has(d)).map(d -> (TrialLanes.Work) lane -> firstToNotice(lane, d, quickestFirst)).toList());
         table.kills().forEach(out::println);
@@ -99,9 +104,9 @@ public final class Proof {
         return owned;
     }
 
-    private void asTheyAre() {
-        out.println("Cases as they are: " + cases.size());
-        lanes.run(cases.stream().filter(f -> !table.hasRun(f)).map(f -> (TrialLanes.Work) lane -> plain(lane.judge(Trial.plain(f)))).toList());
+    private void asTheyAre(List<CaseFile> needed) {
+        out.println("Cases as they are: " + needed.size());
+        lanes.run(needed.stream().filter(f -> !table.hasRun(f)).map(f -> (TrialLanes.Work) lane -> plain(lane.judge(Trial.plain(f)))).toList());
     }
 
     private void firstToNotice(TrialLanes.Lane lane, SeededDefect defect, List<CaseFile> inOrder) {

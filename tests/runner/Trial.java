@@ -56,15 +56,12 @@ record Trial(CaseFile file, List<String> flags) {
             return new Outcome(trial, Verdict.INCONCLUSIVE, List.of(), List.of(), List.of(), reason);
         }
 
-        /** A busy machine leaves a case undecided without any defect. */
+        /** A busy machine leaves a case undecided, and a broken set-up gives an ERROR, without any defect. */
         boolean noticed() {
             if (!red.isEmpty()) return true;
-            if (verdict != Verdict.INCONCLUSIVE) return !verdict.good() && !refused();
+            if (verdict != Verdict.INCONCLUSIVE) return verdict == Verdict.FAIL;
             return trial.flags.stream().map(WITNESSES::get).anyMatch(its -> its != null && reason.startsWith(its));
         }
-
-        /** A defect that its target does not know was not planted. */
-        private boolean refused() { return reason != null && reason.startsWith("--defect "); }
 
         /** What noticed it, in a word. */
         String killer() { return red.isEmpty() ? trial.file().id() + " " + verdict + (reason == null ? "" : " " + reason.lines().findFirst().orElse("")) : red.getFirst(); }

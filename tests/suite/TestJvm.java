@@ -30,6 +30,7 @@ final class TestJvm {
         System.setOut(System.err);
         var jvm = new TestJvm();
         Thread.ofPlatform().daemon().name("test-jvm-listens").start(() -> jvm.listen(in));
+        if (List.of(names).contains(Speed.BENCHMARK)) Speed.enableBounds();
         var wanted = new Wanted(List.of(names));
         Launcher launcher = LauncherFactory.create();
         for (String name = jvm.classes.take(); !name.equals(END); name = jvm.classes.take()) {

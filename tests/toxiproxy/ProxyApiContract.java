@@ -13,7 +13,9 @@ import java.util.Map;
 import kit.NoWitness;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import suite.Speed;
 
 /**
  * Proxies do what they are told, those of a Toxiproxy and those of this JVM. Times are strict downwards and generous
@@ -137,12 +139,13 @@ abstract class ProxyApiContract {
         try (var socket = connect()) { assertThat(socket.roundTripMs("a"), greaterThanOrEqualTo(90.0)); }
     }
 
+    @Tag(Speed.BENCHMARK)
     @Test void latencyIsNoLimitOfThroughputAndKeepsTheOrder() throws IOException {
         latency("late", "upstream", 100, 50);
         try (var socket = connect()) {
             assertThat(socket.piecesMs(100), greaterThanOrEqualTo(50.0));
             double echoMs = socket.echoMs(128 * 32 * 1024);
-            assertThat("128 buffers one after the other would take 12 s", echoMs, lessThan(6000.0));
+            Speed.bound("128 buffers one after the other would take 12 s", echoMs, lessThan(6000.0));
         }
     }
 

@@ -33,6 +33,7 @@ class LongHistoryTest {
         return new History(operations);
     }
 
+    @Tag(Speed.BENCHMARK)
     @Test void fiftyThousandOperationsWithFiveValues() throws IOException { Speed.withBothCompilers(FiveValues.class); }
 
     /** Four times the goal of 5 s, as the search takes four times as long on some machines of CI as in docs/. */
@@ -40,6 +41,7 @@ class LongHistoryTest {
         static void main(String[] args) { isLegalWithin(4 * 5, BusyHistory.of(50_000, 10, 5, 0.5, SEED)); }
     }
 
+    @Tag(Speed.BENCHMARK)
     @Test void aMillionOperationsWithUniqueValues() throws IOException { Speed.withBothCompilers(UniqueValues.class); }
 
     static final class UniqueValues {

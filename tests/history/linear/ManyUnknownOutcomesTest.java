@@ -6,6 +6,7 @@ import static org.hamcrest.Matchers.*;
 import java.io.IOException;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import suite.Measures;
 import suite.Speed;
@@ -28,6 +29,7 @@ class ManyUnknownOutcomesTest {
         return seed % 2 == 0 ? clients.of(seed) : Contradictions.values()[random.nextInt(Contradictions.values().length)].plantedInto(clients.of(seed), random);
     }
 
+    @Tag(Speed.BENCHMARK)
     @Test void nearlyAllAreDecidedWithinASecond() throws IOException { Speed.withBothCompilers(Timed.class); }
 
     static final class Timed {
@@ -39,7 +41,7 @@ class ManyUnknownOutcomesTest {
                 assertThat("seed " + seed, legal, is(seed % 2 == 0));
                 if (meter.spentNanos() > SECOND_NANOS) slow++;
             }
-            assertThat("decided later", slow, lessThanOrEqualTo(1));
+            Speed.bound("decided later", slow, lessThanOrEqualTo(1));
         }
     }
 

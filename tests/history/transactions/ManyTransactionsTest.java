@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import kit.Inconclusive;
 import org.junit.jupiter.api.Assertions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import suite.Measures;
 import suite.Speed;
@@ -21,6 +22,7 @@ class ManyTransactionsTest {
     private static final int SEED = 7;
     private static final double MOST_SECONDS = 3;
 
+    @Tag(Speed.BENCHMARK)
     @Test void aHundredThousandTransactionsOnLists() throws IOException { Speed.withBothCompilers(Lists.class); }
 
     static final class Lists {
