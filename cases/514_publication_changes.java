@@ -10,6 +10,7 @@
 //TIMEOUT 300
 
 import static org.hamcrest.Matchers.empty;
+import static org.hamcrest.Matchers.greaterThan;
 import static org.hamcrest.Matchers.is;
 
 import history.transactions.Level;
@@ -86,6 +87,7 @@ class PublicationChanges {
 
     private void arrives(String table) {
         List<Long> rows = publisher.numbers("select id from " + table + " order by id");
+        c.witness("rows of " + table + " on the publisher", rows.size(), greaterThan(0));
         c.requireWithin(database.bounds().fed(), "feed.misses-no-row", () -> {
             var there = new HashSet<>(subscriber.numbers("select id from " + table));
             return Few.of(rows.stream().filter(id -> !there.contains(id)).map(id -> id + " of " + table).toList());

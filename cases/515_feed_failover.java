@@ -11,6 +11,7 @@
 
 import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.empty;
+import static org.hamcrest.Matchers.greaterThan;
 import static org.hamcrest.Matchers.is;
 
 import java.util.List;
@@ -51,6 +52,8 @@ class FeedFailover {
                 orders.awaitMore();
                 orders.stop();
             });
+            c.witness("orders on the new publisher", database.session().numbers("select id from orders").size(),
+                greaterThan(0));
             c.step("the subscriber has the rows of the new publisher, and no others", () -> c.checkWithin(
                 database.bounds().fed(), "feed.has-the-same-rows", () -> run.differences(subscriber), is(empty())));
         }

@@ -10,6 +10,8 @@
 //TIMEOUT 420
 //MEMORY_MIB 700
 
+import static org.hamcrest.Matchers.is;
+
 import kit.Case;
 import systems.coordination.Coordination;
 import systems.coordination.Participant;
@@ -19,7 +21,7 @@ class LockLeaks {
 
     static void check(Case c) {
         var cluster = Coordination.start(c);
-        cluster.lastingClient().tryLock("held");
+        c.witness("a lock is granted", cluster.lastingClient().tryLock("held"), is(true));
         c.step("again and again a new client is refused, releases, and leaves", () -> cluster.judgeLeaks(() -> {
             try (Participant client = cluster.lastingClient()) {
                 client.tryLock("held");

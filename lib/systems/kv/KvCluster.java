@@ -83,6 +83,12 @@ public final class KvCluster extends ElectingCluster<KvNode> {
     /** A key of this case alone, always the same for a name; most are of a kind on which servers stumble ({@link kit.Awkward}). */
     public String key(String name) { return keys.of(name); }
 
+    /** A key for the kit's own writes, which are no evidence that those of the case succeeded. */
+    String probeKey(String name) {
+        history.probeKeys.add(key(name));
+        return key(name);
+    }
+
     /** A client that finds the leader, beginning at any node; the case's seed says at which. */
     public KvClient client() {
         List<Integer> order = new ArrayList<>(living());
@@ -142,7 +148,7 @@ public final class KvCluster extends ElectingCluster<KvNode> {
     public Duration waitForWrite(Duration bound, KvClient client) {
         long from = System.nanoTime();
         waiting.within("write-in-time", bound,
-            () -> client.once(new Request.Put(key("awaited"), client + "/" + System.nanoTime())).seen());
+            () -> client.once(new Request.Put(probeKey("awaited"), client + "/" + System.nanoTime())).seen());
         return Duration.ofNanos(System.nanoTime() - from);
     }
 

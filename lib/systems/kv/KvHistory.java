@@ -17,6 +17,7 @@ final class KvHistory implements AutoCloseable {
     private static final int LONGEST_CHARS = 200;
     private final Recorder recorder;
     final FailedRequests failedRequests;
+    final Set<String> probeKeys = new ConcurrentSkipListSet<>();
     private final Set<String> keys = new ConcurrentSkipListSet<>();
 
     KvHistory(Path file, FailedRequests failedRequests) {

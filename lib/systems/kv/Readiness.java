@@ -41,7 +41,7 @@ record Readiness(KvCluster cluster, Driver driver) {
 
     /** Writes a value, and returns a probe whether the node holds it: for nodes that do not tell what they applied. */
     Callable<Seen<Boolean>> holdsAWrite(int id) {
-        String key = cluster.key("caught-up");
+        String key = cluster.probeKey("caught-up");
         String value = "at " + System.nanoTime();
         cluster.within("write-in-time", cluster.bounds().failover(), () -> cluster.client().set(key, value).seen());
         return () -> {
@@ -70,7 +70,7 @@ record Readiness(KvCluster cluster, Driver driver) {
             if (!lists(s, voters, Set.of())) return Seen.notYet(s.toString());
         }
         KvClient client = cluster.clientFrom(leader.value().get());
-        String key = cluster.key("ready");
+        String key = cluster.probeKey("ready");
         Answer written = client.set(key, client + "/" + System.nanoTime());
         if (!written.acked()) return Seen.notYet("a write: " + written);
         Answer read = client.get(key);

@@ -58,7 +58,7 @@ record ReplicaComparison(Case c, Driver driver, KvCluster cluster, KvHistory his
     }
 
     private boolean markerReaches(Set<Integer> members) {
-        String key = cluster.key("marker");
+        String key = cluster.probeKey("marker");
         String value = "marker-" + System.nanoTime();
         if (!cluster.clientAmong(members).set(key, value).acked()) return false;
         return Patience.lastWhile(arrived -> !arrived, CATCH_UP,
