@@ -20,7 +20,7 @@ final class DiskFile {
     /** Within which a fault of a disk is seen. */
     static final Duration LIMIT = Duration.ofSeconds(30);
     /** The disk does not count this file as activity of a server. */
-    static final String PROBE = "casebook-probe";
+    private static final String PROBE = "casebook-probe";
     static final String REMEDY = "Keep its data in the node's own folder, and let clients write";
     /** The folder of all data of a case. */
     private static final Pattern DATA = Pattern.compile("casebook-\\w{1,3}-.*");

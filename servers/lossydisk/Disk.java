@@ -19,8 +19,9 @@ import lossydisk.Entry.Name;
 
 /** A disk that has in memory what was not fsynced, and forgets it when its power is cut. Paths begin with a slash. */
 public final class Disk {
-    /** The file by which the kit tests a disk; it does not count as activity. */
+    /** The files by which the kit tests a disk; they do not count as activity. */
     private static final String PROBE = "/casebook-probe";
+    private static final String POWER_PROBE = "not-fsynced";
     private final Kept kept;
     /** Files with bytes, or a size, that are not kept yet. */
     private final Set<Entry> dirty = new LinkedHashSet<>();
@@ -213,7 +214,7 @@ public final class Disk {
     }
 
     private void resize(Entry file, long size) {
-        boolean counts = file != root.names.get(PROBE.substring(1));
+        boolean counts = file != root.names.get(PROBE.substring(1)) && file != root.names.get(POWER_PROBE);
         if (size > file.size && size - file.size > capacity - used) {
             if (counts) shortages++;
             throw new Refused(Refused.NO_SPACE);
