@@ -53,10 +53,14 @@ public final class ClientThreads {
         return Blame.isVerdict(error) || error instanceof UsageError || isBug(error);
     }
 
-    static boolean isBug(Throwable error) { return BUGS.stream().anyMatch(type -> type.isInstance(error)); }
+    /** Whether its type is that of a programming error. */
+    public static boolean isBug(Throwable error) { return BUGS.stream().anyMatch(type -> type.isInstance(error)); }
+
+    /** For the request of a driver, where any exception may stand for a lost connection: only an assertion counts. */
+    public static void reportAssertion(Throwable error) { if (error instanceof AssertionError) reportUserError(error); }
 
     /** Reports a fatal error that a case or driver raised itself; libraries raise such errors on lost connections. */
-    public static boolean reportUserError(Throwable error) {
+    private static boolean reportUserError(Throwable error) {
         return (Blame.isVerdict(error) || (isFatal(error) && isFromScript(error))) && report(error);
     }
 

@@ -96,7 +96,7 @@ final class Clients<C extends AnyClient> implements AutoCloseable {
                 throw refused;
             }
             drop(asked);
-            if (!(e.getCause() instanceof UnsupportedOperationException)) ClientThreads.reportUserError(e.getCause());
+            ClientThreads.reportAssertion(e.getCause());
             throw new IOException(Causes.told(e.getCause()), e.getCause());
         } catch (TimeoutException e) {
             drop(asked);

@@ -61,7 +61,7 @@ public abstract class Session<C extends AnyClient> implements AutoCloseable {
             return answer;
         } catch (ExecutionException e) {
             if (e.getCause() instanceof UnsupportedOperationException missing) cluster.driverLacks(missing);
-            if (cluster.sessions.contains(this)) ClientThreads.reportUserError(e.getCause());
+            if (cluster.sessions.contains(this)) ClientThreads.reportAssertion(e.getCause());
             outcome = RequestOutcome.of(e);
             came = "unknown: " + Causes.told(e.getCause());
         } catch (TimeoutException e) {

@@ -60,6 +60,7 @@ public final class SentValues {
         } catch (Exception e) {
             note(value, new Sent(client, number, asked + Causes.told(e), false));
             c.trail().failed(RequestOutcome.of(e), asked + Causes.told(e));
+            ServiceClients.requestFailed(e);
             throw e;
         }
     }

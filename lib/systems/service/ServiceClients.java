@@ -18,6 +18,7 @@ public final class ServiceClients extends SteadyLoad implements AutoCloseable {
     private static final Duration PAUSE = Duration.ofMillis(5);
     private static final Duration LAST_TURN = Duration.ofSeconds(10);
     private static final Duration TURN_AFTER_FAULT = Duration.ofSeconds(1);
+    private static final ThreadLocal<Exception> REQUEST_FAILURE = new ThreadLocal<>();
     private final Case c;
     /** For each client, the start of its last finished turn. */
     private final Map<Integer, Long> lastTurnNanos = new ConcurrentHashMap<>();
@@ -45,7 +46,7 @@ public final class ServiceClients extends SteadyLoad implements AutoCloseable {
             } catch (InterruptedException e) {
                 return;
             } catch (Exception e) {
-                if (ClientThreads.isFatal(e)) {
+                if (ClientThreads.isFatal(e) && !mayComeFromFault(e)) {
                     ClientThreads.report(e);
                     return;
                 }
@@ -55,6 +56,14 @@ public final class ServiceClients extends SteadyLoad implements AutoCloseable {
             lastTurnNanos.put(client, start);
             java.util.concurrent.locks.LockSupport.parkNanos(PAUSE.toNanos());
         }
+    }
+
+    /** Records the exception that the request of this thread has just thrown. */
+    static void requestFailed(Exception e) { REQUEST_FAILURE.set(e); }
+
+    /** A request may meet a killed server as a null line or an empty answer, which looks like a bug. */
+    private boolean mayComeFromFault(Exception e) {
+        return ClientThreads.isBug(e) && e.equals(REQUEST_FAILURE.get()) && c.lastFaultNanos().isPresent();
     }
 
     /** Whether a client has ended by an error, which the verdict reports. */

@@ -46,6 +46,7 @@ public final class SharedObject<S, A, R> {
             else call.unknown();
             node.traffic.record(operation, start, false);
             c.trail().failed(RequestOutcome.of(e), what + (never ? "not sent: " : "unknown: ") + Causes.told(e));
+            ServiceClients.requestFailed(e);
             throw e;
         }
     }

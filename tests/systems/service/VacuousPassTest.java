@@ -96,7 +96,7 @@ class VacuousPassTest {
             work(service, (node, _) -> {
                 Unchecked.quietly(() -> value.ask(node, WRITE, () -> {
                     if (recovers || c.faults().isEmpty()) return true;
-                    throw new IOException("read-only");
+                    throw new NullPointerException("the server hung up"); // after a fault, a failed request
                 }));
                 value.ask(node, READ, () -> "a");
             });
