@@ -22,6 +22,7 @@ class HttpTest extends ByteServer {
     private static String why(Http.Request request) { return assertThrows(NoAnswer.class, request::send).getMessage(); }
 
     @Test void sendsPathsHeadersAndBodiesAsTheyAre() {
+        client.reusing(ConnectionReuse.ALWAYS);
         answers(OK, OK, OK);
         client.get("/a/../b%2F//c?x=%zz").header("if-match", "\"e\"").send();
         client.put("/p", "body".getBytes()).send();
@@ -87,6 +88,7 @@ class HttpTest extends ByteServer {
     }
 
     @Test void onlyWhoSaysSoRepeats() {
+        client.reusing(ConnectionReuse.ALWAYS);
         String later = OK.replace("200", "503");
         answers(later, later, OK);
         assertThat(client.put("/1", new byte[1]).send().status(), is(503));
@@ -156,10 +158,11 @@ class HttpTest extends ByteServer {
     }
 
     @Test void aResetInMidRequestIsSaid() {
+        client.reusing(ConnectionReuse.ALWAYS);
         script = (socket, in) -> {
             request(in);
             socket.getOutputStream().write(OK.getBytes());
-            while (in.read() != '\n') continue;
+            for (int b = 0; b != '\n' && b >= 0; ) b = in.read();
             Thread.sleep(100); // the client fills what there is room for, and waits
             socket.setSoLinger(true, 0);
         };

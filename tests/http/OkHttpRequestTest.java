@@ -126,6 +126,7 @@ class OkHttpRequestTest extends ByteServer {
 
     /** Whoever waits for a body that does not come, waits in vain. */
     @Test void bodilessAnswersEndWithTheirHeads() {
+        client.reusing(ConnectionReuse.ALWAYS);
         String named = "\r\ncontent-length: 10\r\n\r\n";
         answers("HTTP/1.1 304 Not Modified" + named);
         assertThat(client.get("/304").send().header("content-length"), is("10"));
@@ -141,6 +142,7 @@ class OkHttpRequestTest extends ByteServer {
 
     /** What comes after an answer is none to the next request: a read is sent again, and a write has no answer. */
     @Test void whatWasSaidOutOfTurnAnswersNothing() {
+        client.reusing(ConnectionReuse.ALWAYS);
         for (String end : List.of("content-length: 2\r\n\r\nok", "transfer-encoding: chunked\r\n\r\n2\r\nok\r\n0\r\n\r\n")) {
             answers("HTTP/1.1 200 OK\r\n" + end + "HTTP/1.1 500 Never asked\r\ncontent-length: 0\r\n\r\n", OK);
             for (int i = 0; i < 2; i++) assertThat(client.get("/1").send().text(), is("ok"));

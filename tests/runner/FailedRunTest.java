@@ -101,12 +101,13 @@ class FailedRunTest {
             .redirectOutput(repository.root.resolve(RunAllAgain.OUTPUT).toFile());
         builder.environment().put("CASEBOOK_HOME", repository.root.toString());
         Process run = builder.start();
-        repository.awaitOutput(1, "step-started");
+        repository.awaitOutput(1, "violation-found");
         Files.createFile(repository.root.resolve("go"));
         JsonNode events = Json.MAPPER.readTree(repository.await(run).output().lines().toList().toString());
         assertThat(events.findValuesAsText("event"),
-            contains("run-started", "case-started", "step-started", "check-failed", "case-ended", "run-ended"));
-        assertThat(Stream.of("/2/step", "/3/failure/got", "/3/clauses/0", "/4/verdict", "/5/exitCode")
+            contains("run-started", "case-started", "step-started", "violation-found", "check-failed", "case-ended",
+                "run-ended"));
+        assertThat(Stream.of("/2/step", "/4/failure/got", "/4/clauses/0", "/5/verdict", "/6/exitCode")
             .map(at -> events.at(at).asText()).toList(),
             contains("réad", "was <2>", "X1: Reads are fresh.", "FAIL", "1"));
         assertThat(TextFile.of(repository.root.resolve("err")), containsString("FAILED cases:"));

@@ -37,7 +37,7 @@ class ModelPropertiesTest {
     enum Flaw { NONE, LOSES_WRITES, FORGETS_EVERYTHING }
 
     /** The data of a server, kept without the models' code. Answers have the forms that client libraries return. */
-    private static final class Server {
+    static final class Server {
         final List<String> values = new ArrayList<>();
         final Random random;
 
@@ -98,7 +98,7 @@ class ModelPropertiesTest {
         }
     }
 
-    private record Subject<A, R>(Model<?, A, R> model, BiFunction<Server, A, R> serve, IntFunction<List<A>> actions) {
+    record Subject<A, R>(Model<?, A, R> model, BiFunction<Server, A, R> serve, IntFunction<List<A>> actions) {
         /** Requests overlap. Some are never sent, and some time out and are applied at once, later or never. */
         Judgement judge(int seed, Flaw flaw) {
             var random = new Random(new SplittableRandom(seed).nextLong());

@@ -8,6 +8,7 @@ import cluster.Node;
 import driver.AnyClient;
 import driver.NotTaken;
 import java.io.IOException;
+import java.net.SocketTimeoutException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -38,7 +39,8 @@ class ClientsTest {
     }
 
     @Test void oneThatTimedOutLeavesItUndecided() {
-        assertThat(ofACountAfter(new IOException("read timed out")), is(Verdict.INCONCLUSIVE));
+        assertThat(ofACountAfter(new IOException(new SocketTimeoutException())), is(Verdict.INCONCLUSIVE));
+        assertThat("words decide nothing", ofACountAfter(new IOException("read timed out")), is(Verdict.FAIL));
     }
 
     @Test void oneThatAKillEndedDoesNot() {
