@@ -21,6 +21,9 @@
 //DEPS net.jqwik:jqwik:1.9.3
 //DEPS org.cryptomator:jfuse:0.7.3
 //DEPS com.google.errorprone:error_prone_core:2.53.0
+//DEPS com.palantir.javaformat:palantir-java-format:2.103.0
+//DEPS com.github.siom79.japicmp:japicmp:0.27.0
+//DEPS com.tngtech.archunit:archunit:1.5.1
 
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -50,6 +53,10 @@ class run_tests {
             docs.GeneratedTables.write();
             return;
         }
+        if (List.of(args).equals(List.of("--format"))) {
+            lint.SourceFormat.apply().forEach(file -> System.out.println("formatted " + file));
+            return;
+        }
         if (args.length > 2 && args[0].equals("--bench")) {
             bench.StartTimes.run(Arrays.copyOfRange(args, 1, args.length));
             return;
@@ -77,6 +84,7 @@ class run_tests {
                 --kills-only  only which defect is noticed by whom    --jobs N  trials side by side, 2 by default    --resume  go on where the last proof was broken off
                 --part K/N  with --kills-only: the Kth of N parts of the defects
             ./jbang run_tests.java benchmark --jobs 1       the tests of speed, with their bounds on elapsed time
+            ./jbang run_tests.java --format                 formats every file that the linter covers
             ./jbang run_tests.java --clauses                writes the generated tables of docs/: checks by clause, options, ledgers
             ./jbang run_tests.java --bench FILE URL [PYTHON]  times cases on this program and Redis beside Python
             Exit code: 0 good, 1 a test failed or a defect or check is left over, 2 wrong command line,

@@ -6,7 +6,6 @@ import static org.hamcrest.Matchers.*;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -19,13 +18,11 @@ import org.junit.jupiter.api.io.TempDir;
 /** No mistake that Error Prone knows is in a file that is newer than {@code older-files.txt}. */
 @Tag("long")
 class LintTest {
-    private static final List<String> FOLDERS = List.of("lib", "tests", "reference", "cases", "servers", "drivers");
     private static final Path ROOT = Repository.find().root();
     @TempDir private Path scratch;
 
     @Test void newerFilesHaveNoKnownMistake() throws Exception {
-        Set<String> older = Set.copyOf(Files.readAllLines(ROOT.resolve("tests/lint/older-files.txt")));
-        List<Path> newer = files().filter(file -> !older.contains(file.toString().replace('\\', '/'))).toList();
+        List<Path> newer = SourceFiles.linted();
         assertThat("this file is newer", newer, hasItem(Path.of("tests/lint/LintTest.java")));
         List<String> findings = ErrorProne.findings(ROOT, newer, jarsOf(newer), scratch);
         assertThat("\n" + String.join("\n", findings) + "\n", findings, is(empty()));
@@ -43,11 +40,8 @@ class LintTest {
             startsWith(file + ":2: warning: [StringCaseLocaleUsage]"), startsWith(file + ":4: error: [ReturnValueIgnored]")));
     }
 
-    static Stream<Path> files() throws IOException {
-        List<Path> found = new ArrayList<>();
-        try (var scripts = Files.list(ROOT)) { scripts.forEach(found::add); }
-        for (String folder : FOLDERS) if (Files.isDirectory(ROOT.resolve(folder))) try (var all = Files.walk(ROOT.resolve(folder))) { all.forEach(found::add); }
-        return found.stream().filter(f -> f.toString().endsWith(".java") && !f.getFileName().toString().startsWith(".")).map(ROOT::relativize).sorted();
+    @Test void everyExemptFileExists() throws IOException {
+        assertThat(SourceFiles.exempt().stream().filter(file -> file.endsWith(".java") && !Files.exists(ROOT.resolve(file))).toList(), is(empty()));
     }
 
     /** Libraries that scripts name for themselves. JBang knows where they are, and is asked once for all: each start of it computes for two seconds. */

@@ -1,0 +1,30 @@
+package lint;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import kit.Leftovers;
+import kit.Repository;
+
+/** The Java files of the checkout. */
+final class SourceFiles {
+    static final Path ROOT = Repository.find().root();
+    private static final List<String> FOLDERS = List.of("lib", "tests", "reference", "cases", "servers", "drivers");
+
+    private SourceFiles() {}
+
+    /** All files that {@code older-files.txt} does not exempt, relative to the root. */
+    static List<Path> linted() throws IOException {
+        Set<String> exempt = Set.copyOf(exempt());
+        return Stream.concat(Leftovers.entries(ROOT).stream(), FOLDERS.stream().map(ROOT::resolve).flatMap(Leftovers::tree))
+            .filter(file -> file.toString().endsWith(".java") && !file.getFileName().toString().startsWith("."))
+            .map(ROOT::relativize).filter(file -> !exempt.contains(file.toString().replace('\\', '/'))).sorted().toList();
+    }
+
+    static List<String> exempt() throws IOException {
+        return Files.readAllLines(ROOT.resolve("tests/lint/older-files.txt"));
+    }
+}
