@@ -6,5 +6,7 @@
 //DEPS lib/Casebook.java
 
 class casebook_command {
-    static void main(String[] args) { install.Verbs.run(args); }
+    static void main(String[] args) {
+        install.Verbs.run(args);
+    }
 }

@@ -6,5 +6,7 @@
 //DEPS lib/Casebook.java
 
 class install_command {
-    static void main(String[] args) { install.Install.run(args); }
+    static void main(String[] args) {
+        install.Install.run(args);
+    }
 }

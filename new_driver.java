@@ -5,5 +5,7 @@
 //DEPS lib/Casebook.java
 
 class new_driver {
-    static void main(String[] args) { runner.NewDriver.run(args); }
+    static void main(String[] args) {
+        runner.NewDriver.run(args);
+    }
 }

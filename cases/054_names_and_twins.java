@@ -28,7 +28,9 @@ import systems.rimio.S3Xml;
 
 /** Other cases draw the same kinds of names, but not those that the target's ledger excuses here. */
 class NamesAndTwins {
-    static void main(String[] args) { Case.run(args, NamesAndTwins::check); }
+    static void main(String[] args) {
+        Case.run(args, NamesAndTwins::check);
+    }
 
     private static final String BUCKET = "names";
     private final Case c;
@@ -45,15 +47,22 @@ class NamesAndTwins {
             var run = new NamesAndTwins(c, cluster);
             for (Awkward.Name kind : Awkward.Name.values()) {
                 String folder = BUCKET + "/" + kind.id() + "/";
-                c.step(kind.id() + ": a name and its twin are two blobs", () -> run.pair(kind.id(), kind.after(folder), kind.twinAfter(folder)));
+                c.step(
+                        kind.id() + ": a name and its twin are two blobs",
+                        () -> run.pair(kind.id(), kind.after(folder), kind.twinAfter(folder)));
             }
             c.step("every node lists exactly the twins that are left", run::list);
             c.step("all nodes are killed, and each twin outlives it", run::restart);
-            for (Awkward.Bucket kind : Awkward.Bucket.values()) c.step(kind.id() + ": a bucket and its twin are two buckets", () -> run.buckets(kind.id(), kind.after(""), kind.twinAfter("")));
+            for (Awkward.Bucket kind : Awkward.Bucket.values())
+                c.step(
+                        kind.id() + ": a bucket and its twin are two buckets",
+                        () -> run.buckets(kind.id(), kind.after(""), kind.twinAfter("")));
         }
     }
 
-    private NativeApi on(int node) { return cluster.node(node).blobs(); }
+    private NativeApi on(int node) {
+        return cluster.node(node).blobs();
+    }
 
     void pair(String kind, String name, String twin) {
         byte[] first = written(kind, 1, name, 1);
@@ -64,7 +73,8 @@ class NamesAndTwins {
         reads(kind, name, newer);
         reads(kind, twin, other);
         c.check(kind + ".delete-answers-204", on(1).delete(name).status(), is(oneOf(204, 200)));
-        for (var node : cluster.nodes()) c.check(kind + ".is-deleted", node.blobs().get(name).status(), is(410));
+        for (var node : cluster.nodes())
+            c.check(kind + ".is-deleted", node.blobs().get(name).status(), is(410));
         reads(kind, twin, other);
         left.put(twin, other);
     }
@@ -79,14 +89,28 @@ class NamesAndTwins {
     }
 
     private void reads(String kind, String path, byte[] body) {
-        for (var node : cluster.nodes()) c.check(kind + ".is-a-name-of-its-own", node.blobs().get(path).body(), sameBytes(body));
-        c.check(kind + ".is-the-s3-object", cluster.node(2).s3().get(BUCKET, path.substring(BUCKET.length() + 1)).body(), sameBytes(body));
+        for (var node : cluster.nodes())
+            c.check(kind + ".is-a-name-of-its-own", node.blobs().get(path).body(), sameBytes(body));
+        c.check(
+                kind + ".is-the-s3-object",
+                cluster.node(2)
+                        .s3()
+                        .get(BUCKET, path.substring(BUCKET.length() + 1))
+                        .body(),
+                sameBytes(body));
     }
 
     void list() {
         for (var node : cluster.nodes()) {
-            var paths = node.blobs().list("prefix", BUCKET + "/", "limit", "1000").json().path("items").findValuesAsText("path");
-            c.check("list.names-each-twin-once", paths, is(new TreeSet<>(left.keySet()).stream().toList()));
+            var paths = node.blobs()
+                    .list("prefix", BUCKET + "/", "limit", "1000")
+                    .json()
+                    .path("items")
+                    .findValuesAsText("path");
+            c.check(
+                    "list.names-each-twin-once",
+                    paths,
+                    is(new TreeSet<>(left.keySet()).stream().toList()));
         }
     }
 
@@ -94,7 +118,11 @@ class NamesAndTwins {
         cluster.nodes().forEach(RimioNode::kill);
         cluster.nodes().forEach(RimioNode::launch);
         cluster.awaitReady();
-        for (var node : cluster.nodes()) left.forEach((path, body) -> c.check("restarted.every-name-keeps-its-body", node.blobs().get(path).body(), sameBytes(body)));
+        for (var node : cluster.nodes())
+            left.forEach((path, body) -> c.check(
+                    "restarted.every-name-keeps-its-body",
+                    node.blobs().get(path).body(),
+                    sameBytes(body)));
     }
 
     /** One key is in both, one in the first alone. */
@@ -103,16 +131,31 @@ class NamesAndTwins {
         byte[] other = object(kind, twin, "both");
         object(kind, bucket, "one");
         for (var node : cluster.nodes()) {
-            c.check(kind + ".is-a-bucket-of-its-own", node.s3().get(bucket, "both").body(), sameBytes(first));
-            c.check(kind + ".twin-is-another-bucket", node.s3().get(twin, "both").body(), sameBytes(other));
-            c.check(kind + ".lists-its-own-keys", S3Xml.of(node.s3().list(bucket)).keys(), is(List.of("both", "one")));
-            c.check(kind + ".twin-lists-its-own-keys", S3Xml.of(node.s3().list(twin)).keys(), is(List.of("both")));
+            c.check(
+                    kind + ".is-a-bucket-of-its-own",
+                    node.s3().get(bucket, "both").body(),
+                    sameBytes(first));
+            c.check(
+                    kind + ".twin-is-another-bucket",
+                    node.s3().get(twin, "both").body(),
+                    sameBytes(other));
+            c.check(
+                    kind + ".lists-its-own-keys",
+                    S3Xml.of(node.s3().list(bucket)).keys(),
+                    is(List.of("both", "one")));
+            c.check(
+                    kind + ".twin-lists-its-own-keys",
+                    S3Xml.of(node.s3().list(twin)).keys(),
+                    is(List.of("both")));
         }
     }
 
     private byte[] object(String kind, String bucket, String key) {
         byte[] body = c.bytes(40);
-        c.check(kind + ".put-answers-200", cluster.node(1).s3().put(bucket, key, body).status(), is(200));
+        c.check(
+                kind + ".put-answers-200",
+                cluster.node(1).s3().put(bucket, key, body).status(),
+                is(200));
         return body;
     }
 }

@@ -31,7 +31,9 @@ import systems.rimio.RimioNode;
 
 /** What writers do to each other is judged by 031. */
 class BesideAWrite {
-    static void main(String[] args) { Case.run(args, BesideAWrite::check); }
+    static void main(String[] args) {
+        Case.run(args, BesideAWrite::check);
+    }
 
     private static final int ROUNDS = 8;
     private static final int READS = 30;
@@ -42,11 +44,11 @@ class BesideAWrite {
     /** "first" was there before, "now" is written meanwhile. */
     private List<Row> table() {
         return List.of(
-            new Row("get",    this::get,    "(g1 first|g2 now)( or g2 now)?", "201 g2", "now"),
-            new Row("list",   this::list,   "g1 first|g2 now", "201 g2",        "now"),
-            new Row("repair", this::repair, "[01], errors 0",  "201 g2",        "now"),
-            new Row("repeat", this::repeat, "200 g1",          "201 g2",        "now"),
-            new Row("delete", this::delete, "20[04]",          "201 g[23]|409", "now|410"));
+                new Row("get", this::get, "(g1 first|g2 now)( or g2 now)?", "201 g2", "now"),
+                new Row("list", this::list, "g1 first|g2 now", "201 g2", "now"),
+                new Row("repair", this::repair, "[01], errors 0", "201 g2", "now"),
+                new Row("repeat", this::repeat, "200 g1", "201 g2", "now"),
+                new Row("delete", this::delete, "20[04]", "201 g[23]|409", "now|410"));
     }
 
     private final Case c;
@@ -75,9 +77,12 @@ class BesideAWrite {
     private void judge(Row row) throws Exception {
         for (int round = 0; round < ROUNDS; round++) {
             String path = cluster.path("beside/" + row.operation + "-" + round);
-            c.check("before.put-is-201", cluster.node(2).blobs().put(path, first, "w1").status(), is(201));
-            List<String> answers = atOnce(() -> answer(cluster.node(1).blobs().put(path, now), "now"),
-                () -> row.done.apply(path));
+            c.check(
+                    "before.put-is-201",
+                    cluster.node(2).blobs().put(path, first, "w1").status(),
+                    is(201));
+            List<String> answers =
+                    atOnce(() -> answer(cluster.node(1).blobs().put(path, now), "now"), () -> row.done.apply(path));
             c.check("put.beside-" + row.operation + "-is-right", answers.get(0), matchesPattern(row.write));
             c.check(row.operation + ".is-right", answers.get(1), matchesPattern(row.answer));
             c.check(row.operation + ".leaves-one-value", told(path), matchesPattern(row.left));
@@ -86,7 +91,9 @@ class BesideAWrite {
 
     private static List<String> atOnce(Callable<String> write, Callable<String> other) throws InterruptedException {
         try (var pool = Executors.newFixedThreadPool(2)) {
-            return pool.invokeAll(List.of(write, other)).stream().map(Future::resultNow).toList();
+            return pool.invokeAll(List.of(write, other)).stream()
+                    .map(Future::resultNow)
+                    .toList();
         }
     }
 
@@ -100,23 +107,43 @@ class BesideAWrite {
     /** Over and over by the node that writes, as a large value takes its time. */
     private String get(String path) {
         var writer = cluster.node(1).blobs();
-        return IntStream.range(0, READS).mapToObj(i -> writer.get(path)).map(get -> "g" + writer.generation(get) + " " + word(get)).distinct().collect(Collectors.joining(" or "));
+        return IntStream.range(0, READS)
+                .mapToObj(i -> writer.get(path))
+                .map(get -> "g" + writer.generation(get) + " " + word(get))
+                .distinct()
+                .collect(Collectors.joining(" or "));
     }
 
     private String list(String path) {
-        return asked.blobs().list("prefix", path, "limit", "1000").json().path("items").valueStream().filter(item -> item.path("path").asText().equals(path)).map(this::item).collect(Collectors.joining(", "));
+        return asked.blobs()
+                .list("prefix", path, "limit", "1000")
+                .json()
+                .path("items")
+                .valueStream()
+                .filter(item -> item.path("path").asText().equals(path))
+                .map(this::item)
+                .collect(Collectors.joining(", "));
     }
 
-    private String item(JsonNode item) { return "g" + item.path("generation") + " " + words.get(item.path("etag").asText()); }
+    private String item(JsonNode item) {
+        return "g" + item.path("generation") + " " + words.get(item.path("etag").asText());
+    }
 
     private String repair(String path) {
-        JsonNode report = asked.internal().repair(cluster.slotOf(path), cluster.node(2).id(), List.of(path), false).json();
-        return report.path("repaired_objects") + ", errors " + report.path("errors").size();
+        JsonNode report = asked.internal()
+                .repair(cluster.slotOf(path), cluster.node(2).id(), List.of(path), false)
+                .json();
+        return report.path("repaired_objects") + ", errors "
+                + report.path("errors").size();
     }
 
-    private String repeat(String path) { return answer(asked.blobs().put(path, first, "w1"), "first"); }
+    private String repeat(String path) {
+        return answer(asked.blobs().put(path, first, "w1"), "first");
+    }
 
-    private String delete(String path) { return "" + asked.blobs().delete(path).status(); }
+    private String delete(String path) {
+        return "" + asked.blobs().delete(path).status();
+    }
 
     private String word(Reply get) {
         if (get.status() != 200) return "" + get.status();
@@ -125,5 +152,10 @@ class BesideAWrite {
     }
 
     /** One word where all nodes agree. */
-    private String told(String path) { return cluster.nodes().stream().map(node -> word(node.blobs().get(path))).distinct().collect(Collectors.joining(" or ")); }
+    private String told(String path) {
+        return cluster.nodes().stream()
+                .map(node -> word(node.blobs().get(path)))
+                .distinct()
+                .collect(Collectors.joining(" or "));
+    }
 }

@@ -21,10 +21,13 @@ import systems.rimio.RimioCluster;
 import systems.rimio.RimioNode;
 
 class PowerLoss {
-    static void main(String[] args) { Case.run(args, PowerLoss::check); }
+    static void main(String[] args) {
+        Case.run(args, PowerLoss::check);
+    }
 
     /** Each request takes a tenth of a second on such a disk. What is not synced is lost, however little it is. */
     private static final int OBJECTS = 2;
+
     private final Case c;
     private final RimioCluster cluster;
     private final Map<String, byte[]> bodies = new LinkedHashMap<>();
@@ -35,11 +38,14 @@ class PowerLoss {
     }
 
     static void check(Case c) {
-        try (var cluster = Rimio.cluster(c).nodes(3).minWriteReplicas(2).onLossyDisks().start()) {
+        try (var cluster =
+                Rimio.cluster(c).nodes(3).minWriteReplicas(2).onLossyDisks().start()) {
             var run = new PowerLoss(c, cluster);
             for (int n = 1; n <= 3; n++) {
                 RimioNode node = cluster.node(n);
-                c.step("node " + n + " loses power right after it acknowledged", () -> run.lose("one", node, List.of(node)));
+                c.step(
+                        "node " + n + " loses power right after it acknowledged",
+                        () -> run.lose("one", node, List.of(node)));
             }
             c.step("all nodes lose power at once", () -> run.lose("all", cluster.node(2), cluster.nodes()));
         }
@@ -55,7 +61,8 @@ class PowerLoss {
         nodes.forEach(RimioNode::launch);
         cluster.awaitReady();
         for (RimioNode node : cluster.nodes()) {
-            bodies.forEach((path, body) -> c.check(who + ".get-acknowledged-body", node.blobs().get(path).body(), sameBytes(body)));
+            bodies.forEach((path, body) -> c.check(
+                    who + ".get-acknowledged-body", node.blobs().get(path).body(), sameBytes(body)));
             c.check(who + ".deleted-stays-deleted", node.blobs().get(gone).status(), is(410));
         }
     }

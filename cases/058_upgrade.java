@@ -21,7 +21,9 @@ import systems.rimio.RimioCluster;
 import systems.rimio.RimioNode;
 
 class Upgrade {
-    static void main(String[] args) { Case.run(args, Upgrade::check); }
+    static void main(String[] args) {
+        Case.run(args, Upgrade::check);
+    }
 
     private static final int OBJECTS = 6;
     private final Case c;
@@ -34,7 +36,8 @@ class Upgrade {
     }
 
     static void check(Case c) {
-        try (var cluster = Rimio.cluster(c).nodes(3).minWriteReplicas(2).upgradable().start()) {
+        try (var cluster =
+                Rimio.cluster(c).nodes(3).minWriteReplicas(2).upgradable().start()) {
             var run = new Upgrade(c, cluster);
             c.step("each node becomes the next release", () -> run.roll("upgrade", RimioNode::upgrade));
             c.step("each becomes the old one again", () -> run.roll("rollback", RimioNode::downgrade));
@@ -46,7 +49,9 @@ class Upgrade {
         for (RimioNode node : cluster.nodes()) {
             change.accept(node);
             cluster.awaitReady();
-            for (RimioNode reader : cluster.nodes()) bodies.forEach((path, body) -> c.check(way + ".get-acknowledged-body", reader.blobs().get(path).body(), sameBytes(body)));
+            for (RimioNode reader : cluster.nodes())
+                bodies.forEach((path, body) -> c.check(
+                        way + ".get-acknowledged-body", reader.blobs().get(path).body(), sameBytes(body)));
             write(way, node);
         }
     }

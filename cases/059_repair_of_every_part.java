@@ -23,7 +23,9 @@ import systems.rimio.SlotDisk;
 
 /** What becomes of a value of one part is judged by 026. */
 class RepairOfEveryPart {
-    static void main(String[] args) { Case.run(args, RepairOfEveryPart::check); }
+    static void main(String[] args) {
+        Case.run(args, RepairOfEveryPart::check);
+    }
 
     private static final int PART = 10_000;
     private static final int PARTS = 4;
@@ -54,7 +56,10 @@ class RepairOfEveryPart {
         var report = cluster.node(2).internal().repair(slot, cluster.node(1).id(), List.of(path), false);
         c.check(when + ".has-no-errors", report.json().path("errors").size(), is(0));
         for (int part = 0; part < PARTS; part++)
-            c.check(when + ".each-part-is-there", cluster.node(2).internal().part(slot, path, 1, part).body(), sameBytes(Arrays.copyOfRange(body, part * PART, Math.min(body.length, (part + 1) * PART))));
+            c.check(
+                    when + ".each-part-is-there",
+                    cluster.node(2).internal().part(slot, path, 1, part).body(),
+                    sameBytes(Arrays.copyOfRange(body, part * PART, Math.min(body.length, (part + 1) * PART))));
         c.check(when + ".reads-whole", cluster.node(2).blobs().get(path).body(), sameBytes(body));
     }
 

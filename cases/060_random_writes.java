@@ -32,20 +32,26 @@ import systems.schedule.Vocabulary;
 
 /** All nodes run. What is asked beside kills is judged by 061, lists by 064, and the options of reads by 065. */
 class RandomWrites {
-    static void main(String[] args) { Case.run(args, RandomWrites::check); }
+    static void main(String[] args) {
+        Case.run(args, RandomWrites::check);
+    }
 
     private static final String BUCKET = "random";
     private static final int LARGE = 1 << 20;
     private static final Vocabulary WORDS = new Vocabulary(3)
-        .writes("small", "put", "size=0,1,4096,65537", "by=native,write-id,s3,s3-if,s3-md5,s3-if-md5")
-        .writes("large", "put", "size=1048576,2097152", "by=native,s3-if-md5")
-        .deletes("delete", "by=native,s3")
-        .reads("refused", "by=s3-match,s3-none-match,s3-if-and-none-match", "digest=none,right",
-            "etag=one-digit,shorter,list", "body=new,same")
-        .reads("damaged", "by=s3,s3-if", "size=0,20,1048576")
-        .writes("small", "mended", "by=s3,s3-if")
-        .writes("small", "same", "by=native,write-id,s3")
-        .reads("repeat");
+            .writes("small", "put", "size=0,1,4096,65537", "by=native,write-id,s3,s3-if,s3-md5,s3-if-md5")
+            .writes("large", "put", "size=1048576,2097152", "by=native,s3-if-md5")
+            .deletes("delete", "by=native,s3")
+            .reads(
+                    "refused",
+                    "by=s3-match,s3-none-match,s3-if-and-none-match",
+                    "digest=none,right",
+                    "etag=one-digit,shorter,list",
+                    "body=new,same")
+            .reads("damaged", "by=s3,s3-if", "size=0,20,1048576")
+            .writes("small", "mended", "by=s3,s3-if")
+            .writes("small", "same", "by=native,write-id,s3")
+            .reads("repeat");
 
     /** A PUT that had a write id. */
     private record Named(int node, byte[] body, String id, long generation) {}
@@ -55,6 +61,7 @@ class RandomWrites {
     private final String folder;
     /** What each key holds; no entry for nothing. */
     private final Map<String, byte[]> owed = new HashMap<>();
+
     private final Map<String, Long> generations = new HashMap<>();
     private final Map<String, Named> named = new HashMap<>();
     private int writes;
@@ -89,7 +96,9 @@ class RandomWrites {
         everywhere(ask.operation(), key);
     }
 
-    private static String path(String key) { return BUCKET + "/" + key; }
+    private static String path(String key) {
+        return BUCKET + "/" + key;
+    }
 
     private static String word(Reply get) {
         if (get.status() == 404 || get.status() == 410) return "nothing";
@@ -98,11 +107,15 @@ class RandomWrites {
 
     /** A write has a higher generation than those before it: there are more than nine of some keys. */
     private void everywhere(String operation, String key) {
-        List<Reply> replies = cluster.nodes().stream().map(node -> node.blobs().get(path(key))).toList();
-        var told = replies.stream().map(get ->
-            get.status() == 200 && Arrays.equals(get.body(), owed.get(key)) ? "right" : word(get));
-        c.check(operation + ".is-read-everywhere", told.distinct().collect(Collectors.joining(" or ")),
-            is(owed.containsKey(key) ? "right" : "nothing"));
+        List<Reply> replies = cluster.nodes().stream()
+                .map(node -> node.blobs().get(path(key)))
+                .toList();
+        var told = replies.stream()
+                .map(get -> get.status() == 200 && Arrays.equals(get.body(), owed.get(key)) ? "right" : word(get));
+        c.check(
+                operation + ".is-read-everywhere",
+                told.distinct().collect(Collectors.joining(" or ")),
+                is(owed.containsKey(key) ? "right" : "nothing"));
         if (!List.of("put", "same", "mended").contains(operation)) return;
         long generation = cluster.node(1).blobs().generation(replies.getFirst());
         Long before = generations.put(key, generation);
@@ -117,8 +130,14 @@ class RandomWrites {
     /** A body is damaged on its way, and then arrives whole under the same digest. */
     private void mended(Ask ask, String key, RimioNode node) {
         byte[] body = c.bytes(20);
-        c.check("damaged.is-400", byS3(node, key, c.bytes(20), holding(ask, key), body).status(), is(400));
-        c.check("put.is-acknowledged", byS3(node, key, body, holding(ask, key), body).status(), is(200));
+        c.check(
+                "damaged.is-400",
+                byS3(node, key, c.bytes(20), holding(ask, key), body).status(),
+                is(400));
+        c.check(
+                "put.is-acknowledged",
+                byS3(node, key, body, holding(ask, key), body).status(),
+                is(200));
         owed.put(key, body);
     }
 
@@ -154,8 +173,12 @@ class RandomWrites {
     /** Its digest is that of a body which is one byte longer. It is sent twice, as a client would. */
     private void damaged(Ask ask, String key, RimioNode node) {
         byte[] body = c.bytes(ask.number("size"));
-        for (int time = 0; time < 2; time++) c.check("damaged.is-400",
-            byS3(node, key, body, holding(ask, key), Arrays.copyOf(body, body.length + 1)).status(), is(400));
+        for (int time = 0; time < 2; time++)
+            c.check(
+                    "damaged.is-400",
+                    byS3(node, key, body, holding(ask, key), Arrays.copyOf(body, body.length + 1))
+                            .status(),
+                    is(400));
     }
 
     private void delete(Ask ask, String key, RimioNode node) {

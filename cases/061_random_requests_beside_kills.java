@@ -31,15 +31,17 @@ import systems.schedule.Vocabulary;
 
 /** What is asked while all nodes run is judged by 060, 064 and 065. */
 class RandomRequestsBesideKills {
-    static void main(String[] args) { Case.run(args, RandomRequestsBesideKills::check); }
+    static void main(String[] args) {
+        Case.run(args, RandomRequestsBesideKills::check);
+    }
 
     private static final String BUCKET = "random";
     private static final Vocabulary WORDS = new Vocabulary(3, 10)
-        .writes("small", "put", "size=0,100", "by=native,s3")
-        .writes("large", "put", "size=1000000", "by=native,s3")
-        .deletes("delete", "by=native,s3")
-        .reads("get", "by=native,s3")
-        .reads("head", "by=native,s3");
+            .writes("small", "put", "size=0,100", "by=native,s3")
+            .writes("large", "put", "size=1000000", "by=native,s3")
+            .deletes("delete", "by=native,s3")
+            .reads("get", "by=native,s3")
+            .reads("head", "by=native,s3");
 
     private record Refused(String key, byte[] body, String id) {}
 
@@ -79,18 +81,30 @@ class RandomRequestsBesideKills {
             case "put" -> {
                 byte[] body = c.bytes(ask.number("size"));
                 String id = "w" + ++writes;
-                Reply put = byS3(ask) ? node.s3().put(BUCKET, key, body) : node.blobs().put(path(key), body, id);
+                Reply put = byS3(ask)
+                        ? node.s3().put(BUCKET, key, body)
+                        : node.blobs().put(path(key), body, id);
                 written(ask, key, word(body), quorum, put);
                 if (!quorum && !byS3(ask)) refused.put(ask.number("node"), new Refused(key, body, id));
             }
             case "delete" -> {
-                Reply delete = byS3(ask) ? node.s3().delete(BUCKET, key) : node.blobs().delete(path(key));
+                Reply delete =
+                        byS3(ask) ? node.s3().delete(BUCKET, key) : node.blobs().delete(path(key));
                 written(ask, key, Owed.NOTHING, quorum, delete);
             }
-            case "get" -> read(key, quorum, word(byS3(ask) ? node.s3().get(BUCKET, key) : node.blobs().get(path(key))));
+            case "get" ->
+                read(
+                        key,
+                        quorum,
+                        word(
+                                byS3(ask)
+                                        ? node.s3().get(BUCKET, key)
+                                        : node.blobs().get(path(key))));
             default -> {
-                Reply head = byS3(ask) ? node.s3().head(BUCKET, key) : node.blobs().head(path(key));
-                String facts = head.header("content-length") + " " + head.header("etag").replace("\"", "");
+                Reply head =
+                        byS3(ask) ? node.s3().head(BUCKET, key) : node.blobs().head(path(key));
+                String facts = head.header("content-length") + " "
+                        + head.header("etag").replace("\"", "");
                 read(key, quorum, head.status() == 200 ? facts : word(head));
             }
         }
@@ -99,17 +113,25 @@ class RandomRequestsBesideKills {
     /** The same write at the same node, once it can be done. */
     private void again(RimioNode node, Refused write) {
         missed.add(write.key);
-        c.check("sent-again.is-done", node.blobs().put(path(write.key), write.body, write.id).status(),
-            is(oneOf(200, 201)));
+        c.check(
+                "sent-again.is-done",
+                node.blobs().put(path(write.key), write.body, write.id).status(),
+                is(oneOf(200, 201)));
         owed.has(write.key, word(write.body));
         c.check("sent-again.is-read", word(node.blobs().get(path(write.key))), is(word(write.body)));
     }
 
-    private static boolean byS3(Ask ask) { return ask.option("by").equals("s3"); }
+    private static boolean byS3(Ask ask) {
+        return ask.option("by").equals("s3");
+    }
 
-    private static String path(String key) { return BUCKET + "/" + key; }
+    private static String path(String key) {
+        return BUCKET + "/" + key;
+    }
 
-    private static String word(byte[] body) { return body.length + " " + Digests.sha256(body); }
+    private static String word(byte[] body) {
+        return body.length + " " + Digests.sha256(body);
+    }
 
     private static String word(Reply reply) {
         if (reply.status() == 404 || reply.status() == 410) return Owed.NOTHING;
@@ -125,12 +147,17 @@ class RandomRequestsBesideKills {
         if (told.equals("done")) owed.has(key, value);
     }
 
-    private String kind(String key) { return missed.contains(key) ? "missed" : "kept"; }
+    private String kind(String key) {
+        return missed.contains(key) ? "missed" : "kept";
+    }
 
     /** Without a quorum a node may refuse to tell. */
     private void read(String key, boolean quorum, String told) {
-        boolean asked = !owed.of(key).contains(Owed.NOTHING) || cluster.nodes().stream().allMatch(RimioNode::isAlive);
-        c.check((asked ? kind(key) : "missed") + ".read-is-right", told,
-            is(quorum ? in(owed.of(key)) : either(in(owed.of(key))).or(is("5xx"))));
+        boolean asked =
+                !owed.of(key).contains(Owed.NOTHING) || cluster.nodes().stream().allMatch(RimioNode::isAlive);
+        c.check(
+                (asked ? kind(key) : "missed") + ".read-is-right",
+                told,
+                is(quorum ? in(owed.of(key)) : either(in(owed.of(key))).or(is("5xx"))));
     }
 }

@@ -26,7 +26,9 @@ import systems.rimio.RimioCluster;
 import systems.rimio.RimioNode;
 
 class FailingPeer {
-    static void main(String[] args) { Case.run(args, FailingPeer::check); }
+    static void main(String[] args) {
+        Case.run(args, FailingPeer::check);
+    }
 
     private static final String BUCKET = "failing";
     private final Case c;
@@ -48,7 +50,8 @@ class FailingPeer {
     }
 
     static void check(Case c) {
-        try (var cluster = Rimio.cluster(c).nodes(3).minWriteReplicas(2).relayed().start()) {
+        try (var cluster =
+                Rimio.cluster(c).nodes(3).minWriteReplicas(2).relayed().start()) {
             for (int status : new int[] {500, 503}) {
                 var run = new FailingPeer(c, cluster, status);
                 c.step("one node answers the others " + status, run::one);
@@ -57,15 +60,22 @@ class FailingPeer {
         }
     }
 
-    private String key(String name) { return status + "/" + name; }
-
-    private String path(String name) { return BUCKET + "/" + key(name); }
-
-    private void written(String... names) {
-        for (String name : names) c.check("before.put-is-201", asked.blobs().put(path(name), first).status(), is(201));
+    private String key(String name) {
+        return status + "/" + name;
     }
 
-    private String told(RimioNode node, String name) { return word(node.blobs().get(path(name))); }
+    private String path(String name) {
+        return BUCKET + "/" + key(name);
+    }
+
+    private void written(String... names) {
+        for (String name : names)
+            c.check("before.put-is-201", asked.blobs().put(path(name), first).status(), is(201));
+    }
+
+    private String told(RimioNode node, String name) {
+        return word(node.blobs().get(path(name)));
+    }
 
     private String word(Reply get) {
         if (get.status() == 404 || get.status() == 410) return "nothing";
@@ -89,7 +99,9 @@ class FailingPeer {
         return new DiskFileRemoved(asked.disk().onlyPart(cluster.slotOf(path(name)), path(name), 1)).in(c);
     }
 
-    private static String left(String write) { return write.endsWith("delete") ? "nothing" : "now"; }
+    private static String left(String write) {
+        return write.endsWith("delete") ? "nothing" : "now";
+    }
 
     void one() {
         written("overwrite", "delete", "s3-overwrite", "s3-delete", "kept", "lost");
@@ -101,7 +113,10 @@ class FailingPeer {
             });
             c.check("one-fails.get-is-right", told(asked, "kept"), is("first"));
             c.check("one-fails.head-is-right", asked.blobs().head(path("kept")).header("content-length"), is("500"));
-            c.check("one-fails.get-unknown-is-404", asked.blobs().get(path("unknown")).status(), is(404));
+            c.check(
+                    "one-fails.get-unknown-is-404",
+                    asked.blobs().get(path("unknown")).status(),
+                    is(404));
             try (var lost = lose("lost")) {
                 c.check("one-fails.get-lost-is-right", told(asked, "lost"), is("first"));
             }
@@ -116,11 +131,24 @@ class FailingPeer {
         for (int node : new int[] {2, 3}) offer.withPartTo(cluster.node(node));
         byte[] refused = c.bytes(700);
         String again = path("again");
-        try (var second = cluster.node(2).answersErrors(status); var third = cluster.node(3).answersErrors(status)) {
-            c.check("both-fail.put-is-refused", asked.blobs().put(again, refused, "w-again").status(), is(503));
-            c.check("both-fail.delete-is-refused", asked.blobs().delete(path("kept")).status(), is(503));
-            c.check("both-fail.s3-put-is-refused", asked.s3().put(BUCKET, key("s3-again"), refused).status(), is(503));
-            c.check("both-fail.s3-delete-is-refused", asked.s3().delete(BUCKET, key("kept")).status(), is(503));
+        try (var second = cluster.node(2).answersErrors(status);
+                var third = cluster.node(3).answersErrors(status)) {
+            c.check(
+                    "both-fail.put-is-refused",
+                    asked.blobs().put(again, refused, "w-again").status(),
+                    is(503));
+            c.check(
+                    "both-fail.delete-is-refused",
+                    asked.blobs().delete(path("kept")).status(),
+                    is(503));
+            c.check(
+                    "both-fail.s3-put-is-refused",
+                    asked.s3().put(BUCKET, key("s3-again"), refused).status(),
+                    is(503));
+            c.check(
+                    "both-fail.s3-delete-is-refused",
+                    asked.s3().delete(BUCKET, key("kept")).status(),
+                    is(503));
             c.check("both-fail.get-is-right-or-5xx", told(asked, "kept-2"), is(oneOf("first", "5xx")));
             c.check("both-fail.get-elsewhere-is-5xx", told(asked, "elsewhere"), is("5xx"));
             try (var lost = lose("lost-2")) {
@@ -131,8 +159,10 @@ class FailingPeer {
             c.check("back.refused-is-not-there", told(node, "s3-again"), is("nothing"));
         int slot = cluster.slotOf(again);
         c.check("again.is-done", asked.blobs().put(again, refused, "w-again").status(), is(oneOf(200, 201)));
-        var holders = cluster.nodes().stream().filter(node -> node.internal().head(slot, again).status() == 200);
+        var holders = cluster.nodes().stream()
+                .filter(node -> node.internal().head(slot, again).status() == 200);
         c.check("again.is-on-a-quorum", holders.count(), greaterThanOrEqualTo(2L));
-        for (RimioNode node : cluster.nodes()) c.check("again.is-read", node.blobs().get(again).body().length, is(700));
+        for (RimioNode node : cluster.nodes())
+            c.check("again.is-read", node.blobs().get(again).body().length, is(700));
     }
 }

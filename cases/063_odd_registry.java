@@ -26,14 +26,17 @@ import systems.rimio.RimioCluster;
 import systems.rimio.RimioNode;
 
 class OddRegistry {
-    static void main(String[] args) { Case.run(args, OddRegistry::check); }
+    static void main(String[] args) {
+        Case.run(args, OddRegistry::check);
+    }
 
     private static final Map<String, String> RECORDS = new TreeMap<>(Map.of(
-        "empty", "",
-        "cut-off", "{\"node_id\": \"odd\", \"addr",
-        "list", "[]",
-        "without-address", "{\"node_id\": \"odd\", \"group_id\": \"g\", \"status\": \"Healthy\", \"slots\": []}",
-        "unknown-status", "{\"node_id\": \"odd\", \"group_id\": \"g\", \"address\": \"1:1\", \"status\": \"Odd\"}"));
+            "empty", "",
+            "cut-off", "{\"node_id\": \"odd\", \"addr",
+            "list", "[]",
+            "without-address", "{\"node_id\": \"odd\", \"group_id\": \"g\", \"status\": \"Healthy\", \"slots\": []}",
+            "unknown-status",
+                    "{\"node_id\": \"odd\", \"group_id\": \"g\", \"address\": \"1:1\", \"status\": \"Odd\"}"));
     private static final int ASKED_EARLY = 2;
     private final Case c;
     private final RimioCluster cluster;
@@ -49,8 +52,8 @@ class OddRegistry {
             var run = new OddRegistry(c, cluster);
             c.step("two of three nodes begin", run::early);
             c.step("the third comes late, and has all", run::late);
-            RECORDS.forEach((kind, record) ->
-                c.step("a record is " + kind.replace('-', ' '), () -> run.odd(kind, record)));
+            RECORDS.forEach(
+                    (kind, record) -> c.step("a record is " + kind.replace('-', ' '), () -> run.odd(kind, record)));
             c.step("a record is of another type", run::otherType);
             c.step("the record of a node is there twice", run::twice);
             c.step("the record of one node after the other is gone, or odd", run::missing);
@@ -61,7 +64,9 @@ class OddRegistry {
         }
     }
 
-    private List<RimioNode> living() { return cluster.nodes().stream().filter(RimioNode::isAlive).toList(); }
+    private List<RimioNode> living() {
+        return cluster.nodes().stream().filter(RimioNode::isAlive).toList();
+    }
 
     private void puts(String when) {
         for (RimioNode node : living()) {
@@ -72,7 +77,10 @@ class OddRegistry {
             c.check(when + ".put-has-its-quorum", put.number("committed_replicas"), greaterThanOrEqualTo(2L));
             written.put(path, body);
             for (RimioNode other : living())
-                c.check(when + ".put-is-read-everywhere", other.blobs().get(path).body(), sameBytes(body));
+                c.check(
+                        when + ".put-is-read-everywhere",
+                        other.blobs().get(path).body(),
+                        sameBytes(body));
         }
     }
 
@@ -83,16 +91,21 @@ class OddRegistry {
         cluster.awaitReady();
         puts("early");
         cluster.node(1).blobs().put("odd/deleted", c.bytes(10));
-        c.check("early.delete-is-204", cluster.node(2).blobs().delete("odd/deleted").status(), is(oneOf(200, 204)));
+        c.check(
+                "early.delete-is-204",
+                cluster.node(2).blobs().delete("odd/deleted").status(),
+                is(oneOf(200, 204)));
     }
 
     void late() {
         RimioNode third = cluster.node(3);
         third.launch();
         cluster.awaitReady();
-        List<String> listed = third.blobs().list("prefix", "odd/").json().path("items").findValuesAsText("path");
+        List<String> listed =
+                third.blobs().list("prefix", "odd/").json().path("items").findValuesAsText("path");
         c.check("late.list-is-complete", listed, is(List.copyOf(written.keySet())));
-        written.forEach((path, body) -> c.check("late.get-is-right", third.blobs().get(path).body(), sameBytes(body)));
+        written.forEach((path, body) ->
+                c.check("late.get-is-right", third.blobs().get(path).body(), sameBytes(body)));
         c.check("late.get-deleted-is-410", third.blobs().get("odd/deleted").status(), is(oneOf(404, 410)));
         puts("late");
         for (int i = 0; i < ASKED_EARLY; i++) askedBefore("asked/" + i);
@@ -101,11 +114,17 @@ class OddRegistry {
     /** Node 1 was asked for it while it was alone, and must not go on by the members of that time. */
     private void askedBefore(String path) {
         for (RimioNode node : cluster.nodes()) {
-            c.check("late.is-a-replica", node.blobs().resolve(path).json().path("replicas").size(), is(3));
+            c.check(
+                    "late.is-a-replica",
+                    node.blobs().resolve(path).json().path("replicas").size(),
+                    is(3));
             byte[] body = c.bytes(50);
             node.blobs().put(path, body);
             for (RimioNode other : living())
-                c.check("asked-before.put-is-read-everywhere", other.blobs().get(path).body(), sameBytes(body));
+                c.check(
+                        "asked-before.put-is-read-everywhere",
+                        other.blobs().get(path).body(),
+                        sameBytes(body));
         }
     }
 
@@ -121,9 +140,13 @@ class OddRegistry {
             c.check(kind + ".all-are-listed", cluster.healthyAsSeenBy(node).containsAll(ids), is(true));
     }
 
-    private String key(String end) { return cluster.profile().keyPrefix() + ":" + cluster.config().namespace() + end; }
+    private String key(String end) {
+        return cluster.profile().keyPrefix() + ":" + cluster.config().namespace() + end;
+    }
 
-    private String record(RimioNode node) { return new String(cluster.redis().get(key(":nodes:" + node.id())), UTF_8); }
+    private String record(RimioNode node) {
+        return new String(cluster.redis().get(key(":nodes:" + node.id())), UTF_8);
+    }
 
     void otherType() {
         for (String id : List.of("a-list", "odd-list")) cluster.redis().push(key(":nodes:" + id), "x");
@@ -135,8 +158,10 @@ class OddRegistry {
         for (RimioNode node : cluster.nodes()) cluster.writeNodeRecord("copy-of-" + node.id(), record(node));
         serves("twice");
         for (RimioNode node : cluster.nodes()) {
-            c.check("twice.each-is-listed-once", node.blobs().nodes().json().findValues("node_id"),
-                hasSize(cluster.nodes().size()));
+            c.check(
+                    "twice.each-is-listed-once",
+                    node.blobs().nodes().json().findValues("node_id"),
+                    hasSize(cluster.nodes().size()));
             cluster.redis().delete(key(":nodes:copy-of-" + node.id()));
         }
     }
@@ -160,7 +185,10 @@ class OddRegistry {
         RimioNode second = cluster.node(2);
         cluster.writeNodeRecord(second.id(), record(second).replaceFirst("\\{", "{\"zone\": \"a\", "));
         String state = new String(cluster.redis().get(key(":bootstrap:state")), UTF_8);
-        cluster.redis().set(key(":bootstrap:state"), state.replaceFirst("\\{", "{\"zone\": \"a\", ").getBytes(UTF_8));
+        cluster.redis()
+                .set(
+                        key(":bootstrap:state"),
+                        state.replaceFirst("\\{", "{\"zone\": \"a\", ").getBytes(UTF_8));
         cluster.node(3).kill();
         c.require("new-field.node-starts", cluster.node(3).tryStart(), is("serves"));
         c.check("new-field.is-still-listed", cluster.healthyAsSeenBy(cluster.node(1)), hasItem(second.id()));
@@ -177,8 +205,8 @@ class OddRegistry {
         List<RimioNode> dead = cluster.nodes().subList(1, 3);
         dead.forEach(RimioNode::kill);
         for (String status : List.of("Healthy", "Degraded", "Unhealthy")) {
-            for (RimioNode node : dead) cluster.writeNodeRecord(node.id(),
-                record(node).replaceFirst("(\"status\": ?\")\\w+", "$1" + status));
+            for (RimioNode node : dead)
+                cluster.writeNodeRecord(node.id(), record(node).replaceFirst("(\"status\": ?\")\\w+", "$1" + status));
             Reply put = cluster.node(1).blobs().put("odd/refused", c.bytes(10));
             c.check("one-left.put-is-refused", put.status(), is(503));
         }

@@ -30,25 +30,29 @@ import systems.schedule.Step.Ask;
 import systems.schedule.Vocabulary;
 
 class RandomLists {
-    static void main(String[] args) { Case.run(args, RandomLists::check); }
+    static void main(String[] args) {
+        Case.run(args, RandomLists::check);
+    }
 
     private static final String BUCKET = "random";
     private static final int MOST_PAGES = 100;
     private static final String PREFIX = "prefix=all,k,one,one/,one/k";
     private static final String AFTER = "after=nothing,key,gap,far,deleted,prefix,within";
     private static final Vocabulary WORDS = new Vocabulary(3)
-        .writes("written", "put", "by=native,s3", "folder=none,one,two")
-        .deletes("delete", "by=native,s3", "folder=none,one,two")
-        .overall("list", PREFIX, AFTER, "limit=1,3,40,1000", "deleted=true,false")
-        .overall("s3-list", PREFIX, AFTER, "limit=1,3,40,1000", "delimiter=none,slash", "encoding=none,url");
+            .writes("written", "put", "by=native,s3", "folder=none,one,two")
+            .deletes("delete", "by=native,s3", "folder=none,one,two")
+            .overall("list", PREFIX, AFTER, "limit=1,3,40,1000", "deleted=true,false")
+            .overall("s3-list", PREFIX, AFTER, "limit=1,3,40,1000", "delimiter=none,slash", "encoding=none,url");
     /** Names on both sides of a slash, and at both ends of the order of bytes. */
     private static final List<String> NEIGHBOURS = List.of("one", "one.", "one0", "one/~", "one/😀", "one/z/1", "😀");
+
     private final Case c;
     private final RimioCluster cluster;
     private final String folder;
     private final Owed owed = new Owed();
     /** The keys that ever had a value: whether a delete of another one leaves a tombstone is open. */
     private final Owed everWritten = new Owed();
+
     private int writes;
 
     RandomLists(Case c, RimioCluster cluster, RandomRun run) {
@@ -58,7 +62,8 @@ class RandomLists {
     }
 
     static void check(Case c) {
-        try (var cluster = Rimio.cluster(c).nodes(3).minWriteReplicas(2).totalSlots(2).start()) {
+        try (var cluster =
+                Rimio.cluster(c).nodes(3).minWriteReplicas(2).totalSlots(2).start()) {
             new RandomRuns(c, WORDS, 1).each(run -> {
                 var judge = new RandomLists(c, cluster, run);
                 judge.fill();
@@ -83,7 +88,9 @@ class RandomLists {
         }
     }
 
-    private RimioNode node(Ask ask, int page) { return cluster.node((ask.number("node") + page - 1) % 3 + 1); }
+    private RimioNode node(Ask ask, int page) {
+        return cluster.node((ask.number("node") + page - 1) % 3 + 1);
+    }
 
     /** With more deleted keys in a row than several pages hold. */
     private void fill() {
@@ -101,21 +108,26 @@ class RandomLists {
     private void changed(RimioNode node, boolean s3, boolean put, String key) {
         String path = BUCKET + "/" + key;
         byte[] body = c.bytes(key.contains("k0-") ? 0 : ++writes);
-        Reply reply = put ? s3 ? node.s3().put(BUCKET, key, body) : node.blobs().put(path, body)
-            : s3 ? node.s3().delete(BUCKET, key) : node.blobs().delete(path);
+        Reply reply = put
+                ? s3 ? node.s3().put(BUCKET, key, body) : node.blobs().put(path, body)
+                : s3 ? node.s3().delete(BUCKET, key) : node.blobs().delete(path);
         c.check((put ? "put" : "delete") + ".is-acknowledged", reply.status(), is(oneOf(200, put ? 201 : 204)));
         owed.has(key, put ? body.length + " " + Digests.sha256(body) : Owed.NOTHING);
         if (put) everWritten.has(key, "something");
     }
 
-    private String prefix(Ask ask) { return folder + ask.option("prefix").replace("all", ""); }
+    private String prefix(Ask ask) {
+        return folder + ask.option("prefix").replace("all", "");
+    }
 
     private String after(Ask ask) {
         if (ask.option("after").equals("far")) return folder + "a"; // before other keys than those of the prefix, too
         if (ask.option("after").equals("deleted")) return folder + "k0-1";
         if (ask.option("after").equals("prefix")) return prefix(ask).replaceFirst("/$", "");
         if (ask.option("after").equals("within")) return folder + "one/y";
-        List<String> all = owed.listed(prefix(ask), "", "/").stream().filter(key -> !key.endsWith("/")).toList();
+        List<String> all = owed.listed(prefix(ask), "", "/").stream()
+                .filter(key -> !key.endsWith("/"))
+                .toList();
         if (ask.option("after").equals("nothing") || all.isEmpty()) return "";
         return all.get(all.size() / 2) + (ask.option("after").equals("gap") ? "!" : "");
     }
@@ -129,26 +141,38 @@ class RandomLists {
             List<String> query = new ArrayList<>(List.of("prefix", BUCKET + "/" + prefix(ask)));
             query.addAll(List.of("limit", ask.option("limit"), "include_deleted", ask.option("deleted")));
             if (!cursor.isEmpty()) query.addAll(List.of("cursor", cursor));
-            JsonNode told = node(ask, page).blobs().list(query.toArray(String[]::new)).json();
+            JsonNode told =
+                    node(ask, page).blobs().list(query.toArray(String[]::new)).json();
             c.check("list.keeps-its-limit", told.path("items").size(), lessThanOrEqualTo(ask.number("limit")));
             for (JsonNode item : told.path("items")) {
                 String key = item.path("path").asText().substring(BUCKET.length() + 1);
                 if (item.path("deleted").asBoolean()) deleted.add(key);
-                else seen.add(key + " " + item.path("size_bytes") + " " + item.path("etag").asText());
+                else
+                    seen.add(key + " " + item.path("size_bytes") + " "
+                            + item.path("etag").asText());
             }
-            cursor = told.path("items").isEmpty() ? "" : told.path("next_cursor").asText("");
+            cursor =
+                    told.path("items").isEmpty() ? "" : told.path("next_cursor").asText("");
         }
         c.check("list.is-complete", seen, is(listed(ask, "")));
         List<String> once = everWritten.listed(prefix(ask), after(ask), "");
-        List<String> gone = once.stream().filter(key -> owed.of(key).contains(Owed.NOTHING)).toList();
+        List<String> gone =
+                once.stream().filter(key -> owed.of(key).contains(Owed.NOTHING)).toList();
         if (ask.option("deleted").equals("false")) c.check("list.hides-deleted", deleted, empty());
-        else c.check("list.shows-deleted", deleted.stream().filter(once::contains).toList(), is(gone));
+        else
+            c.check(
+                    "list.shows-deleted",
+                    deleted.stream().filter(once::contains).toList(),
+                    is(gone));
     }
 
     /** Each key with its size and etag, and each common prefix. */
     private List<String> listed(Ask ask, String delimiter) {
         return owed.listed(prefix(ask), after(ask), delimiter).stream()
-            .map(key -> key.endsWith("/") ? key : key + " " + owed.of(key).iterator().next()).toList();
+                .map(key -> key.endsWith("/")
+                        ? key
+                        : key + " " + owed.of(key).iterator().next())
+                .toList();
     }
 
     private void s3List(Ask ask) {
@@ -165,11 +189,15 @@ class RandomLists {
             seen.addAll(entries(ask, told));
             token = told.text("NextContinuationToken");
         }
-        c.check("s3-list.is-complete", seen.stream().sorted().toList(),
-            is(listed(ask, delimiter).stream().sorted().toList()));
+        c.check(
+                "s3-list.is-complete",
+                seen.stream().sorted().toList(),
+                is(listed(ask, delimiter).stream().sorted().toList()));
     }
 
-    private static boolean isEncoded(Ask ask) { return "url".equals(ask.option("encoding")); }
+    private static boolean isEncoded(Ask ask) {
+        return "url".equals(ask.option("encoding"));
+    }
 
     private String plain(Ask ask, String name) {
         if (!isEncoded(ask)) return name;
@@ -182,12 +210,15 @@ class RandomLists {
         List<String> sizes = page.texts("Contents", "Size");
         List<String> etags = page.texts("Contents", "ETag");
         for (String key : page.keys())
-            all.add(plain(ask, key) + " " + sizes.get(all.size()) + " " + etags.get(all.size()).replace("\"", ""));
+            all.add(plain(ask, key) + " " + sizes.get(all.size()) + " "
+                    + etags.get(all.size()).replace("\"", ""));
         page.texts("CommonPrefixes", "Prefix").forEach(prefix -> all.add(plain(ask, prefix)));
         boolean more = !page.text("NextContinuationToken").isEmpty();
         c.check("s3-list.keeps-its-limit", all.size(), lessThanOrEqualTo(ask.number("limit")));
-        c.check("s3-list.tells-of-its-page", List.of(plain(ask, page.text("Prefix")), page.text("KeyCount"),
-            page.text("IsTruncated")), contains(prefix(ask), "" + all.size(), "" + more));
+        c.check(
+                "s3-list.tells-of-its-page",
+                List.of(plain(ask, page.text("Prefix")), page.text("KeyCount"), page.text("IsTruncated")),
+                contains(prefix(ask), "" + all.size(), "" + more));
         return all;
     }
 }

@@ -35,27 +35,39 @@ import systems.schedule.Vocabulary;
 
 /** All copies are whole; 074 reads those that are not. */
 class RandomReads {
-    static void main(String[] args) { Case.run(args, RandomReads::check); }
+    static void main(String[] args) {
+        Case.run(args, RandomReads::check);
+    }
 
     private static final String BUCKET = "random";
     private static final String PART = "part=all,first,last,half,whole,beyond";
     /** An etag or a date that fits, and those that just do not. */
     private static final String ETAGS = "=none,same,one-digit,shorter,former";
+
     private static final String DATES = "=none,same,second-before,second-after";
     private static final Vocabulary WORDS = new Vocabulary(3)
-        .writes("empty", "put", "size=0")
-        .writes("small", "put", "size=1,100,4096,65537")
-        .writes("large", "put", "size=2097152")
-        .deletes("delete")
-        .reads("get", PART)
-        .reads("s3-get", PART + ",number", "if-match" + ETAGS, "if-unmodified-since" + DATES)
-        .reads("s3-get", PART + ",number", "if-none-match" + ETAGS, "if-modified-since" + DATES)
-        .reads("s3-get", "part=all,half,number", "if-match=same,one-digit", "if-none-match=same,one-digit",
-            "if-unmodified-since=none,same,second-before", "if-modified-since=none,same,second-before")
-        .reads("s3-get", "part=all,half,number", "if-match=none,same", "if-none-match=none,former",
-            "override=cache-control,content-disposition,content-type,content-language,expires,all");
+            .writes("empty", "put", "size=0")
+            .writes("small", "put", "size=1,100,4096,65537")
+            .writes("large", "put", "size=2097152")
+            .deletes("delete")
+            .reads("get", PART)
+            .reads("s3-get", PART + ",number", "if-match" + ETAGS, "if-unmodified-since" + DATES)
+            .reads("s3-get", PART + ",number", "if-none-match" + ETAGS, "if-modified-since" + DATES)
+            .reads(
+                    "s3-get",
+                    "part=all,half,number",
+                    "if-match=same,one-digit",
+                    "if-none-match=same,one-digit",
+                    "if-unmodified-since=none,same,second-before",
+                    "if-modified-since=none,same,second-before")
+            .reads(
+                    "s3-get",
+                    "part=all,half,number",
+                    "if-match=none,same",
+                    "if-none-match=none,former",
+                    "override=cache-control,content-disposition,content-type,content-language,expires,all");
     private static final List<String> OVERRIDES =
-        List.of("cache-control", "content-disposition", "content-type", "content-language", "expires");
+            List.of("cache-control", "content-disposition", "content-type", "content-language", "expires");
 
     private record Value(byte[] body, String etag, String former) {}
 
@@ -103,8 +115,9 @@ class RandomReads {
         int[] range = range(part, value.body.length);
         List<String> query = new ArrayList<>(part.equals("number") ? List.of("partNumber", "1") : List.of());
         for (String header : overrides(ask)) query.addAll(List.of("response-" + header, "asked-" + header));
-        Http.Request request = ask.operation().equals("get") ? node.blobs().raw("GET", "/blobs/" + path)
-            : node.http().get("/" + path + Percent.queryOf(query.toArray(String[]::new)));
+        Http.Request request = ask.operation().equals("get")
+                ? node.blobs().raw("GET", "/blobs/" + path)
+                : node.http().get("/" + path + Percent.queryOf(query.toArray(String[]::new)));
         if (!part.equals("all") && !part.equals("number"))
             request.header("range", "bytes=" + range[0] + "-" + (range[1] - 1));
         ask.options().forEach((name, kind) -> {
@@ -113,12 +126,16 @@ class RandomReads {
         });
         Reply get = request.send();
         String told = get.status() == 200 || get.status() == 206 ? flaw(ask, get, value, range) : "" + get.status();
-        c.check(ask.operation() + ".is-right", told, is(in(owed.containsKey(path) ? wanted(ask, part)
-            : List.of("404", "410"))));
+        c.check(
+                ask.operation() + ".is-right",
+                told,
+                is(in(owed.containsKey(path) ? wanted(ask, part) : List.of("404", "410"))));
     }
 
     private static List<String> overrides(Ask ask) {
-        return OVERRIDES.stream().filter(name -> Arrays.asList(name, "all").contains(ask.option("override"))).toList();
+        return OVERRIDES.stream()
+                .filter(name -> Arrays.asList(name, "all").contains(ask.option("override")))
+                .toList();
     }
 
     /** First byte, and the one after the last. */
@@ -134,20 +151,23 @@ class RandomReads {
 
     private static String etag(Value value, String kind) {
         String shorter = value.etag.substring(0, value.etag.length() - 1);
-        return '"' + switch (kind) {
-            case "same" -> value.etag;
-            case "former" -> value.former;
-            case "shorter" -> shorter;
-            default -> shorter + (value.etag.endsWith("0") ? "1" : "0");
-        } + '"';
+        return '"'
+                + switch (kind) {
+                    case "same" -> value.etag;
+                    case "former" -> value.former;
+                    case "shorter" -> shorter;
+                    default -> shorter + (value.etag.endsWith("0") ? "1" : "0");
+                }
+                + '"';
     }
 
     /** Replicas need not agree on the second, so the one that will be asked tells it. */
     private static String date(RimioNode node, String path, String kind) {
         Reply get = node.http().get("/" + path).header("range", "bytes=0-0").send();
         if (get.status() == 416) get = node.http().get("/" + path).send();
-        ZonedDateTime own = get.findHeader("last-modified").map(text -> ZonedDateTime.parse(text, RFC_1123_DATE_TIME))
-            .orElse(ZonedDateTime.now(ZoneOffset.UTC));
+        ZonedDateTime own = get.findHeader("last-modified")
+                .map(text -> ZonedDateTime.parse(text, RFC_1123_DATE_TIME))
+                .orElse(ZonedDateTime.now(ZoneOffset.UTC));
         return RFC_1123_DATE_TIME.format(own.plusSeconds(kind.equals("same") ? 0 : kind.endsWith("after") ? 1 : -1));
     }
 
@@ -158,8 +178,11 @@ class RandomReads {
         String place = "bytes " + range[0] + "-" + (range[1] - 1) + "/" + value.body.length;
         if (get.status() == 206 && !get.header("content-range").equals(place)) return get.header("content-range");
         if (get.status() == 200 && get.body().length < value.body.length) return "200 with a part";
-        return overrides(ask).stream().filter(name -> !get.header(name).equals("asked-" + name))
-            .map(name -> "without " + name).findFirst().orElse("right");
+        return overrides(ask).stream()
+                .filter(name -> !get.header(name).equals("asked-" + name))
+                .map(name -> "without " + name)
+                .findFirst()
+                .orElse("right");
     }
 
     /** The first condition that fails decides. A date may be passed over where an etag was given (RFC 9110 §13.2.2). */

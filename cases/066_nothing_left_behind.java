@@ -24,7 +24,9 @@ import systems.rimio.RimioNode;
 import systems.rimio.SlotDisk;
 
 class NothingLeftBehind {
-    static void main(String[] args) { Case.run(args, NothingLeftBehind::check); }
+    static void main(String[] args) {
+        Case.run(args, NothingLeftBehind::check);
+    }
 
     private static final String BUCKET = "left";
     private static final Pattern TEMPORARY = Pattern.compile("(?i).*[./_-](tmp|temp|partial)([./_-].*)?");
@@ -44,7 +46,12 @@ class NothingLeftBehind {
     }
 
     static void check(Case c) {
-        var wanted = Rimio.cluster(c).nodes(3).minWriteReplicas(2).totalSlots(1).relayed().registry(RedisStore.own(c));
+        var wanted = Rimio.cluster(c)
+                .nodes(3)
+                .minWriteReplicas(2)
+                .totalSlots(1)
+                .relayed()
+                .registry(RedisStore.own(c));
         try (var cluster = wanted.archive("archive").start()) {
             var run = new NothingLeftBehind(c, cluster);
             c.step("the same requests, again and again", () -> cluster.judgeLeaks(run::turn));
@@ -80,7 +87,8 @@ class NothingLeftBehind {
         };
         cluster.node(3).kill();
         cluster.archive().remove(BUCKET + "/kept", 1);
-        try (var _ = cluster.node(2).answersErrors(500); var redis = cluster.redis().connect()) {
+        try (var _ = cluster.node(2).answersErrors(500);
+                var redis = cluster.redis().connect()) {
             cluster.judgeLeaks(turn);
             redis.configSet("min-replicas-to-write", "1"); // so it refuses each write
             cluster.judgeLeaks(turn);
@@ -118,7 +126,10 @@ class NothingLeftBehind {
     void files() {
         for (RimioNode node : cluster.nodes()) {
             Stream<String> all = SlotDisk.filesBelow(node.disk().folder()).stream();
-            c.check("disk.no-temporary-file", all.filter(TEMPORARY.asMatchPredicate()).toList(), is(empty()));
+            c.check(
+                    "disk.no-temporary-file",
+                    all.filter(TEMPORARY.asMatchPredicate()).toList(),
+                    is(empty()));
         }
     }
 }

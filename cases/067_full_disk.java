@@ -22,7 +22,9 @@ import systems.rimio.RimioCluster;
 import systems.rimio.RimioNode;
 
 class FullDiskOfAnObjectStore {
-    static void main(String[] args) { Case.run(args, FullDiskOfAnObjectStore::check); }
+    static void main(String[] args) {
+        Case.run(args, FullDiskOfAnObjectStore::check);
+    }
 
     private static final int LARGE = 1_000_000;
     private static final int[] SIZES = {10, 5_000, LARGE};
@@ -36,7 +38,12 @@ class FullDiskOfAnObjectStore {
     }
 
     static void check(Case c) {
-        try (var cluster = Rimio.cluster(c).nodes(3).minWriteReplicas(2).totalSlots(2).onLossyDisks().start()) {
+        try (var cluster = Rimio.cluster(c)
+                .nodes(3)
+                .minWriteReplicas(2)
+                .totalSlots(2)
+                .onLossyDisks()
+                .start()) {
             var run = new FullDiskOfAnObjectStore(c, cluster);
             c.step("there is room", () -> run.puts("before"));
             c.step("nothing more fits on the disk of one node", run::full);
@@ -60,8 +67,10 @@ class FullDiskOfAnObjectStore {
             put = node.blobs().put("disk/half", body);
         }
         String whole = Digests.sha256(body);
-        c.check("half.get-is-whole-or-was-refused", told(node.blobs().get("disk/half")),
-            put.status() == 201 ? is(whole) : oneOf(whole, "status 404"));
+        c.check(
+                "half.get-is-whole-or-was-refused",
+                told(node.blobs().get("disk/half")),
+                put.status() == 201 ? is(whole) : oneOf(whole, "status 404"));
     }
 
     private static String told(Reply get) {

@@ -21,7 +21,9 @@ import systems.rimio.RimioCluster;
 import systems.rimio.RimioNode;
 
 class ObjectStoreClocks {
-    static void main(String[] args) { Case.run(args, ObjectStoreClocks::check); }
+    static void main(String[] args) {
+        Case.run(args, ObjectStoreClocks::check);
+    }
 
     private static final Duration FAR = Duration.ofHours(2);
     private static final String PATH = "clocks/value";
@@ -37,8 +39,11 @@ class ObjectStoreClocks {
         try (var cluster = Rimio.cluster(c).nodes(3).minWriteReplicas(2).start()) {
             var run = new ObjectStoreClocks(c, cluster);
             RimioNode ahead = cluster.node(1), right = cluster.node(2), behind = cluster.node(3);
-            try (var _ = ahead.clock(FAR); var _ = behind.clock(FAR.negated())) {
-                c.step("each write has an earlier time", () -> List.of(ahead, right, behind).forEach(run::put));
+            try (var _ = ahead.clock(FAR);
+                    var _ = behind.clock(FAR.negated())) {
+                c.step(
+                        "each write has an earlier time",
+                        () -> List.of(ahead, right, behind).forEach(run::put));
                 c.step("a deletion has an earlier time than the value", () -> {
                     run.put(ahead);
                     run.delete(behind);
@@ -58,7 +63,10 @@ class ObjectStoreClocks {
         byte[] body = c.bytes(100);
         c.require("put.is-acknowledged", through.blobs().put(PATH, body).status(), is(201));
         for (RimioNode node : cluster.nodes())
-            c.check("written.last-one-counts", Digests.sha256(node.blobs().get(PATH).body()), is(Digests.sha256(body)));
+            c.check(
+                    "written.last-one-counts",
+                    Digests.sha256(node.blobs().get(PATH).body()),
+                    is(Digests.sha256(body)));
     }
 
     private void delete(RimioNode through) {

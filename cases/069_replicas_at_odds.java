@@ -32,25 +32,44 @@ import systems.rimio.S3Xml;
 
 /** Each state meets each other one. They differ in one thing or several, and 9 and 10 sort differently as text. */
 class ReplicasAtOdds {
-    static void main(String[] args) { Case.run(args, ReplicasAtOdds::check); }
+    static void main(String[] args) {
+        Case.run(args, ReplicasAtOdds::check);
+    }
 
     /** A replica may still have the rows of what came before a plus. */
-    private static final List<String> STATES = List.of("nothing", "one-9", "one-10", "other-10", "empty-10",
-        "deleted-9", "deleted-10", "other-8+deleted-9", "deleted-8+other-9", "deleted-7+deleted-10");
+    private static final List<String> STATES = List.of(
+            "nothing",
+            "one-9",
+            "one-10",
+            "other-10",
+            "empty-10",
+            "deleted-9",
+            "deleted-10",
+            "other-8+deleted-9",
+            "deleted-8+other-9",
+            "deleted-7+deleted-10");
 
     /** A path with the heads that the target and the source have; null for none. */
     private record Pair(String path, HeadOffer own, HeadOffer theirs) {
         /** Two values of one generation. */
         boolean isTie() {
-            return own != null && theirs != null && !own.equals(theirs) && own.generation() == theirs.generation()
-                && !isTombstone(own) && !isTombstone(theirs);
+            return own != null
+                    && theirs != null
+                    && !own.equals(theirs)
+                    && own.generation() == theirs.generation()
+                    && !isTombstone(own)
+                    && !isTombstone(theirs);
         }
 
         /** In a tie either may be kept here; 027 judges which. */
         HeadOffer winner(String kept) {
             Comparator<HeadOffer> order = Comparator.comparingLong(HeadOffer::generation)
-                .thenComparing(ReplicasAtOdds::isTombstone).thenComparing(head -> kept.endsWith(head.headSha256()));
-            return Stream.of(own, theirs).filter(head -> head != null).max(order).orElseThrow();
+                    .thenComparing(ReplicasAtOdds::isTombstone)
+                    .thenComparing(head -> kept.endsWith(head.headSha256()));
+            return Stream.of(own, theirs)
+                    .filter(head -> head != null)
+                    .max(order)
+                    .orElseThrow();
         }
     }
 
@@ -67,21 +86,25 @@ class ReplicasAtOdds {
     }
 
     static void check(Case c) {
-        try (var cluster = Rimio.cluster(c).nodes(2).minWriteReplicas(1).totalSlots(1).start()) {
+        try (var cluster =
+                Rimio.cluster(c).nodes(2).minWriteReplicas(1).totalSlots(1).start()) {
             var run = new ReplicasAtOdds(c, cluster);
             c.step("one replica repairs all paths from the other", run::repaired);
             c.step("one replica is offered what the other has", run::offered);
         }
     }
 
-    private static boolean isTombstone(HeadOffer head) { return head.json().has("tombstone"); }
+    private static boolean isTombstone(HeadOffer head) {
+        return head.json().has("tombstone");
+    }
 
     private HeadOffer head(String path, String state) {
         String[] words = state.replaceFirst(".*\\+", "").split("-");
         if (words.length == 1) return null;
         long generation = Long.parseLong(words[1]);
-        return words[0].equals("deleted") ? HeadOffer.tombstone(0, path, generation)
-            : HeadOffer.meta(0, path, generation, bodies.get(words[0]));
+        return words[0].equals("deleted")
+                ? HeadOffer.tombstone(0, path, generation)
+                : HeadOffer.meta(0, path, generation, bodies.get(words[0]));
     }
 
     private static void give(HeadOffer head, RimioNode node) {
@@ -94,14 +117,15 @@ class ReplicasAtOdds {
     /** The target gets its side of each pair. */
     private List<Pair> pairs(String bucket) {
         List<Pair> all = new ArrayList<>();
-        for (String own : STATES) for (String theirs : STATES.stream().filter(it -> !it.contains("+")).toList()) {
-            String path = bucket + "/" + own.replace("+", "-") + "-meets-" + theirs;
-            HeadOffer first = head(path, own);
-            if (!path.endsWith("nothing-meets-nothing"))
-                all.add(new Pair(path, first, own.equals(theirs) ? first : head(path, theirs)));
-            if (own.contains("+")) give(head(path, own.replaceFirst("\\+.*", "")), target);
-            give(first, target);
-        }
+        for (String own : STATES)
+            for (String theirs : STATES.stream().filter(it -> !it.contains("+")).toList()) {
+                String path = bucket + "/" + own.replace("+", "-") + "-meets-" + theirs;
+                HeadOffer first = head(path, own);
+                if (!path.endsWith("nothing-meets-nothing"))
+                    all.add(new Pair(path, first, own.equals(theirs) ? first : head(path, theirs)));
+                if (own.contains("+")) give(head(path, own.replaceFirst("\\+.*", "")), target);
+                give(first, target);
+            }
         return all;
     }
 
@@ -126,15 +150,21 @@ class ReplicasAtOdds {
         List<Pair> all = pairs("offered").stream().filter(pair -> !pair.isTie()).toList(); // 027 offers ties
         all.forEach(pair -> give(pair.theirs, target));
         judge("offered", all);
-        for (Pair pair : all) c.check("offered.next-write-goes-on-counting",
-            target.blobs().put(pair.path, new byte[0]).number("generation"), is(pair.winner("").generation() + 1));
+        for (Pair pair : all)
+            c.check(
+                    "offered.next-write-goes-on-counting",
+                    target.blobs().put(pair.path, new byte[0]).number("generation"),
+                    is(pair.winner("").generation() + 1));
     }
 
     private void judge(String bucket, List<Pair> all) {
         Map<String, String> heads = target.healing(0).heads();
         Map<String, String> listed = new HashMap<>();
-        target.blobs().list("prefix", bucket, "limit", "100", "include_deleted", "true").json().path("items")
-            .forEach(item -> listed.merge(item.path("path").asText(), told(item), (a, b) -> a + " and " + b));
+        target.blobs()
+                .list("prefix", bucket, "limit", "100", "include_deleted", "true")
+                .json()
+                .path("items")
+                .forEach(item -> listed.merge(item.path("path").asText(), told(item), (a, b) -> a + " and " + b));
         List<String> keys = S3Xml.of(target.s3().list(bucket)).keys();
         for (Pair pair : all) {
             String kept = heads.getOrDefault(pair.path, "nothing");
@@ -145,18 +175,24 @@ class ReplicasAtOdds {
             c.check(bucket + (pair.isTie() ? ".tie-is-read" : ".is-read"), read, is(value));
             c.check(bucket + ".winner-is-kept", kept, endsWith(winner.headSha256()));
             boolean shown = keys.contains(pair.path.substring(bucket.length() + 1));
-            c.check(bucket + ".is-listed", listed.get(pair.path) + (shown ? ", by S3, too" : ""),
-                is("g" + winner.generation() + " " + value + (isTombstone(winner) ? "" : ", by S3, too")));
+            c.check(
+                    bucket + ".is-listed",
+                    listed.get(pair.path) + (shown ? ", by S3, too" : ""),
+                    is("g" + winner.generation() + " " + value + (isTombstone(winner) ? "" : ", by S3, too")));
         }
     }
 
     private String word(String digest) {
-        return bodies.keySet().stream().filter(name -> Digests.sha256(bodies.get(name)).equals(digest)).findFirst()
-            .orElse("other bytes than any value");
+        return bodies.keySet().stream()
+                .filter(name -> Digests.sha256(bodies.get(name)).equals(digest))
+                .findFirst()
+                .orElse("other bytes than any value");
     }
 
     private String told(JsonNode item) {
-        String value = item.path("deleted").asBoolean() ? "deleted" : word(item.path("etag").asText());
+        String value = item.path("deleted").asBoolean()
+                ? "deleted"
+                : word(item.path("etag").asText());
         return "g" + item.path("generation") + " " + value;
     }
 }

@@ -29,12 +29,15 @@ import systems.s3.S3Bucket;
 
 /** Buffers, chunks and parts have sizes that are powers of two; a copy goes wrong at one of them, or just beyond. */
 class SizesOfCopies {
-    static void main(String[] args) { Case.run(args, SizesOfCopies::check); }
+    static void main(String[] args) {
+        Case.run(args, SizesOfCopies::check);
+    }
 
     private static final List<Integer> SIZES = List.of(1, 8193, 65_536, 700_001, 1 << 20, (2 << 20) - 1);
     private static final int PART = 4096;
     /** Parts 9 and 10 sort differently as text. */
     private static final List<Integer> IN_PARTS = List.of(PART, PART + 1, 2 * PART - 1, 2 * PART, 12 * PART - 1);
+
     private final Case c;
     private final RimioCluster cluster;
 
@@ -44,15 +47,20 @@ class SizesOfCopies {
     }
 
     static void check(Case c) {
-        try (var cluster = Rimio.cluster(c).nodes(2).minWriteReplicas(1).totalSlots(1).start()) {
+        try (var cluster =
+                Rimio.cluster(c).nodes(2).minWriteReplicas(1).totalSlots(1).start()) {
             var run = new SizesOfCopies(c, cluster);
             c.step("values of one part come from a peer, by a read and by a repair", run::fromPeer);
             c.step("values of several parts come from the disk, a peer and the archive", run::inParts);
         }
-        try (var cluster = Rimio.cluster(c).totalSlots(1).archive("cb-070-" + RedisStore.uniqueNumber()).start()) {
+        try (var cluster = Rimio.cluster(c)
+                .totalSlots(1)
+                .archive("cb-070-" + RedisStore.uniqueNumber())
+                .start()) {
             c.step("values come from an archive in Redis", () -> new SizesOfCopies(c, cluster).fromArchive("redis"));
         }
-        try (var cluster = Rimio.cluster(c).totalSlots(1).archive(S3Bucket.embedded(c)).start()) {
+        try (var cluster =
+                Rimio.cluster(c).totalSlots(1).archive(S3Bucket.embedded(c)).start()) {
             c.step("values come from an archive in S3", () -> new SizesOfCopies(c, cluster).fromArchive("s3"));
         }
     }
@@ -66,8 +74,12 @@ class SizesOfCopies {
     /** The last byte comes first, so that only the last part is fetched. */
     private void read(String from, RimioNode node, String path, byte[] body) {
         for (int first : new int[] {body.length - 1, Math.max(0, body.length - PART - 1)})
-            c.check(from + ".ranges-are-right", node.blobs().getRange(path, "bytes=" + first + "-" + (body.length - 1))
-                .body(), sameBytes(Arrays.copyOfRange(body, first, body.length)));
+            c.check(
+                    from + ".ranges-are-right",
+                    node.blobs()
+                            .getRange(path, "bytes=" + first + "-" + (body.length - 1))
+                            .body(),
+                    sameBytes(Arrays.copyOfRange(body, first, body.length)));
         c.check(from + ".is-whole", node.blobs().get(path).body(), sameBytes(body));
     }
 
@@ -80,8 +92,11 @@ class SizesOfCopies {
         for (int size : SIZES) {
             String path = "whole/" + size;
             byte[] body = put(path, size);
-            c.requireWithin(Duration.ofSeconds(5), "replica.is-whole", () -> second.disk().holding(0, path),
-                is("meta 1 " + Digests.sha256(body)));
+            c.requireWithin(
+                    Duration.ofSeconds(5),
+                    "replica.is-whole",
+                    () -> second.disk().holding(0, path),
+                    is("meta 1 " + Digests.sha256(body)));
             second.disk().removeFiles(0, path);
             repair(path);
             c.check("repair.is-whole", second.disk().read(0, path, 1), sameBytes(body));

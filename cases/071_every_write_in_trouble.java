@@ -40,7 +40,9 @@ import systems.schedule.Vocabulary;
  * {@code how} says; with "unheard" a peer does what it is asked, and its answer is lost.
  */
 class EveryWriteInTrouble {
-    static void main(String[] args) { Case.run(args, EveryWriteInTrouble::check); }
+    static void main(String[] args) {
+        Case.run(args, EveryWriteInTrouble::check);
+    }
 
     private static final String BUCKET = "trouble";
     private static final String BY = "by=native,write-id,s3,s3-if";
@@ -51,10 +53,11 @@ class EveryWriteInTrouble {
     private static final String REQUESTS = "requests=all,first,second";
     /** Large values cost much, so only a few writes have one. */
     private static final Vocabulary WORDS = new Vocabulary(3)
-        .overall("both-fail", BY, WRITE, PAST, AGAIN, HOW, REQUESTS)
-        .overall("one-fails", BY, WRITE, PAST, "how=500,404,hang-up", REQUESTS, "at=lower,higher")
-        .overall("archive-fails", BY, WRITE, PAST, AGAIN, "how=away,refuses")
-        .overall("both-fail", "by=native", "write=large", "past=value", "again=same", "how=500", "requests=first");
+            .overall("both-fail", BY, WRITE, PAST, AGAIN, HOW, REQUESTS)
+            .overall("one-fails", BY, WRITE, PAST, "how=500,404,hang-up", REQUESTS, "at=lower,higher")
+            .overall("archive-fails", BY, WRITE, PAST, AGAIN, "how=away,refuses")
+            .overall("both-fail", "by=native", "write=large", "past=value", "again=same", "how=500", "requests=first");
+
     private static final Duration COPIED = Duration.ofSeconds(3);
     private static final String IN_FULL = "done in full";
     private static final String NOTHING = "nothing";
@@ -78,14 +81,20 @@ class EveryWriteInTrouble {
     EveryWriteInTrouble(Case c, RimioCluster cluster) {
         this.c = c;
         this.cluster = cluster;
-        for (RimioNode node : cluster.nodes()) node.relay().disguise(server -> request -> {
-            Trouble trouble = failing.get(node);
-            return trouble == null ? server.ask(request) : trouble.answer(server, request);
-        });
+        for (RimioNode node : cluster.nodes())
+            node.relay().disguise(server -> request -> {
+                Trouble trouble = failing.get(node);
+                return trouble == null ? server.ask(request) : trouble.answer(server, request);
+            });
     }
 
     static void check(Case c) {
-        var wanted = Rimio.cluster(c).nodes(3).minWriteReplicas(2).totalSlots(1).relayed().registry(RedisStore.own(c));
+        var wanted = Rimio.cluster(c)
+                .nodes(3)
+                .minWriteReplicas(2)
+                .totalSlots(1)
+                .relayed()
+                .registry(RedisStore.own(c));
         try (var cluster = wanted.archive("archive").start()) {
             var judge = new EveryWriteInTrouble(c, cluster);
             new RandomRuns(c, WORDS, 1).each(run -> run.follow(cluster, (ask, _) -> judge.new Scene(ask).play()));
@@ -93,7 +102,9 @@ class EveryWriteInTrouble {
     }
 
     private void refuseWrites(boolean on) {
-        try (var redis = cluster.redis().connect()) { redis.configSet("min-replicas-to-write", on ? "1" : "0"); }
+        try (var redis = cluster.redis().connect()) {
+            redis.configSet("min-replicas-to-write", on ? "1" : "0");
+        }
     }
 
     /** One write: it is sent twice in its trouble, and once more after it. */
@@ -106,18 +117,20 @@ class EveryWriteInTrouble {
         private String id = "w1";
         /** Null for a delete. */
         private byte[] body;
+
         private String digest;
 
         Scene(Ask ask) {
             this.ask = ask;
             asked = cluster.node(ask.number("node"));
-            writes(switch (ask.option("write")) {
-                case "empty" -> new byte[0];
-                case "small" -> c.bytes(first.length);
-                case "large" -> c.bytes((1 << 20) + 1);
-                case "same" -> first;
-                default -> null;
-            });
+            writes(
+                    switch (ask.option("write")) {
+                        case "empty" -> new byte[0];
+                        case "small" -> c.bytes(first.length);
+                        case "large" -> c.bytes((1 << 20) + 1);
+                        case "same" -> first;
+                        default -> null;
+                    });
         }
 
         private void writes(byte[] bytes) {
@@ -125,11 +138,14 @@ class EveryWriteInTrouble {
             digest = bytes == null ? NOTHING : Digests.sha256(bytes);
         }
 
-        private boolean has(String option, String value) { return value.equals(ask.option(option)); }
+        private boolean has(String option, String value) {
+            return value.equals(ask.option(option));
+        }
 
         void play() {
             boolean held = has("past", "value") || body == null && has("past", "none"); // there is something to delete
-            if (held || has("past", "deleted")) cluster.node(ask.number("node") % 3 + 1).blobs().put(path, first);
+            if (held || has("past", "deleted"))
+                cluster.node(ask.number("node") % 3 + 1).blobs().put(path, first);
             if (has("past", "deleted")) asked.blobs().delete(path);
             String kind = ask.operation();
             boolean done = kind.equals("archive-fails") ? besideArchive(held) : besidePeers(kind);
@@ -144,7 +160,10 @@ class EveryWriteInTrouble {
         }
 
         private boolean besidePeers(String kind) {
-            List<RimioNode> peers = cluster.nodes().stream().limit(3).filter(node -> node != asked).toList();
+            List<RimioNode> peers = cluster.nodes().stream()
+                    .limit(3)
+                    .filter(node -> node != asked)
+                    .toList();
             if (kind.equals("one-fails")) peers = List.of(has("at", "lower") ? peers.getFirst() : peers.getLast());
             try {
                 for (int time = 0; time < 2; time++) {
@@ -179,20 +198,27 @@ class EveryWriteInTrouble {
         }
 
         private Reply send() {
-            if (has("by", "native")) return body == null ? asked.blobs().delete(path) : asked.blobs().put(path, body);
+            if (has("by", "native"))
+                return body == null ? asked.blobs().delete(path) : asked.blobs().put(path, body);
             if (has("by", "write-id"))
-                return body == null ? asked.blobs().delete(path, id) : asked.blobs().put(path, body, id);
+                return body == null
+                        ? asked.blobs().delete(path, id)
+                        : asked.blobs().put(path, body, id);
             if (body == null) return asked.s3().delete(BUCKET, key);
             boolean condition = has("by", "s3-if") && !has("past", "none"); // 074 asks a node that knows nothing
-            return condition ? asked.s3().put(BUCKET, key, body, "if-none-match", '"' + "0".repeat(64) + '"')
-                : asked.s3().put(BUCKET, key, body);
+            return condition
+                    ? asked.s3().put(BUCKET, key, body, "if-none-match", '"' + "0".repeat(64) + '"')
+                    : asked.s3().put(BUCKET, key, body);
         }
 
         private boolean judgeDone(String kind, Reply reply) {
             c.requireWithin(COPIED, kind + ".is-refused-or-done-in-full", this::stored, is(IN_FULL));
             if (!reply.json().has("committed_replicas")) return true;
-            c.requireWithin(COPIED, kind + ".counts-no-more-replicas-than-have-it", () -> (long) holders().size(),
-                greaterThanOrEqualTo(reply.number("committed_replicas")));
+            c.requireWithin(
+                    COPIED,
+                    kind + ".counts-no-more-replicas-than-have-it",
+                    () -> (long) holders().size(),
+                    greaterThanOrEqualTo(reply.number("committed_replicas")));
             if (!has("by", "write-id")) return true;
             Reply repeat = send();
             c.check("repeat.answers-as-before", repeat.status() + " " + facts(repeat), is("200 " + facts(reply)));
@@ -211,7 +237,10 @@ class EveryWriteInTrouble {
 
         /** The generation on each replica that has the write. A read of the path might mend them, so there is none. */
         private List<Long> holders() {
-            return cluster.nodes().stream().map(this::generationAt).filter(generation -> generation > 0).toList();
+            return cluster.nodes().stream()
+                    .map(this::generationAt)
+                    .filter(generation -> generation > 0)
+                    .toList();
         }
 
         private long generationAt(RimioNode node) {

@@ -45,17 +45,26 @@ import systems.schedule.Vocabulary;
 
 /** The work is held at a request that it sends, so the window is open each time. Free races are judged by 056. */
 class WrittenMeanwhile {
-    static void main(String[] args) { Case.run(args, WrittenMeanwhile::check); }
+    static void main(String[] args) {
+        Case.run(args, WrittenMeanwhile::check);
+    }
 
     /** The work of node 2 is held at one of its requests to node 1, which alone has the bytes. */
-    private static final Vocabulary WORDS = new Vocabulary(1).overall("held", "work=get,s3-get,repair,put,delete",
-        "request=1,2,3", "meanwhile=put,delete,get,repair", "own=nothing,head");
+    private static final Vocabulary WORDS = new Vocabulary(1)
+            .overall(
+                    "held",
+                    "work=get,s3-get,repair,put,delete",
+                    "request=1,2,3",
+                    "meanwhile=put,delete,get,repair",
+                    "own=nothing,head");
+
     private static final String WROTE = "wrote ";
     private static final int PART = 100;
     private static final int CROWD = 6;
     private static final int PATHS = 6;
     /** A server may keep the write waiting until its work is done. */
     private static final int HELD_MS = 1000;
+
     private static final Duration ARCHIVED = Duration.ofSeconds(30);
     private final Case c;
     private final RimioCluster cluster;
@@ -73,7 +82,12 @@ class WrittenMeanwhile {
     }
 
     static void check(Case c) {
-        try (var cluster = Rimio.cluster(c).nodes(2).minWriteReplicas(1).totalSlots(1).relayed().start()) {
+        try (var cluster = Rimio.cluster(c)
+                .nodes(2)
+                .minWriteReplicas(1)
+                .totalSlots(1)
+                .relayed()
+                .start()) {
             var run = new WrittenMeanwhile(c, cluster);
             for (String route : List.of("slots", "parts"))
                 c.step("a repair of several paths asks for " + route, () -> run.repairing(route));
@@ -82,7 +96,8 @@ class WrittenMeanwhile {
             c.step("a large part is asked for while it arrives", run::arriving);
         }
         var s3 = WatchedBucket.embedded(c);
-        try (var cluster = Rimio.archivingLate(c).totalSlots(1).archive(s3.bucket()).start()) {
+        try (var cluster =
+                Rimio.archivingLate(c).totalSlots(1).archive(s3.bucket()).start()) {
             var run = new WrittenMeanwhile(c, cluster);
             c.step("a read fetches an imported value from the archive", () -> run.importing(s3.relay()));
             c.step("values are copied to the archive", () -> run.archiving(s3.relay()));
@@ -91,12 +106,15 @@ class WrittenMeanwhile {
 
     /** Paths with the older value on this node alone. */
     private List<String> paths(String folder, RimioNode holder) {
-        List<String> paths = IntStream.range(0, PATHS).mapToObj(i -> folder + "/" + i).toList();
+        List<String> paths =
+                IntStream.range(0, PATHS).mapToObj(i -> folder + "/" + i).toList();
         paths.forEach(path -> HeadOffer.meta(0, path, 1, older).withPartTo(holder));
         return paths;
     }
 
-    private static boolean isDeleted(String path) { return path.matches(".*[135]"); }
+    private static boolean isDeleted(String path) {
+        return path.matches(".*[135]");
+    }
 
     /** The first such request waits while the paths get their next generation: a value, or a tombstone. */
     private CompletableFuture<Void> meanwhile(Relay relay, Predicate<Relay.Asked> which, List<String> paths) {
@@ -118,10 +136,12 @@ class WrittenMeanwhile {
     }
 
     private List<String> undone(List<String> paths) {
-        return paths.stream().filter(path -> {
-            Reply get = node.blobs().get(path);
-            return isDeleted(path) ? get.status() != 410 : !Arrays.equals(get.body(), newer);
-        }).toList();
+        return paths.stream()
+                .filter(path -> {
+                    Reply get = node.blobs().get(path);
+                    return isDeleted(path) ? get.status() != 410 : !Arrays.equals(get.body(), newer);
+                })
+                .toList();
     }
 
     void repairing(String route) {
@@ -137,7 +157,10 @@ class WrittenMeanwhile {
         String path = "held/" + ++scenes;
         PartsImport.of(cluster, path, older, PART);
         boolean knows = ask.option("own").equals("head");
-        if (knows) cluster.node(2).internal().putHead(0, path, node.internal().head(0, path).json());
+        if (knows)
+            cluster.node(2)
+                    .internal()
+                    .putHead(0, path, node.internal().head(0, path).json());
         RimioNode writer = knows ? cluster.node(2) : node; // 055 writes through a node that is behind
         byte[] second = c.bytes(older.length);
         var reached = new CompletableFuture<Void>();
@@ -150,11 +173,17 @@ class WrittenMeanwhile {
         String first = done(ask.option("work"), writer, path, newer);
         reached.complete(null);
         List<String> both = List.of(first, Together.result(other));
-        List<String> written = both.stream().filter(told -> told.startsWith(WROTE))
-            .map(told -> told.substring(WROTE.length())).toList();
-        List<String> values = Stream.concat(Stream.of(word(older)), written.stream()).toList();
+        List<String> written = both.stream()
+                .filter(told -> told.startsWith(WROTE))
+                .map(told -> told.substring(WROTE.length()))
+                .toList();
+        List<String> values =
+                Stream.concat(Stream.of(word(older)), written.stream()).toList();
         c.check("held.each-answer-is-right", both, everyItem(anyOf(startsWith(WROTE), is("done"), in(values))));
-        List<String> left = cluster.nodes().stream().map(each -> word(each.blobs().get(path))).distinct().toList();
+        List<String> left = cluster.nodes().stream()
+                .map(each -> word(each.blobs().get(path)))
+                .distinct()
+                .toList();
         c.check("held.newer-stays", left, contains(in(written.isEmpty() ? values : written))); // either of two
     }
 
@@ -172,7 +201,9 @@ class WrittenMeanwhile {
         return work.equals("repair") ? "done" : WROTE + (work.equals("put") ? word(body) : "nothing");
     }
 
-    private static String word(byte[] body) { return Digests.sha256(body); }
+    private static String word(byte[] body) {
+        return Digests.sha256(body);
+    }
 
     private static String word(Reply get) {
         if (get.status() == 404 || get.status() == 410) return "nothing";
@@ -186,16 +217,27 @@ class WrittenMeanwhile {
         cluster.nodes().forEach(HeadOffer.meta(0, "crowd/large", 1, large)::withPartTo);
         for (int round = 0; round < 3; round++) {
             Leftovers.deleteTree(node.disk().generationFolder(0, "crowd/large", 1));
-            for (List<Reply> gets : Together.atOnce(CROWD, client -> Stream.generate(
-                () -> node.blobs().getRange("crowd/large", "bytes=2097000-2097151")).limit(3 + client).toList()))
-                for (Reply get : gets) c.check("crowd.each-read-is-right", get.body(),
-                    sameBytes(Arrays.copyOfRange(large, 2_097_000, large.length)));
+            for (List<Reply> gets : Together.atOnce(
+                    CROWD,
+                    client -> Stream.generate(() -> node.blobs().getRange("crowd/large", "bytes=2097000-2097151"))
+                            .limit(3 + client)
+                            .toList()))
+                for (Reply get : gets)
+                    c.check(
+                            "crowd.each-read-is-right",
+                            get.body(),
+                            sameBytes(Arrays.copyOfRange(large, 2_097_000, large.length)));
         }
         List<String> keys = IntStream.range(10, 50).mapToObj(i -> "crowd/k" + i).toList();
         keys.forEach(key -> node.blobs().put(key, new byte[0]));
-        var writing = CompletableFuture.runAsync(() -> keys.forEach(key -> node.blobs().put(key, older)));
-        while (!writing.isDone()) for (RimioNode each : cluster.nodes()) c.check("crowd.each-list-is-complete",
-            each.blobs().list("prefix", "crowd/k").json().findValuesAsText("path"), is(keys));
+        var writing = CompletableFuture.runAsync(
+                () -> keys.forEach(key -> node.blobs().put(key, older)));
+        while (!writing.isDone())
+            for (RimioNode each : cluster.nodes())
+                c.check(
+                        "crowd.each-list-is-complete",
+                        each.blobs().list("prefix", "crowd/k").json().findValuesAsText("path"),
+                        is(keys));
         Together.result(writing);
     }
 
@@ -204,12 +246,14 @@ class WrittenMeanwhile {
         byte[] large = c.bytes(2 << 20);
         String digest = Digests.sha256(large);
         for (long generation : LongStream.rangeClosed(1, 10).toArray()) {
-            File folder = node.disk().generationFolder(0, "arriving", generation).toFile();
+            File folder =
+                    node.disk().generationFolder(0, "arriving", generation).toFile();
             var put = CompletableFuture.runAsync(
-                () -> node.internal().putPart(0, digest, "arriving", generation, 0, large));
+                    () -> node.internal().putPart(0, digest, "arriving", generation, 0, large));
             while (!put.isDone() && !folder.exists()) Thread.onSpinWait();
             Reply get = node.internal()
-                .raw("GET", "/slots/0/parts/" + digest + "?path=arriving&part_no=0&generation=" + generation).send();
+                    .raw("GET", "/slots/0/parts/" + digest + "?path=arriving&part_no=0&generation=" + generation)
+                    .send();
             c.check("crowd.part-is-whole-or-not-there", get.status() == 404 ? large : get.body(), sameBytes(large));
             Together.result(put);
         }
@@ -217,7 +261,8 @@ class WrittenMeanwhile {
 
     void importing(Relay s3) {
         node.blobs().put("origin", older);
-        String url = node.internal().head(0, "origin").json().at("/meta/archive_url").asText();
+        String url =
+                node.internal().head(0, "origin").json().at("/meta/archive_url").asText();
         for (String path : List.of("imported/0", "imported/1")) {
             PartsImport.archived(cluster, path, older.length, Digests.sha256(older), older.length / 4, url);
             var written = meanwhile(s3, asked -> asked.method().equals("GET"), List.of(path));
@@ -236,7 +281,14 @@ class WrittenMeanwhile {
         s3.passOn();
         await(written);
         c.checkThroughout(Duration.ofSeconds(2), "archiving.newer-stays", () -> undone(paths), empty());
-        c.checkWithin(ARCHIVED, "archiving.newer-has-its-own-copy",
-            () -> node.internal().head(0, paths.getFirst()).json().at("/meta/archive_url").asText(), endsWith("g.2"));
+        c.checkWithin(
+                ARCHIVED,
+                "archiving.newer-has-its-own-copy",
+                () -> node.internal()
+                        .head(0, paths.getFirst())
+                        .json()
+                        .at("/meta/archive_url")
+                        .asText(),
+                endsWith("g.2"));
     }
 }

@@ -41,7 +41,9 @@ import systems.rimio.SlotDisk;
 
 /** It waits for rounds of the archive loop (10 s) and of the registry's heartbeat (20 s), and computes little. */
 class AsTimePasses {
-    static void main(String[] args) { Case.run(args, AsTimePasses::check); }
+    static void main(String[] args) {
+        Case.run(args, AsTimePasses::check);
+    }
 
     private static final Duration YEAR = Duration.ofDays(365);
     private static final Duration BOUND = Duration.ofSeconds(30);
@@ -56,6 +58,7 @@ class AsTimePasses {
     private final Map<String, String> owed = new TreeMap<>();
     /** A path, and its value of several parts. */
     private final String inParts;
+
     private final byte[] whole;
     private long idleUntilMs;
     private HeadOffer untold;
@@ -72,10 +75,18 @@ class AsTimePasses {
 
     /** Four clusters let the same half minute pass, each in its own way. */
     static void check(Case c) {
-        try (var calm = Rimio.cluster(c).nodes(3).minWriteReplicas(2).totalSlots(2).relayed().start();
-             var idle = wanted(c).registry(RedisStore.own(c)).namespace("default").prepare();
-             var deaf = wanted(c).relayed().start();
-             var cluster = wanted(c).start()) {
+        try (var calm = Rimio.cluster(c)
+                        .nodes(3)
+                        .minWriteReplicas(2)
+                        .totalSlots(2)
+                        .relayed()
+                        .start();
+                var idle = wanted(c)
+                        .registry(RedisStore.own(c))
+                        .namespace("default")
+                        .prepare();
+                var deaf = wanted(c).relayed().start();
+                var cluster = wanted(c).start()) {
             var run = new AsTimePasses(c, cluster);
             var quiet = new Quiet(c, calm);
             c.step("one cluster idles, on a registry that refuses writes", () -> run.begin(idle));
@@ -90,8 +101,11 @@ class AsTimePasses {
     }
 
     private static Rimio wanted(Case c) {
-        return Rimio.archivingLate(c).nodes(2).minWriteReplicas(2).totalSlots(2)
-            .archive("cb-073-" + RedisStore.uniqueNumber());
+        return Rimio.archivingLate(c)
+                .nodes(2)
+                .minWriteReplicas(2)
+                .totalSlots(2)
+                .archive("cb-073-" + RedisStore.uniqueNumber());
     }
 
     /** One node starts and one joins. The registry also has a record of a slot that makes no sense. */
@@ -104,7 +118,9 @@ class AsTimePasses {
     }
 
     private static void refuseWrites(RimioCluster of, boolean on) {
-        try (var redis = of.redis().connect()) { redis.configSet("min-replicas-to-write", on ? "1" : "0"); }
+        try (var redis = of.redis().connect()) {
+            redis.configSet("min-replicas-to-write", on ? "1" : "0");
+        }
     }
 
     private void written(String path, int times) {
@@ -122,7 +138,8 @@ class AsTimePasses {
     }
 
     void old() {
-        List<Injected> clocks = cluster.nodes().stream().map(node -> node.clock(YEAR.negated())).toList();
+        List<Injected> clocks =
+                cluster.nodes().stream().map(node -> node.clock(YEAR.negated())).toList();
         written("old/once", 1);
         written("old/often", GENERATIONS);
         deleted("old/deleted", 1);
@@ -139,17 +156,26 @@ class AsTimePasses {
 
     /** A large value without a copy for each node that leads a slot. */
     private List<HeadOffer> late(RimioCluster of) {
-        List<HeadOffer> late = IntStream.range(0, 2).mapToObj(slot ->
-            HeadOffer.meta(slot, of.pathsInSlot(slot, "late/", 1).getFirst(), 1, c.bytes(LARGE))).toList();
+        List<HeadOffer> late = IntStream.range(0, 2)
+                .mapToObj(slot ->
+                        HeadOffer.meta(slot, of.pathsInSlot(slot, "late/", 1).getFirst(), 1, c.bytes(LARGE)))
+                .toList();
         late.forEach(offer -> of.nodes().forEach(offer::withPartTo));
         return late;
     }
 
     private void archived(String id, RimioCluster of, List<HeadOffer> late) {
         for (HeadOffer offer : late) {
-            for (RimioNode node : of.nodes()) c.requireWithin(BOUND, id + ".is-archived-in-time",
-                () -> node.internal().head(offer.slot(), offer.path()).json().at("/meta/archive_url").asText(),
-                of.archive().leadingTo(offer.path(), 1));
+            for (RimioNode node : of.nodes())
+                c.requireWithin(
+                        BOUND,
+                        id + ".is-archived-in-time",
+                        () -> node.internal()
+                                .head(offer.slot(), offer.path())
+                                .json()
+                                .at("/meta/archive_url")
+                                .asText(),
+                        of.archive().leadingTo(offer.path(), 1));
             c.check(id + ".copy-is-whole", of.archive().value(offer.path(), 1), sameBytes(offer.body()));
         }
     }
@@ -176,31 +202,44 @@ class AsTimePasses {
         refuseWrites(idle, false);
         archived("idle", idle, late(idle));
         archived("failed", cluster, waiting);
-        c.requireWithin(BOUND, "failed.is-archived-in-time", () -> cluster.archive().value(inParts, 1), notNullValue());
+        c.requireWithin(
+                BOUND, "failed.is-archived-in-time", () -> cluster.archive().value(inParts, 1), notNullValue());
         c.check("failed.copy-is-whole", cluster.archive().value(inParts, 1), sameBytes(whole));
         archived("untold", deaf, List.of(untold));
         try (var redis = idle.redis().connect()) {
-            for (RimioNode node : idle.nodes()) c.checkWithin(BOUND, "record.is-renewed-and-has-an-end",
-                () -> redis.ttl(idle.profile().keyPrefix() + ":default:nodes:" + node.id()),
-                both(greaterThan(35L)).and(lessThanOrEqualTo(65L)));
+            for (RimioNode node : idle.nodes())
+                c.checkWithin(
+                        BOUND,
+                        "record.is-renewed-and-has-an-end",
+                        () -> redis.ttl(idle.profile().keyPrefix() + ":default:nodes:" + node.id()),
+                        both(greaterThan(35L)).and(lessThanOrEqualTo(65L)));
         }
     }
 
     /** The disks are looked at first: a read would fetch a lost part from the archive. */
     void kept() {
-        c.check("repeat.is-still-known", first.blobs().put("named", new byte[9], "w").status(), is(200));
-        for (RimioNode node : cluster.nodes()) owed.forEach((path, state) -> {
-            String held = node.disk().holding(cluster.slotOf(path), path).replaceFirst("^meta ", "g");
-            c.check("old.is-on-the-disk", held.replaceFirst("^tombstone (.*)", "g$1 deleted"), is(state));
-            Reply get = node.blobs().get(path);
-            c.check("old.is-read", state, endsWith(get.status() == 410 ? "deleted" : Digests.sha256(get.body())));
-        });
-        owed.forEach((path, state) -> c.check("old.goes-on-counting",
-            first.blobs().put(path, c.bytes(9)).number("generation"), is(Long.parseLong(state.split("[g ]")[1]) + 1)));
+        c.check(
+                "repeat.is-still-known",
+                first.blobs().put("named", new byte[9], "w").status(),
+                is(200));
+        for (RimioNode node : cluster.nodes())
+            owed.forEach((path, state) -> {
+                String held = node.disk().holding(cluster.slotOf(path), path).replaceFirst("^meta ", "g");
+                c.check("old.is-on-the-disk", held.replaceFirst("^tombstone (.*)", "g$1 deleted"), is(state));
+                Reply get = node.blobs().get(path);
+                c.check("old.is-read", state, endsWith(get.status() == 410 ? "deleted" : Digests.sha256(get.body())));
+            });
+        owed.forEach((path, state) -> c.check(
+                "old.goes-on-counting",
+                first.blobs().put(path, c.bytes(9)).number("generation"),
+                is(Long.parseLong(state.split("[g ]")[1]) + 1)));
         try (var redis = cluster.redis().connect()) {
             List<String> keys = new ArrayList<>(cluster.archive().keys());
             keys.addAll(cluster.redis().keys("*:" + cluster.config().namespace() + ":[bs]*")); // state and slots
-            c.check("old.keys-have-no-end", keys.stream().filter(key -> redis.ttl(key) > 0).toList(), empty());
+            c.check(
+                    "old.keys-have-no-end",
+                    keys.stream().filter(key -> redis.ttl(key) > 0).toList(),
+                    empty());
         }
     }
 
@@ -260,23 +299,32 @@ class AsTimePasses {
             values.keySet().forEach(path -> slots.put(path, cluster.slotOf(path)));
             slots.forEach((path, slot) -> {
                 long generation = node.internal().head(slot, path).number("generation");
-                looks.put(node + " holds " + path,
-                    () -> SlotDisk.filesBelow(node.disk().generationFolder(slot, path, generation)));
+                looks.put(
+                        node + " holds " + path,
+                        () -> SlotDisk.filesBelow(node.disk().generationFolder(slot, path, generation)));
             });
             String token = S3Xml.of(node.s3().list("q", "max-keys", "2")).text("NextContinuationToken");
-            looks.put(node + " lists", () -> node.blobs().list("prefix", "q/", "include_deleted", "true").json());
-            looks.put(node + " pages on", () -> S3Xml.of(node.s3().list("q", "continuation-token", token)).keys());
-            slots.keySet().forEach(path -> looks.put(node + " reads " + path, () -> {
-                Reply get = node.blobs().get(path);
-                return get.status() + " g" + node.blobs().generation(get) + " " + Digests.sha256(get.body());
-            }));
+            looks.put(
+                    node + " lists",
+                    () -> node.blobs()
+                            .list("prefix", "q/", "include_deleted", "true")
+                            .json());
+            looks.put(
+                    node + " pages on",
+                    () -> S3Xml.of(node.s3().list("q", "continuation-token", token))
+                            .keys());
+            slots.keySet()
+                    .forEach(path -> looks.put(node + " reads " + path, () -> {
+                        Reply get = node.blobs().get(path);
+                        return get.status() + " g" + node.blobs().generation(get) + " " + Digests.sha256(get.body());
+                    }));
             looks.put(node + " sees", () -> cluster.healthyAsSeenBy(node));
         }
 
         void judge() {
             cluster.pass(Duration.ofMillis(Math.max(0, untilMs - c.elapsedMs())));
             looks.forEach((name, look) ->
-                c.check("quiet.is-as-before", name + ": " + look.get(), is(name + ": " + before.get(name))));
+                    c.check("quiet.is-as-before", name + ": " + look.get(), is(name + ": " + before.get(name))));
             Reply repeat = first.blobs().put("q/often", values.get("q/often"), "w0");
             c.check("repeat.is-still-known", repeat.status(), is(200));
             missed();
@@ -285,8 +333,12 @@ class AsTimePasses {
             for (RimioNode writer : cluster.nodes()) {
                 writer.blobs().put("q/once", values.get("q/once"));
                 long generation = cluster.newestHead("q/once").number("generation");
-                for (RimioNode node : cluster.nodes()) c.checkWithin(Duration.ofSeconds(3), "quiet.write-reaches-all",
-                    () -> node.internal().head(slot, "q/once").number("generation"), is(generation));
+                for (RimioNode node : cluster.nodes())
+                    c.checkWithin(
+                            Duration.ofSeconds(3),
+                            "quiet.write-reaches-all",
+                            () -> node.internal().head(slot, "q/once").number("generation"),
+                            is(generation));
             }
         }
     }

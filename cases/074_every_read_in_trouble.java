@@ -49,23 +49,51 @@ import systems.schedule.Vocabulary;
  * asked, {@code good} names the place with a sound copy, and {@code others} tells what is wrong with the other peers.
  */
 class EveryReadInTrouble {
-    static void main(String[] args) { Case.run(args, EveryReadInTrouble::check); }
+    static void main(String[] args) {
+        Case.run(args, EveryReadInTrouble::check);
+    }
 
     private static final String BUCKET = "trouble";
     private static final String PAST = "past=none,value,deleted";
     private static final String THEN = "then=list,put,delete";
     /** Large values cost much, so only a few requests have one. 070 has more sizes. */
     private static final Vocabulary WORDS = new Vocabulary(3)
-        .overall("read", "by=get,range,s3-get,s3-range,s3-part", "value=small,parts,full-parts", PAST, THEN,
-            "own=lost,lost-one,head,nothing", "good=lower,higher,archive,none", "archive=none,gone,cut,changed,away",
-            "others=lost,lost-one,head,behind,changed,cut,emptied,500,429,parts-503,parts-hang-up")
-        .overall("repair", "value=empty,small,parts,full-parts", "past=none,value,deleted,same", THEN,
-            "own=lost,lost-one,head,behind", "from=lower,higher", "dry-run=first,none",
-            "others=whole,lost,lost-one,changed,500,parts-503")
-        .overall("find", "by=get,head,s3-get,s3-head,s3-part,if-none-match,if-match", "value=small,empty,deleted",
-            "peers=lower-has,higher-has,lower-fails,both-fail", "how=500,503,429,hang-up", THEN)
-        .overall("read", "by=get", "value=large", "past=none", "own=lost", "good=higher,archive", "archive=changed",
-            "others=changed");
+            .overall(
+                    "read",
+                    "by=get,range,s3-get,s3-range,s3-part",
+                    "value=small,parts,full-parts",
+                    PAST,
+                    THEN,
+                    "own=lost,lost-one,head,nothing",
+                    "good=lower,higher,archive,none",
+                    "archive=none,gone,cut,changed,away",
+                    "others=lost,lost-one,head,behind,changed,cut,emptied,500,429,parts-503,parts-hang-up")
+            .overall(
+                    "repair",
+                    "value=empty,small,parts,full-parts",
+                    "past=none,value,deleted,same",
+                    THEN,
+                    "own=lost,lost-one,head,behind",
+                    "from=lower,higher",
+                    "dry-run=first,none",
+                    "others=whole,lost,lost-one,changed,500,parts-503")
+            .overall(
+                    "find",
+                    "by=get,head,s3-get,s3-head,s3-part,if-none-match,if-match",
+                    "value=small,empty,deleted",
+                    "peers=lower-has,higher-has,lower-fails,both-fail",
+                    "how=500,503,429,hang-up",
+                    THEN)
+            .overall(
+                    "read",
+                    "by=get",
+                    "value=large",
+                    "past=none",
+                    "own=lost",
+                    "good=higher,archive",
+                    "archive=changed",
+                    "others=changed");
+
     private static final List<String> DAMAGES = List.of("changed", "cut", "emptied");
     private static final int PART = 1000;
     /** The past is generation 9, which sorts behind 10 as text. */
@@ -76,10 +104,12 @@ class EveryReadInTrouble {
     private final RimioCluster strict;
     /** Its write quorum is 1, so a value that only one replica has was acknowledged. */
     private final RimioCluster loose;
+
     private final RedisGate archive;
     private final String folder = "cb-074-" + RedisStore.uniqueNumber() + "/";
     /** How peers answer other nodes: by a status or with "hang-up", after "parts-" only when asked for bytes. */
     private final Map<RimioNode, String> failing = new ConcurrentHashMap<>();
+
     private int scenes;
 
     EveryReadInTrouble(Case c, RimioCluster strict, RimioCluster loose) {
@@ -98,13 +128,24 @@ class EveryReadInTrouble {
             if (how.isEmpty() || how.startsWith("parts-") && !request.path().contains("/parts/"))
                 return server.ask(request);
             if (how.endsWith("hang-up")) throw new IOException("no answer");
-            return Upstream.Answer.bare(Integer.parseInt(how.replace("parts-", ""))).with("{}".getBytes());
+            return Upstream.Answer.bare(Integer.parseInt(how.replace("parts-", "")))
+                    .with("{}".getBytes());
         });
     }
 
     static void check(Case c) {
-        try (var strict = Rimio.cluster(c).nodes(3).minWriteReplicas(2).totalSlots(1).relayed().start();
-             var loose = Rimio.cluster(c).nodes(3).minWriteReplicas(1).totalSlots(1).relayed().start()) {
+        try (var strict = Rimio.cluster(c)
+                        .nodes(3)
+                        .minWriteReplicas(2)
+                        .totalSlots(1)
+                        .relayed()
+                        .start();
+                var loose = Rimio.cluster(c)
+                        .nodes(3)
+                        .minWriteReplicas(1)
+                        .totalSlots(1)
+                        .relayed()
+                        .start()) {
             var judge = new EveryReadInTrouble(c, strict, loose);
             new RandomRuns(c, WORDS, 1).each(run -> run.follow(strict, (ask, _) -> judge.new Scene(ask).play()));
         }
@@ -115,22 +156,32 @@ class EveryReadInTrouble {
         static Value of(String path, long generation, byte[] body, int partSize) {
             if (body == null) return new Value(HeadOffer.tombstone(0, path, generation), null, List.of());
             List<byte[]> parts = IntStream.range(0, Math.ceilDiv(body.length, partSize))
-                .mapToObj(i -> Arrays.copyOfRange(body, i * partSize, Math.min(body.length, (i + 1) * partSize)))
-                .toList();
+                    .mapToObj(i -> Arrays.copyOfRange(body, i * partSize, Math.min(body.length, (i + 1) * partSize)))
+                    .toList();
             var value = new Value(HeadOffer.meta(0, path, generation, body), body, parts);
             value.meta().put("part_size", partSize).put("part_count", parts.size());
             return value;
         }
 
-        ObjectNode meta() { return head.json().withObject("/meta"); }
+        ObjectNode meta() {
+            return head.json().withObject("/meta");
+        }
 
-        String etag() { return meta().path("etag").asText(); }
+        String etag() {
+            return meta().path("etag").asText();
+        }
 
-        String digest(int part) { return parts.size() == 1 ? etag() : Digests.sha256(parts.get(part)); }
+        String digest(int part) {
+            return parts.size() == 1 ? etag() : Digests.sha256(parts.get(part));
+        }
 
-        String file(int part) { return "part.%08d.%s".formatted(part, digest(part)); }
+        String file(int part) {
+            return "part.%08d.%s".formatted(part, digest(part));
+        }
 
-        Path folder(RimioNode node) { return node.disk().generationFolder(0, head.path(), head.generation()); }
+        Path folder(RimioNode node) {
+            return node.disk().generationFolder(0, head.path(), head.generation());
+        }
 
         void to(RimioNode node) {
             for (int part = 0; part < parts.size(); part++)
@@ -140,16 +191,21 @@ class EveryReadInTrouble {
 
         /** Each file of this generation on a disk: "sound", or its name. */
         List<String> filesAt(RimioNode node) {
-            return SlotDisk.filesBelow(folder(node)).stream().map(name -> {
-                byte[] bytes = Unchecked.orElse(null, () -> Files.readAllBytes(folder(node).resolve(name)));
-                return IntStream.range(0, parts.size())
-                    .anyMatch(i -> name.equals(file(i)) && Arrays.equals(bytes, parts.get(i))) ? "sound" : name;
-            }).toList();
+            return SlotDisk.filesBelow(folder(node)).stream()
+                    .map(name -> {
+                        byte[] bytes = Unchecked.orElse(
+                                null, () -> Files.readAllBytes(folder(node).resolve(name)));
+                        return IntStream.range(0, parts.size())
+                                        .anyMatch(i -> name.equals(file(i)) && Arrays.equals(bytes, parts.get(i)))
+                                ? "sound"
+                                : name;
+                    })
+                    .toList();
         }
 
         boolean isWholeAt(RimioNode node) {
             return filesAt(node).stream().filter("sound"::equals).count() == parts.size()
-                && node.internal().head(0, head.path()).text("head_sha256").equals(head.headSha256());
+                    && node.internal().head(0, head.path()).text("head_sha256").equals(head.headSha256());
         }
     }
 
@@ -169,17 +225,22 @@ class EveryReadInTrouble {
             this.ask = ask;
             cluster = has("others", "500", "429") || has("peers", "lower-fails", "both-fail") ? strict : loose;
             asked = cluster.node(ask.number("node"));
-            List<RimioNode> peers = cluster.nodes().stream().limit(3).filter(node -> node != asked).toList();
+            List<RimioNode> peers = cluster.nodes().stream()
+                    .limit(3)
+                    .filter(node -> node != asked)
+                    .toList();
             lower = peers.getFirst();
             higher = peers.getLast();
-            now = value(GENERATION, switch (ask.option("value")) {
-                case "deleted" -> null;
-                case "empty" -> new byte[0];
-                case "small" -> c.bytes(300);
-                case "large" -> c.bytes((1 << 20) + 1);
-                case "parts" -> c.bytes(2 * PART + 1);
-                default -> c.bytes(3 * PART);
-            });
+            now = value(
+                    GENERATION,
+                    switch (ask.option("value")) {
+                        case "deleted" -> null;
+                        case "empty" -> new byte[0];
+                        case "small" -> c.bytes(300);
+                        case "large" -> c.bytes((1 << 20) + 1);
+                        case "parts" -> c.bytes(2 * PART + 1);
+                        default -> c.bytes(3 * PART);
+                    });
         }
 
         private Value value(long generation, byte[] body) {
@@ -233,11 +294,14 @@ class EveryReadInTrouble {
         }
 
         private byte[] damaged(byte[] good, String how) {
-            return how.equals("changed") ? c.bytes(good.length)
-                : Arrays.copyOf(good, how.equals("cut") ? good.length - 1 : 0);
+            return how.equals("changed")
+                    ? c.bytes(good.length)
+                    : Arrays.copyOf(good, how.equals("cut") ? good.length - 1 : 0);
         }
 
-        private boolean isIndexed() { return has("own", "lost", "lost-one"); }
+        private boolean isIndexed() {
+            return has("own", "lost", "lost-one");
+        }
 
         /** @return whether its copy has the right length and other bytes */
         private boolean layArchive() {
@@ -259,8 +323,11 @@ class EveryReadInTrouble {
             lay(lower, has("good", "lower") ? "whole" : ask.option("others"));
             boolean spared = has("good", "archive") && has("others", "500", "429") || forgotten; // to tell the head
             lay(higher, has("good", "higher") ? "whole" : spared ? "head" : ask.option("others"));
-            String id = damaged && !isIndexed() ? "damaged-and-new" : forgotten && !has("past", "none") ? "peer-behind"
-                : has("own", "nothing") && has("others", "500", "429") ? "peer-fails" : "lost";
+            String id = damaged && !isIndexed()
+                    ? "damaged-and-new"
+                    : forgotten && !has("past", "none")
+                            ? "peer-behind"
+                            : has("own", "nothing") && has("others", "500", "429") ? "peer-fails" : "lost";
             for (int time = 0; time < 2; time++) {
                 if (has("good", "none")) c.check(id + ".read-is-right-or-5xx", told(), is(oneOf("right", "5xx")));
                 else c.check(id + ".read-is-right", told(), is("right"));
@@ -284,25 +351,33 @@ class EveryReadInTrouble {
             List<String> paths = List.of(path + "unknown", path, behind.path());
             String id = has("others", "changed") ? "damaged-source" : "source";
             if (has("dry-run", "first")) dryRun(source, paths);
-            JsonNode report = asked.internal().repair(0, source.id(), paths, false).json();
+            JsonNode report =
+                    asked.internal().repair(0, source.id(), paths, false).json();
             c.check(id + ".keeps-no-wrong-bytes", now.filesAt(asked), everyItem(is("sound")));
             boolean whole = now.isWholeAt(asked);
             boolean complains = report.path("errors").toString().matches(".*" + key + "(?!unknown|behind).*");
             if (has("others", "whole")) c.check(id + ".repair-brings-all", whole && !complains, is(true));
             else c.check(id + ".repair-tells-what-it-missed", whole || complains, is(true));
-            c.check(id + ".repair-tells-no-more-than-it-did", report.path("repaired_objects").asInt(),
-                lessThanOrEqualTo(whole ? 2 : 1));
-            if (!has("others", "500")) c.check(id + ".repair-brings-the-next-path",
-                asked.internal().head(0, behind.path()).text("head_kind"), is("tombstone"));
+            c.check(
+                    id + ".repair-tells-no-more-than-it-did",
+                    report.path("repaired_objects").asInt(),
+                    lessThanOrEqualTo(whole ? 2 : 1));
+            if (!has("others", "500"))
+                c.check(
+                        id + ".repair-brings-the-next-path",
+                        asked.internal().head(0, behind.path()).text("head_kind"),
+                        is("tombstone"));
             mend();
             if (!whole) asked.internal().repair(0, source.id(), paths, false);
             if (c.check(id + ".repair-brings-all-later", now.isWholeAt(asked), is(true))
-                && c.check(id + ".read-again-is-right", told("get"), is("right"))) then();
+                    && c.check(id + ".read-again-is-right", told("get"), is("right"))) then();
         }
 
         private void dryRun(RimioNode source, List<String> paths) {
             Supplier<String> state = () -> now.filesAt(asked) + " "
-                + paths.stream().map(each -> asked.internal().head(0, each).number("generation")).toList();
+                    + paths.stream()
+                            .map(each -> asked.internal().head(0, each).number("generation"))
+                            .toList();
             String before = state.get();
             asked.internal().repair(0, source.id(), paths, true);
             c.check("dry-run.changes-nothing", state.get(), is(before));
@@ -326,22 +401,39 @@ class EveryReadInTrouble {
         /** The node goes on from what it has learnt. */
         private void then() {
             if (!has("then", "put", "delete")) {
-                JsonNode items = asked.blobs().list("prefix", path, "include_deleted", "true").json().path("items");
+                JsonNode items = asked.blobs()
+                        .list("prefix", path, "include_deleted", "true")
+                        .json()
+                        .path("items");
                 String facts = now.body == null ? "deleted" : now.body.length + " " + now.etag();
-                c.check("then.list-has-it", items.valueStream().filter(it -> it.path("path").asText().equals(path))
-                    .map(it -> "g" + it.path("generation") + " " + (it.path("deleted").asBoolean() ? "deleted"
-                        : it.path("size_bytes") + " " + it.path("etag").asText())).toList(),
-                    contains("g" + GENERATION + " " + facts));
+                c.check(
+                        "then.list-has-it",
+                        items.valueStream()
+                                .filter(it -> it.path("path").asText().equals(path))
+                                .map(it -> "g" + it.path("generation") + " "
+                                        + (it.path("deleted").asBoolean()
+                                                ? "deleted"
+                                                : it.path("size_bytes") + " "
+                                                        + it.path("etag").asText()))
+                                .toList(),
+                        contains("g" + GENERATION + " " + facts));
                 return;
             }
-            Reply write = has("then", "put") ? asked.blobs().put(path, new byte[0]) : asked.blobs().delete(path);
+            Reply write = has("then", "put")
+                    ? asked.blobs().put(path, new byte[0])
+                    : asked.blobs().delete(path);
             Reply get = higher.blobs().get(path);
-            c.check("then.write-is-read-at-a-peer", get.status() == 200 ? "g" + higher.blobs().generation(get) + " of "
-                + get.body().length + " bytes" : "" + get.status(),
-                is(write.status() == 201 ? "g" + (GENERATION + 1) + " of 0 bytes" : "410"));
+            c.check(
+                    "then.write-is-read-at-a-peer",
+                    get.status() == 200
+                            ? "g" + higher.blobs().generation(get) + " of " + get.body().length + " bytes"
+                            : "" + get.status(),
+                    is(write.status() == 201 ? "g" + (GENERATION + 1) + " of 0 bytes" : "410"));
         }
 
-        private String told() { return told(ask.option("by")); }
+        private String told() {
+            return told(ask.option("by"));
+        }
 
         /** "right", "5xx", or what is wrong with the answer. A native range is the middle part, or within it. */
         private String told(String by) {
@@ -362,8 +454,9 @@ class EveryReadInTrouble {
                 default -> refusedPut(by);
             };
             if (reply.status() >= 500) return "5xx";
-            List<Integer> good = by.startsWith("if-") ? List.of(412, now.body == null ? 404 : 412)
-                : now.body != null ? List.of(200, 206) : List.of(by.startsWith("s3") ? 404 : 410);
+            List<Integer> good = by.startsWith("if-")
+                    ? List.of(412, now.body == null ? 404 : 412)
+                    : now.body != null ? List.of(200, 206) : List.of(by.startsWith("s3") ? 404 : 410);
             if (!good.contains(reply.status())) return "status " + reply.status();
             if (reply.status() >= 300) return "right";
             if (!reply.etag().equals(now.etag())) return "another etag";
@@ -376,8 +469,13 @@ class EveryReadInTrouble {
         /** Its condition does not hold for the value, or for the tombstone. */
         private Reply refusedPut(String by) {
             boolean none = by.equals("if-none-match") && now.body != null;
-            return asked.s3().put(BUCKET, key, c.bytes(9), none ? by : "if-match",
-                none || now.body == null ? "*" : '"' + "0".repeat(64) + '"');
+            return asked.s3()
+                    .put(
+                            BUCKET,
+                            key,
+                            c.bytes(9),
+                            none ? by : "if-match",
+                            none || now.body == null ? "*" : '"' + "0".repeat(64) + '"');
         }
     }
 }

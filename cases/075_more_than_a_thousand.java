@@ -32,13 +32,16 @@ import systems.rimio.S3Xml;
 
 /** Pages, batches and caches have limits such as 256, 500 and 1,024, and offsets grow by a digit at 1,000. */
 class MoreThanAThousand {
-    static void main(String[] args) { Case.run(args, MoreThanAThousand::check); }
+    static void main(String[] args) {
+        Case.run(args, MoreThanAThousand::check);
+    }
 
     private static final int COUNT = 1030;
     private final Case c;
     private final RimioCluster cluster;
     private final RimioNode node;
-    private final List<String> keys = IntStream.range(0, COUNT).mapToObj(i -> "k/" + i).sorted().toList();
+    private final List<String> keys =
+            IntStream.range(0, COUNT).mapToObj(i -> "k/" + i).sorted().toList();
 
     MoreThanAThousand(Case c, RimioCluster cluster) {
         this.c = c;
@@ -62,23 +65,40 @@ class MoreThanAThousand {
         c.closeAtEnd(redis.owning(list + "*"));
         byte[] body = c.bytes(10);
         redis.set(list + "/object", body);
-        redis.push(list, keys.stream().map(key -> InternalApi.object().put("path", "many/" + key)
-            .put("size_bytes", body.length).put("part_size", body.length / 2).put("etag", Digests.sha256(body))
-            .put("archive_url", redis.url() + "/" + list + "/object").toString()).toArray(String[]::new));
+        redis.push(
+                list,
+                keys.stream()
+                        .map(key -> InternalApi.object()
+                                .put("path", "many/" + key)
+                                .put("size_bytes", body.length)
+                                .put("part_size", body.length / 2)
+                                .put("etag", Digests.sha256(body))
+                                .put("archive_url", redis.url() + "/" + list + "/object")
+                                .toString())
+                        .toArray(String[]::new));
         node.configure(cluster.config().withInitScan(new RimioConfig.InitScan(true, redis.url(), list, 100)));
         c.require("import.exits-0", node.init(), is(0));
         node.start();
         String last = "many/" + keys.getLast();
         c.check("import.has-the-last-one", node.blobs().get(last).body(), sameBytes(body));
-        c.check("import.counts-its-parts", node.internal().head(0, last).json().at("/meta/part_count").asInt(), is(2));
+        c.check(
+                "import.counts-its-parts",
+                node.internal().head(0, last).json().at("/meta/part_count").asInt(),
+                is(2));
     }
 
     void listed() {
         JsonNode first = node.blobs().list("prefix", "many/", "limit", "1000").json();
-        JsonNode rest = node.blobs().list("prefix", "many/", "cursor", first.path("next_cursor").asText()).json();
-        List<String> paths = Stream.of(first, rest).flatMap(page -> page.findValuesAsText("path").stream()).toList();
-        c.check("list.is-complete", paths.size() + " paths, " + Set.copyOf(paths).size() + " different",
-            is(COUNT + " paths, " + COUNT + " different"));
+        JsonNode rest = node.blobs()
+                .list("prefix", "many/", "cursor", first.path("next_cursor").asText())
+                .json();
+        List<String> paths = Stream.of(first, rest)
+                .flatMap(page -> page.findValuesAsText("path").stream())
+                .toList();
+        c.check(
+                "list.is-complete",
+                paths.size() + " paths, " + Set.copyOf(paths).size() + " different",
+                is(COUNT + " paths, " + COUNT + " different"));
         S3Xml page = S3Xml.of(node.s3().list("many"));
         c.check("s3-list.has-a-thousand-first", page.keys().size(), is(1000));
         S3Xml next = S3Xml.of(node.s3().list("many", "continuation-token", page.text("NextContinuationToken")));

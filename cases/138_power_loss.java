@@ -25,7 +25,9 @@ import systems.log.LogNode;
 import systems.log.Topic;
 
 class LogPowerLoss {
-    static void main(String[] args) { Case.run(args, LogPowerLoss::check); }
+    static void main(String[] args) {
+        Case.run(args, LogPowerLoss::check);
+    }
 
     private static final int RECORDS = 100;
     private final Case c;
@@ -40,18 +42,30 @@ class LogPowerLoss {
     }
 
     static void check(Case c) {
-        try (var cluster = ReplicatedLog.cluster(c).onLossyDisks().property("log.flush.interval.messages", "1").start()) {
+        try (var cluster = ReplicatedLog.cluster(c)
+                .onLossyDisks()
+                .property("log.flush.interval.messages", "1")
+                .start()) {
             var run = new LogPowerLoss(c, cluster);
-            c.step("a follower loses power", () -> run.lose("follower", Set.of(cluster.others(cluster.partitionLeader(run.topic)).iterator().next())));
+            c.step(
+                    "a follower loses power",
+                    () -> run.lose(
+                            "follower",
+                            Set.of(cluster.others(cluster.partitionLeader(run.topic))
+                                    .iterator()
+                                    .next())));
             c.step("the leader does", () -> run.lose("leader", Set.of(cluster.partitionLeader(run.topic))));
             c.step("all nodes do at once", () -> run.lose("all", cluster.ids()));
         }
-        c.step("all nodes do, as the server comes", () -> c.recommend("as-it-comes.keeps-all", c.rehearse(() -> asItComes(c)), is(empty())));
+        c.step(
+                "all nodes do, as the server comes",
+                () -> c.recommend("as-it-comes.keeps-all", c.rehearse(() -> asItComes(c)), is(empty())));
     }
 
     /** What its checks find is a matter of settings. */
     private static void asItComes(Case c) {
-        try (var cluster = ReplicatedLog.cluster(c).named("plain").onLossyDisks().start()) {
+        try (var cluster =
+                ReplicatedLog.cluster(c).named("plain").onLossyDisks().start()) {
             new LogPowerLoss(c, cluster).lose("plain", cluster.ids());
         }
     }
@@ -64,6 +78,10 @@ class LogPowerLoss {
         cluster.restart(nodes.toArray(Integer[]::new));
         cluster.waitForConsensus(cluster.bounds().quorumBack());
         cluster.waitForInSync(cluster.bounds().restartInSync(), topic, cluster.ids());
-        for (LogNode node : cluster.nodes()) c.check(who + ".every-record-once-in-order", node.replica(topic).stream().map(Entry::id).toList(), is(sent.stream().map(Append::id).toList()));
+        for (LogNode node : cluster.nodes())
+            c.check(
+                    who + ".every-record-once-in-order",
+                    node.replica(topic).stream().map(Entry::id).toList(),
+                    is(sent.stream().map(Append::id).toList()));
     }
 }

@@ -26,7 +26,9 @@ import systems.log.LogNode;
 import systems.log.Topic;
 
 class LogUpgrade {
-    static void main(String[] args) { Case.run(args, LogUpgrade::check); }
+    static void main(String[] args) {
+        Case.run(args, LogUpgrade::check);
+    }
 
     private static final int A_SECOND = 50;
     private static final int MORE = 50;
@@ -58,7 +60,10 @@ class LogUpgrade {
             change.accept(node);
             cluster.waitForInSync(cluster.bounds().restartInSync(), kept, cluster.ids());
             cluster.waitForInSync(cluster.bounds().restartInSync(), busy, cluster.ids());
-            c.check(way + ".holds-what-was-written", node.replica(kept).stream().map(Entry::id).toList(), is(sent.stream().map(Append::id).toList()));
+            c.check(
+                    way + ".holds-what-was-written",
+                    node.replica(kept).stream().map(Entry::id).toList(),
+                    is(sent.stream().map(Append::id).toList()));
         }
         cluster.waitForAcks(cluster.bounds().healInSync(), load, MORE);
         load.stop();

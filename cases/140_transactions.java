@@ -42,15 +42,18 @@ import systems.log.LogNode;
 
 /** Each transaction writes its name to three partitions, one on each node. Source: KIP-98. */
 class Transactions {
-    static void main(String[] args) { Case.run(args, Transactions::check); }
+    static void main(String[] args) {
+        Case.run(args, Transactions::check);
+    }
 
     private static final String TOPIC = "orders";
     private static final List<TopicPartition> PARTITIONS =
-        IntStream.range(0, 3).mapToObj(p -> new TopicPartition(TOPIC, p)).toList();
+            IntStream.range(0, 3).mapToObj(p -> new TopicPartition(TOPIC, p)).toList();
     private static final Duration AWAY = Duration.ofSeconds(6);
     private static final Duration POLL = Duration.ofMillis(200);
     /** Longer than the cluster takes to see that a node is gone. */
     private static final int LONGEST_THOUGHT_MS = 5000;
+
     private final Case c;
     private final LogCluster cluster;
     private final String all;
@@ -64,7 +67,10 @@ class Transactions {
     }
 
     static void check(Case c) throws ExecutionException, InterruptedException {
-        try (var cluster = ReplicatedLog.cluster(c).nodes(3).needing(Capability.TRANSACTIONS).start()) {
+        try (var cluster = ReplicatedLog.cluster(c)
+                .nodes(3)
+                .needing(Capability.TRANSACTIONS)
+                .start()) {
             var run = new Transactions(c, cluster);
             try (var admin = Admin.create(Map.of("bootstrap.servers", run.all))) {
                 var places = Map.of(0, List.of(1), 1, List.of(2), 2, List.of(3));
@@ -78,7 +84,8 @@ class Transactions {
 
     void writeBesideKills() throws InterruptedException {
         List<Thread> clients = new ArrayList<>();
-        for (String name : List.of("ann", "bob", "eve")) clients.add(client(name, c.random().split()));
+        for (String name : List.of("ann", "bob", "eve"))
+            clients.add(client(name, c.random().split()));
         for (int node : cluster.ids()) {
             cluster.pass(AWAY);
             cluster.kill(node);
@@ -97,7 +104,7 @@ class Transactions {
     /** After an error a client begins anew, as Kafka's documentation has it. */
     private void work(String client, SplittableRandom random) {
         Map<String, Object> settings =
-            Map.of("bootstrap.servers", all, "transactional.id", client, "transaction.timeout.ms", 20_000);
+                Map.of("bootstrap.servers", all, "transactional.id", client, "transaction.timeout.ms", 20_000);
         for (int number = 1; !stopped; ) {
             try (var producer = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
                 producer.initTransactions();
@@ -109,9 +116,11 @@ class Transactions {
     }
 
     private void transact(KafkaProducer<String, String> producer, String name, SplittableRandom random)
-        throws ExecutionException, InterruptedException {
+            throws ExecutionException, InterruptedException {
         producer.beginTransaction();
-        for (TopicPartition p : PARTITIONS) producer.send(new ProducerRecord<>(TOPIC, p.partition(), null, name)).get();
+        for (TopicPartition p : PARTITIONS)
+            producer.send(new ProducerRecord<>(TOPIC, p.partition(), null, name))
+                    .get();
         Thread.sleep(random.nextInt(3) == 0 ? random.nextInt(LONGEST_THOUGHT_MS) : 0);
         boolean commits = random.nextInt(3) > 0;
         if (commits) producer.commitTransaction();
@@ -120,7 +129,9 @@ class Transactions {
     }
 
     private List<String> named(String outcome) {
-        return outcomes.keySet().stream().filter(t -> outcomes.get(t).equals(outcome)).toList();
+        return outcomes.keySet().stream()
+                .filter(t -> outcomes.get(t).equals(outcome))
+                .toList();
     }
 
     /** Readers of committed records are given nothing from the first transaction on that is open. */
@@ -132,8 +143,15 @@ class Transactions {
     private static long open(Admin admin, TopicPartition p) {
         try {
             var committed = new ListOffsetsOptions(IsolationLevel.READ_COMMITTED);
-            long end = admin.listOffsets(Map.of(p, OffsetSpec.latest())).partitionResult(p).get().offset();
-            return end - admin.listOffsets(Map.of(p, OffsetSpec.latest()), committed).partitionResult(p).get().offset();
+            long end = admin.listOffsets(Map.of(p, OffsetSpec.latest()))
+                    .partitionResult(p)
+                    .get()
+                    .offset();
+            return end
+                    - admin.listOffsets(Map.of(p, OffsetSpec.latest()), committed)
+                            .partitionResult(p)
+                            .get()
+                            .offset();
         } catch (ExecutionException | InterruptedException e) {
             return -1;
         }
@@ -151,7 +169,10 @@ class Transactions {
                     seen.computeIfAbsent(r.value(), v -> new ArrayList<>()).add(r.partition());
         }
         c.check("committed.are-read", seen.keySet(), hasItems(named("committed").toArray(String[]::new)));
-        c.check("rolled-back.are-not", named("rolled back").stream().filter(seen::containsKey).toList(), is(empty()));
+        c.check(
+                "rolled-back.are-not",
+                named("rolled back").stream().filter(seen::containsKey).toList(),
+                is(empty()));
         c.check("seen.whole-and-once", seen.values(), everyItem(containsInAnyOrder(0, 1, 2)));
     }
 }

@@ -47,7 +47,9 @@ import wire.Wire;
 
 /** A worker writes the number of each input to two partitions, and commits its offset with them. Source: KIP-98. */
 class ExactlyOnce {
-    static void main(String[] args) { Case.run(args, ExactlyOnce::check); }
+    static void main(String[] args) {
+        Case.run(args, ExactlyOnce::check);
+    }
 
     private static final Duration POLL = Duration.ofMillis(100);
     private static final int LATE_OF = 8;
@@ -69,19 +71,25 @@ class ExactlyOnce {
     }
 
     static void check(Case c) {
-        try (var cluster = ReplicatedLog.cluster(c).nodes(1).needing(Capability.TRANSACTIONS).start()) {
+        try (var cluster = ReplicatedLog.cluster(c)
+                .nodes(1)
+                .needing(Capability.TRANSACTIONS)
+                .start()) {
             String broker = cluster.node(1).address();
-            c.step("workers are replaced within transactions, and come back",
-                () -> new ExactlyOnce(c, broker, "zombies").copy(broker, 20, 4));
+            c.step(
+                    "workers are replaced within transactions, and come back",
+                    () -> new ExactlyOnce(c, broker, "zombies").copy(broker, 20, 4));
             var late = new ExactlyOnce(c, broker, "late");
-            String line = c.closeAtEnd(new Wire("slow-line", "127.0.0.1:0", late::carry)).address();
+            String line = c.closeAtEnd(new Wire("slow-line", "127.0.0.1:0", late::carry))
+                    .address();
             c.step("requests arrive after their client has sent them again", () -> late.copy(line, 100, 0));
         }
     }
 
     /** Each worker begins at the committed offset. One of {@code replacedOf} transactions becomes a zombie's. */
     private void copy(String address, int inputs, int replacedOf) throws ExecutionException, InterruptedException {
-        try (var admin = Admin.create(Map.of("bootstrap.servers", broker)); var group = consumer()) {
+        try (var admin = Admin.create(Map.of("bootstrap.servers", broker));
+                var group = consumer()) {
             var topics = List.of(new NewTopic(input.topic(), 1, (short) 1), new NewTopic(name, 2, (short) 1));
             admin.createTopics(topics).all().get();
             for (long next = 0; next < inputs; ) {
@@ -106,9 +114,11 @@ class ExactlyOnce {
     }
 
     private void begin(KafkaProducer<String, String> worker, KafkaConsumer<String, String> group, long number)
-        throws ExecutionException, InterruptedException {
+            throws ExecutionException, InterruptedException {
         worker.beginTransaction();
-        for (int partition : List.of(0, 1)) worker.send(new ProducerRecord<>(name, partition, null, "" + number)).get();
+        for (int partition : List.of(0, 1))
+            worker.send(new ProducerRecord<>(name, partition, null, "" + number))
+                    .get();
         worker.sendOffsetsToTransaction(Map.of(input, new OffsetAndMetadata(number + 1)), group.groupMetadata());
     }
 
@@ -118,7 +128,9 @@ class ExactlyOnce {
     }
 
     private String commitAfterSuccessor(KafkaProducer<String, String> zombie) {
-        try (var successor = worker(broker)) { successor.initTransactions(); }
+        try (var successor = worker(broker)) {
+            successor.initTransactions();
+        }
         try {
             zombie.commitTransaction();
             return "committed";
@@ -128,30 +140,50 @@ class ExactlyOnce {
     }
 
     private KafkaProducer<String, String> worker(String address) {
-        Map<String, Object> settings = Map.of("bootstrap.servers", address, "transactional.id", name, "linger.ms", 0,
-            "retry.backoff.ms", 5, "retry.backoff.max.ms", 5, "reconnect.backoff.ms", 5, "reconnect.backoff.max.ms", 5);
+        Map<String, Object> settings = Map.of(
+                "bootstrap.servers",
+                address,
+                "transactional.id",
+                name,
+                "linger.ms",
+                0,
+                "retry.backoff.ms",
+                5,
+                "retry.backoff.max.ms",
+                5,
+                "reconnect.backoff.ms",
+                5,
+                "reconnect.backoff.max.ms",
+                5);
         return new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer());
     }
 
     private KafkaConsumer<String, String> consumer() {
         Map<String, Object> settings =
-            Map.of("bootstrap.servers", broker, "group.id", name, "isolation.level", "read_committed");
+                Map.of("bootstrap.servers", broker, "group.id", name, "isolation.level", "read_committed");
         return new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer());
     }
 
     private long committed(KafkaConsumer<String, String> group) {
-        return Optional.ofNullable(group.committed(Set.of(input)).get(input)).map(OffsetAndMetadata::offset).orElse(0L);
+        return Optional.ofNullable(group.committed(Set.of(input)).get(input))
+                .map(OffsetAndMetadata::offset)
+                .orElse(0L);
     }
 
     private List<String> notCopiedOnce(KafkaConsumer<String, String> reader, int inputs) {
         var partitions = List.of(new TopicPartition(name, 0), new TopicPartition(name, 1));
         reader.assign(partitions);
         reader.seekToBeginning(partitions);
-        List<List<Integer>> places = Stream.<List<Integer>>generate(ArrayList::new).limit(inputs).toList();
+        List<List<Integer>> places =
+                Stream.<List<Integer>>generate(ArrayList::new).limit(inputs).toList();
         for (long end = System.nanoTime() + READ_NANOS; places.getLast().size() < 2 && System.nanoTime() < end; )
-            reader.poll(POLL).forEach(record -> places.get(Integer.parseInt(record.value())).add(record.partition()));
-        return IntStream.range(0, inputs).filter(i -> !places.get(i).stream().sorted().toList().equals(List.of(0, 1)))
-            .mapToObj(i -> "input " + i + " is in the partitions " + places.get(i)).toList();
+            reader.poll(POLL)
+                    .forEach(record ->
+                            places.get(Integer.parseInt(record.value())).add(record.partition()));
+        return IntStream.range(0, inputs)
+                .filter(i -> !places.get(i).stream().sorted().toList().equals(List.of(0, 1)))
+                .mapToObj(i -> "input " + i + " is in the partitions " + places.get(i))
+                .toList();
     }
 
     /** Carries requests and answers in turn. Now and then it hangs up, and delivers the request some time later. */
@@ -176,11 +208,15 @@ class ExactlyOnce {
     private static byte[] frame(Socket from) throws IOException {
         var in = new DataInputStream(from.getInputStream());
         int size = in.readInt();
-        return ByteBuffer.allocate(Integer.BYTES + size).putInt(size).put(in.readNBytes(size)).array();
+        return ByteBuffer.allocate(Integer.BYTES + size)
+                .putInt(size)
+                .put(in.readNBytes(size))
+                .array();
     }
 
     /** An address as answers have it, so that clients are led to the slow line and not past it. */
     private static String told(int port) {
-        return "127.0.0.1" + new String(ByteBuffer.allocate(Integer.BYTES).putInt(port).array(), ISO_8859_1);
+        return "127.0.0.1"
+                + new String(ByteBuffer.allocate(Integer.BYTES).putInt(port).array(), ISO_8859_1);
     }
 }

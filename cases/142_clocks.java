@@ -30,12 +30,15 @@ import systems.log.LogNode;
 import systems.log.Topic;
 
 class LogClocks {
-    static void main(String[] args) { Case.run(args, LogClocks::check); }
+    static void main(String[] args) {
+        Case.run(args, LogClocks::check);
+    }
 
     private static final Duration FAR = Duration.ofHours(2);
     private static final int A_SECOND = 50;
     /** Three seconds of load: longer than an election time-out. */
     private static final int MORE = 150;
+
     private final Case c;
     private final LogCluster cluster;
     private final Topic topic;
@@ -65,7 +68,9 @@ class LogClocks {
     private void jump(String where, Duration by) {
         int leader = cluster.waitForConsensus(cluster.bounds().quorumBack());
         cluster.waitForAcks(cluster.bounds().healInSync(), load, A_SECOND);
-        try (var _ = cluster.node(leader).clock(by)) { confirmsOn(where); }
+        try (var _ = cluster.node(leader).clock(by)) {
+            confirmsOn(where);
+        }
         confirmsOn("right-again");
         cluster.nodes().forEach(LogNode::launch);
         cluster.waitForAnswers(cluster.ids());
@@ -82,7 +87,11 @@ class LogClocks {
         cluster.waitForAcks(cluster.bounds().restartInSync(), load, A_SECOND);
         List<Append> sent = load.stop();
         Set<String> read = cluster.read(topic).stream().map(Entry::id).collect(Collectors.toSet());
-        var lost = sent.stream().filter(Append::acked).map(Append::id).filter(id -> !read.contains(id)).toList();
+        var lost = sent.stream()
+                .filter(Append::acked)
+                .map(Append::id)
+                .filter(id -> !read.contains(id))
+                .toList();
         c.check("confirmed.is-there", Few.of(lost), is(empty()));
     }
 }

@@ -16,15 +16,21 @@ import systems.log.LogProducer;
 import systems.log.Topic;
 
 class LogLeaks {
-    static void main(String[] args) { Case.run(args, LogLeaks::check); }
+    static void main(String[] args) {
+        Case.run(args, LogLeaks::check);
+    }
 
     static void check(Case c) {
         try (var cluster = ReplicatedLog.cluster(c).nodes(3).start()) {
             Topic topic = cluster.createTopic();
-            c.step("again and again a new producer writes, and all is read", () -> cluster.judgeLeaks(() -> {
-                try (LogProducer producer = cluster.producer()) { producer.write(topic, 2); }
-                cluster.read(topic);
-            }));
+            c.step(
+                    "again and again a new producer writes, and all is read",
+                    () -> cluster.judgeLeaks(() -> {
+                        try (LogProducer producer = cluster.producer()) {
+                            producer.write(topic, 2);
+                        }
+                        cluster.read(topic);
+                    }));
         }
     }
 }

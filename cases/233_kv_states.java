@@ -30,18 +30,27 @@ import systems.kv.KvCluster;
 import systems.kv.Request.Pair;
 
 class KvStates {
-    static void main(String[] args) { Case.run(args, KvStates::check); }
+    static void main(String[] args) {
+        Case.run(args, KvStates::check);
+    }
 
     private static final String OLD = "old";
     private static final String NEW = "new";
 
     /** What a key has been through before the operation. */
     private enum State {
-        NEVER_WRITTEN(ABSENT), WRITTEN(value(OLD)), REPLACED(value(OLD)), EMPTY(value("")), DELETED(ABSENT), WRITTEN_ANEW(value(OLD));
+        NEVER_WRITTEN(ABSENT),
+        WRITTEN(value(OLD)),
+        REPLACED(value(OLD)),
+        EMPTY(value("")),
+        DELETED(ABSENT),
+        WRITTEN_ANEW(value(OLD));
 
         private final String reads;
 
-        State(String reads) { this.reads = reads; }
+        State(String reads) {
+            this.reads = reads;
+        }
 
         List<Answer> bring(KvClient client, String key) {
             return switch (this) {
@@ -56,7 +65,12 @@ class KvStates {
     }
 
     private enum Operation {
-        READ, WRITE, WRITE_THE_SAME, WRITE_NOTHING, DELETE, BATCH;
+        READ,
+        WRITE,
+        WRITE_THE_SAME,
+        WRITE_NOTHING,
+        DELETE,
+        BATCH;
 
         Answer on(KvClient client, String key) {
             return switch (this) {
@@ -69,7 +83,9 @@ class KvStates {
             };
         }
 
-        String answers(State before) { return this == READ ? before.reads : ACKED; }
+        String answers(State before) {
+            return this == READ ? before.reads : ACKED;
+        }
 
         String leaves(State before) {
             return switch (this) {
@@ -95,18 +111,25 @@ class KvStates {
     static void check(Case c) {
         try (var cluster = KeyValue.cluster(c).nodes(3).start()) {
             var run = new KvStates(c, cluster);
-            for (Operation operation : Operation.values()) if (operation != Operation.BATCH) c.step(id(operation) + " in every state", () -> run.inEveryState(operation));
+            for (Operation operation : Operation.values())
+                if (operation != Operation.BATCH)
+                    c.step(id(operation) + " in every state", () -> run.inEveryState(operation));
             cluster.step(Capability.BATCH, "batch in every state", () -> run.inEveryState(Operation.BATCH));
             cluster.step(Capability.EXISTED_FLAG, "a delete says whether there was a value", run::existed);
             c.step("the leader is killed: nothing comes back, and nothing is gone", run::crash);
         }
     }
 
-    private static String id(Enum<?> name) { return name.name().toLowerCase(Locale.ROOT).replace('_', '-'); }
+    private static String id(Enum<?> name) {
+        return name.name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
 
     /** What was not acknowledged is no state to begin with. */
     private void bring(State state, String key) {
-        c.require(id(state) + ".is-brought-about", state.bring(cluster.client(), key).stream().map(Answer::said).toList(), everyItem(is(ACKED)));
+        c.require(
+                id(state) + ".is-brought-about",
+                state.bring(cluster.client(), key).stream().map(Answer::said).toList(),
+                everyItem(is(ACKED)));
     }
 
     private void inEveryState(Operation operation) {
@@ -115,7 +138,8 @@ class KvStates {
             String key = cluster.key(cell);
             bring(before, key);
             Answer answer = operation.on(cluster.client(), key);
-            if (!c.check(cell + ".answers-as-it-should", answer.said(), is(operation.answers(before)))) continue; // what follows from it is open
+            if (!c.check(cell + ".answers-as-it-should", answer.said(), is(operation.answers(before))))
+                continue; // what follows from it is open
             owed.put(cell, operation.leaves(before));
             everywhere(cell, ".reads-what-follows");
         }
@@ -125,11 +149,20 @@ class KvStates {
         for (State before : State.values()) {
             String key = cluster.key("existed-" + id(before));
             bring(before, key);
-            c.check(id(before) + ".delete-says-whether-there-was-a-value", Operation.DELETE.on(cluster.client(), key).existed(), is(Optional.of(!before.reads.equals(ABSENT))));
+            c.check(
+                    id(before) + ".delete-says-whether-there-was-a-value",
+                    Operation.DELETE.on(cluster.client(), key).existed(),
+                    is(Optional.of(!before.reads.equals(ABSENT))));
         }
     }
 
-    private void everywhere(String cell, String check) { for (int node : cluster.living()) c.check(cell + check, cluster.clientFrom(node).get(cluster.key(cell)).said(), is(owed.get(cell))); }
+    private void everywhere(String cell, String check) {
+        for (int node : cluster.living())
+            c.check(
+                    cell + check,
+                    cluster.clientFrom(node).get(cluster.key(cell)).said(),
+                    is(owed.get(cell)));
+    }
 
     void crash() {
         int leader = cluster.waitForLeader(cluster.bounds().failover());

@@ -25,7 +25,9 @@ import systems.kv.KvCluster;
 import systems.kv.Load;
 
 class KvPowerLoss {
-    static void main(String[] args) { Case.run(args, KvPowerLoss::check); }
+    static void main(String[] args) {
+        Case.run(args, KvPowerLoss::check);
+    }
 
     private static final int KEYS = 40;
     private static final int DELETED = 10;
@@ -41,20 +43,28 @@ class KvPowerLoss {
         try (var cluster = KeyValue.cluster(c).nodes(3).onLossyDisks().start()) {
             var run = new KvPowerLoss(c, cluster);
             c.step("the leader loses power during writes", () -> run.lose("leader", Set.of(run.leader())));
-            c.step("a follower does", () -> run.lose("follower", Set.of(cluster.others(run.leader()).iterator().next())));
+            c.step(
+                    "a follower does",
+                    () -> run.lose(
+                            "follower",
+                            Set.of(cluster.others(run.leader()).iterator().next())));
             c.step("all nodes do at once", () -> run.lose("all", cluster.ids()));
         }
     }
 
-    private int leader() { return cluster.waitForLeader(cluster.bounds().failover()); }
+    private int leader() {
+        return cluster.waitForLeader(cluster.bounds().failover());
+    }
 
     private void lose(String who, Collection<Integer> nodes) {
         KvClient client = cluster.client();
         Load load = cluster.load(3, 0);
         cluster.waitForAcks(cluster.bounds().failover(), load, 30);
         int term = cluster.term();
-        for (int i = 0; i < KEYS; i++) c.require(who + ".set", client.set(key(who, i), "value " + i).said(), is(ACKED));
-        for (int i = 0; i < DELETED; i++) c.require(who + ".deleted", client.delete(key(who, i)).said(), is(ACKED));
+        for (int i = 0; i < KEYS; i++)
+            c.require(who + ".set", client.set(key(who, i), "value " + i).said(), is(ACKED));
+        for (int i = 0; i < DELETED; i++)
+            c.require(who + ".deleted", client.delete(key(who, i)).said(), is(ACKED));
         cluster.losePower(nodes);
         load.stop();
         cluster.restart(List.copyOf(nodes).reversed().toArray(Integer[]::new));
@@ -63,12 +73,16 @@ class KvPowerLoss {
         judge(who, term);
     }
 
-    private String key(String who, int i) { return cluster.key(who + i); }
+    private String key(String who, int i) {
+        return cluster.key(who + i);
+    }
 
     private void judge(String who, int term) {
         KvClient client = cluster.client();
-        for (int i = 0; i < DELETED; i++) c.check(who + ".deleted-stays-absent", client.get(key(who, i)).said(), is(ABSENT));
-        for (int i = DELETED; i < KEYS; i++) c.check(who + ".acked-key-is-there", client.get(key(who, i)).said(), is(value("value " + i)));
+        for (int i = 0; i < DELETED; i++)
+            c.check(who + ".deleted-stays-absent", client.get(key(who, i)).said(), is(ABSENT));
+        for (int i = DELETED; i < KEYS; i++)
+            c.check(who + ".acked-key-is-there", client.get(key(who, i)).said(), is(value("value " + i)));
         c.check(who + ".term-is-not-lower", cluster.term(), greaterThanOrEqualTo(term));
     }
 }

@@ -30,7 +30,9 @@ import systems.kv.KvClient;
 import systems.kv.KvCluster;
 
 class KvFullDisk {
-    static void main(String[] args) { Case.run(args, KvFullDisk::check); }
+    static void main(String[] args) {
+        Case.run(args, KvFullDisk::check);
+    }
 
     private static final int WRITES = 40;
     private final Case c;
@@ -51,9 +53,13 @@ class KvFullDisk {
         }
     }
 
-    private static String value(int i) { return "x".repeat(20_000) + i; }
+    private static String value(int i) {
+        return "x".repeat(20_000) + i;
+    }
 
-    private int leader() { return cluster.waitForLeader(cluster.bounds().failover()); }
+    private int leader() {
+        return cluster.waitForLeader(cluster.bounds().failover());
+    }
 
     private void followerIsFull() {
         Set<Integer> follower = Set.of(cluster.others(leader()).iterator().next());
@@ -63,24 +69,37 @@ class KvFullDisk {
     private void leaderIsFull(int leader) {
         // it knows the leader, too: where followers pass nothing on, a leader that is never asked has no cause to leave
         KvClient client = cluster.clientFrom(cluster.others(leader).iterator().next());
-        fill("leader", Set.of(leader), _ -> c.checkWithin(cluster.bounds().failover(), "leader.others-serve",
-            () -> client.set(cluster.key("served"), "by others").acked(), is(true)));
+        fill(
+                "leader",
+                Set.of(leader),
+                _ -> c.checkWithin(
+                        cluster.bounds().failover(),
+                        "leader.others-serve",
+                        () -> client.set(cluster.key("served"), "by others").acked(),
+                        is(true)));
     }
 
     /** A server may end when it cannot write; all that could not are started again when there is room. */
     private void fill(String who, Collection<Integer> nodes, Consumer<Burst> meanwhile) {
-        List<Injected> full = new ArrayList<>(nodes.stream().map(id -> cluster.node(id).fillDisk()).toList());
-        Set<Integer> roomy = cluster.others(nodes.toArray(Integer[]::new)); // whoever asks the others may lose his answer with them
-        Burst writes = Burst.of(WRITES,
-            i -> cluster.clientAmong(roomy.isEmpty() ? cluster.ids() : roomy).set(cluster.key(who + i), value(i)));
+        List<Injected> full = new ArrayList<>(
+                nodes.stream().map(id -> cluster.node(id).fillDisk()).toList());
+        Set<Integer> roomy =
+                cluster.others(nodes.toArray(Integer[]::new)); // whoever asks the others may lose his answer with them
+        Burst writes = Burst.of(
+                WRITES,
+                i -> cluster.clientAmong(roomy.isEmpty() ? cluster.ids() : roomy)
+                        .set(cluster.key(who + i), value(i)));
         List<Answer> answers = writes.answers();
-        IntStream.range(0, WRITES).filter(i -> answers.get(i).acked()).forEach(i -> acknowledged.put(cluster.key(who + i), value(i)));
+        IntStream.range(0, WRITES)
+                .filter(i -> answers.get(i).acked())
+                .forEach(i -> acknowledged.put(cluster.key(who + i), value(i)));
         meanwhile.accept(writes);
         full.forEach(Injected::undo);
         nodes.forEach(id -> cluster.node(id).process().stop()); // also one that is just ending
         cluster.restart(nodes.toArray(Integer[]::new));
         cluster.waitForReady(cluster.ids());
         nodes.forEach(id -> cluster.waitForCaughtUp(cluster.bounds().caughtUp(), id));
-        acknowledged.forEach((key, value) -> c.check(who + ".acked-key-is-there", cluster.client().get(key).said(), is(Answer.value(value))));
+        acknowledged.forEach((key, value) ->
+                c.check(who + ".acked-key-is-there", cluster.client().get(key).said(), is(Answer.value(value))));
     }
 }

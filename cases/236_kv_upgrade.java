@@ -22,7 +22,9 @@ import systems.kv.KvNode;
 import systems.kv.Load;
 
 class KvUpgrade {
-    static void main(String[] args) { Case.run(args, KvUpgrade::check); }
+    static void main(String[] args) {
+        Case.run(args, KvUpgrade::check);
+    }
 
     private static final int MORE = 40;
     private final Case c;
@@ -53,7 +55,9 @@ class KvUpgrade {
         }
         cluster.waitForAcks(cluster.bounds().failover(), load, MORE);
         load.stop();
-        c.check(way + ".longest-pause-ms", load.longestGap().toMillis(),
-            lessThanOrEqualTo(stretchedAtMost(cluster.bounds().failover()).toMillis()));
+        c.check(
+                way + ".longest-pause-ms",
+                load.longestGap().toMillis(),
+                lessThanOrEqualTo(stretchedAtMost(cluster.bounds().failover()).toMillis()));
     }
 }

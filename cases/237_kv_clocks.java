@@ -29,7 +29,9 @@ import systems.kv.KvCluster;
 import systems.kv.Load;
 
 class KvClocks {
-    static void main(String[] args) { Case.run(args, KvClocks::check); }
+    static void main(String[] args) {
+        Case.run(args, KvClocks::check);
+    }
 
     private static final Duration FAR = Duration.ofHours(2);
     private static final int KEYS = 20;
@@ -38,6 +40,7 @@ class KvClocks {
     private static final Pattern TIMED_WAIT = Pattern.compile("(202|98) \\S+ 0x1[08]9 \\S+ 0x[^0]");
     /** Allocators and storage libraries may have a few such waits, on which no request depends. */
     private static final int BACKGROUND_THREADS = 10;
+
     private final Case c;
     private final KvCluster cluster;
 
@@ -58,9 +61,13 @@ class KvClocks {
     /** The kernel keeps the right clock: a thread whose clock is ahead would oversleep, as on no real machine. */
     private void requireMonotonicTimers() {
         Path threads = Path.of("/proc", "" + cluster.node(1).process().pid(), "task");
-        long waiting = Leftovers.entries(threads).stream().filter(KvClocks::waitsForATimeOfDay).count();
-        if (waiting > BACKGROUND_THREADS) throw new Skipped(waiting + " threads of the server wait until a time of"
-            + " day, which the kernel measures by the machine's clock, and a case can set only that of a process");
+        long waiting = Leftovers.entries(threads).stream()
+                .filter(KvClocks::waitsForATimeOfDay)
+                .count();
+        if (waiting > BACKGROUND_THREADS)
+            throw new Skipped(
+                    waiting + " threads of the server wait until a time of day, which the kernel measures by the"
+                            + " machine's clock, and a case can set only that of a process");
     }
 
     private static boolean waitsForATimeOfDay(Path thread) {
@@ -71,18 +78,26 @@ class KvClocks {
         }
     }
 
-    private int leader() { return cluster.waitForLeader(cluster.bounds().failover()); }
+    private int leader() {
+        return cluster.waitForLeader(cluster.bounds().failover());
+    }
 
     void jumps() {
         Load load = cluster.load(3, 1);
         for (int i = 0; i < JUMPS; i++) {
-            try (var ahead = cluster.node(leader()).clock(FAR, 0.5)) { goesOn(load); }
-            try (var behind = cluster.node(leader()).clock(FAR.negated())) { goesOn(load); }
+            try (var ahead = cluster.node(leader()).clock(FAR, 0.5)) {
+                goesOn(load);
+            }
+            try (var behind = cluster.node(leader()).clock(FAR.negated())) {
+                goesOn(load);
+            }
         }
         load.stop();
     }
 
-    private void goesOn(Load load) { cluster.waitForAcks(cluster.bounds().failover(), load, 20); }
+    private void goesOn(Load load) {
+        cluster.waitForAcks(cluster.bounds().failover(), load, 20);
+    }
 
     void behind() {
         int first = leader();
@@ -92,7 +107,8 @@ class KvClocks {
         cluster.kill(first);
         cluster.waitForWrite(cluster.bounds().failover());
         write("new");
-        for (int i = 0; i < KEYS; i += 2) c.check("deleted.acked", cluster.client().delete(key(i)).said(), is(ACKED));
+        for (int i = 0; i < KEYS; i += 2)
+            c.check("deleted.acked", cluster.client().delete(key(i)).said(), is(ACKED));
         cluster.restart(first);
         cluster.waitForReady(cluster.ids());
         for (int id : cluster.ids()) {
@@ -105,10 +121,13 @@ class KvClocks {
         }
     }
 
-    private String key(int i) { return cluster.key("clock" + i); }
+    private String key(int i) {
+        return cluster.key("clock" + i);
+    }
 
     private void write(String which) {
         KvClient client = cluster.client();
-        for (int i = 0; i < KEYS; i++) c.check(which + ".acked", client.set(key(i), which + " " + i).said(), is(ACKED));
+        for (int i = 0; i < KEYS; i++)
+            c.check(which + ".acked", client.set(key(i), which + " " + i).said(), is(ACKED));
     }
 }

@@ -28,13 +28,15 @@ import systems.schedule.Vocabulary;
 
 /** One client at a time; what several do at once is judged by the history of each case. */
 class KvRandomRequests {
-    static void main(String[] args) { Case.run(args, KvRandomRequests::check); }
+    static void main(String[] args) {
+        Case.run(args, KvRandomRequests::check);
+    }
 
     private static final Vocabulary WORDS = new Vocabulary(3, 30)
-        .writes("small", "set", "size=0,1,100")
-        .writes("large", "set", "size=65536,1000000")
-        .deletes("delete")
-        .reads("get");
+            .writes("small", "set", "size=0,1,100")
+            .writes("large", "set", "size=65536,1000000")
+            .deletes("delete")
+            .reads("get");
     private final Case c;
     private final KvCluster cluster;
     private final String folder;
@@ -53,7 +55,8 @@ class KvRandomRequests {
             new RandomRuns(c, WORDS, 1).each(run -> {
                 var judge = new KvRandomRequests(c, cluster, run);
                 run.follow(cluster, judge::asked);
-                cluster.restart(cluster.others(cluster.living().toArray(Integer[]::new)).toArray(Integer[]::new));
+                cluster.restart(
+                        cluster.others(cluster.living().toArray(Integer[]::new)).toArray(Integer[]::new));
                 cluster.waitForReady(cluster.ids());
                 for (int node : cluster.ids()) judge.all(node);
             });
@@ -87,5 +90,7 @@ class KvRandomRequests {
         c.check("get.is-right", said.equals(ABSENT) ? Owed.NOTHING : said, is(in(owed.of(key))));
     }
 
-    private void all(int node) { owed.listed("", "", "").forEach(key -> read(key, cluster.clientFrom(node))); }
+    private void all(int node) {
+        owed.listed("", "", "").forEach(key -> read(key, cluster.clientFrom(node)));
+    }
 }

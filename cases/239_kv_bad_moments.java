@@ -25,7 +25,9 @@ import systems.kv.KvClient;
 import systems.kv.KvCluster;
 
 class KvBadMoments {
-    static void main(String[] args) { Case.run(args, KvBadMoments::check); }
+    static void main(String[] args) {
+        Case.run(args, KvBadMoments::check);
+    }
 
     private static final int WRITERS = 8;
     private static final int WRITES = 60;
@@ -42,7 +44,11 @@ class KvBadMoments {
     static void check(Case c) {
         var moments = new BadMoments(c);
         Optional<String> found = moments.search(trial -> {
-            try (var cluster = KeyValue.cluster(c).named(trial.name()).nodes(1).onLossyDisks().start()) {
+            try (var cluster = KeyValue.cluster(c)
+                    .named(trial.name())
+                    .nodes(1)
+                    .onLossyDisks()
+                    .start()) {
                 var run = new KvBadMoments(c, cluster);
                 trial.during(() -> Burst.of(WRITERS, run::count), () -> cluster.losePower(cluster.ids()));
                 run.judge();
@@ -64,7 +70,9 @@ class KvBadMoments {
         return last;
     }
 
-    private String key(int writer) { return cluster.key("counter" + writer); }
+    private String key(int writer) {
+        return cluster.key("counter" + writer);
+    }
 
     private void judge() {
         try {

@@ -23,13 +23,16 @@ import systems.kv.KvCluster;
 import systems.kv.KvNode;
 
 class KvExpiry {
-    static void main(String[] args) { Case.run(args, KvExpiry::check); }
+    static void main(String[] args) {
+        Case.run(args, KvExpiry::check);
+    }
 
     private static final Duration LONG = Duration.ofMinutes(10);
     private static final Duration SHORT = Duration.ofSeconds(5);
     private static final Duration FAR = Duration.ofHours(2);
     /** Of a server that looks for such keys now and then, on a busy machine. */
     private static final Duration GONE = Duration.ofSeconds(30);
+
     private final Case c;
     private final KvCluster cluster;
 
@@ -39,7 +42,8 @@ class KvExpiry {
     }
 
     static void check(Case c) {
-        try (var cluster = KeyValue.cluster(c).nodes(3).needing(Capability.EXPIRY).start()) {
+        try (var cluster =
+                KeyValue.cluster(c).nodes(3).needing(Capability.EXPIRY).start()) {
             var run = new KvExpiry(c, cluster);
             c.step("the same value is set again, for another time", run::again);
             c.step("all clocks jump two hours ahead", () -> run.jump("ahead", FAR));
@@ -54,7 +58,11 @@ class KvExpiry {
         String shorter = cluster.key("shorter");
         for (Duration time : List.of(SHORT, LONG)) node.setFor(longer, "held", time);
         for (Duration time : List.of(LONG, SHORT)) node.setFor(shorter, "held", time);
-        c.checkWithin(GONE, "again.gone-when-its-time-is-over", () -> node.local(shorter).said(), is(Answer.ABSENT));
+        c.checkWithin(
+                GONE,
+                "again.gone-when-its-time-is-over",
+                () -> node.local(shorter).said(),
+                is(Answer.ABSENT));
         c.check("again.there-until-then", node.local(longer).said(), is(Answer.value("held")));
     }
 
@@ -64,8 +72,13 @@ class KvExpiry {
         String goes = cluster.key(where + "-goes");
         node.setFor(stays, "held", LONG);
         node.setFor(goes, "held", SHORT);
-        List<Injected> clocks = cluster.nodes().stream().map(each -> each.clock(ahead)).toList();
-        c.checkWithin(GONE, where + ".gone-when-its-time-is-over", () -> node.local(goes).said(), is(Answer.ABSENT));
+        List<Injected> clocks =
+                cluster.nodes().stream().map(each -> each.clock(ahead)).toList();
+        c.checkWithin(
+                GONE,
+                where + ".gone-when-its-time-is-over",
+                () -> node.local(goes).said(),
+                is(Answer.ABSENT));
         c.check(where + ".there-until-then", node.local(stays).said(), is(Answer.value("held")));
         clocks.forEach(Injected::undo);
         c.check(where + ".there-when-clocks-are-right", node.local(stays).said(), is(Answer.value("held")));

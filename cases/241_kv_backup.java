@@ -33,7 +33,9 @@ import systems.kv.KvCluster;
 import systems.kv.KvNode;
 
 class KvBackup {
-    static void main(String[] args) { Case.run(args, KvBackup::check); }
+    static void main(String[] args) {
+        Case.run(args, KvBackup::check);
+    }
 
     private static final int KEYS = 40;
     private static final int CHANGES_BEFORE = 150;
@@ -41,15 +43,22 @@ class KvBackup {
     private final Case c;
     /** For each key, the answers that a read may get after the restore. */
     private final Map<String, Set<String>> allowed = new TreeMap<>();
+
     private int changes;
     private Path backup;
 
-    private KvBackup(Case c) { this.c = c; }
+    private KvBackup(Case c) {
+        this.c = c;
+    }
 
     static void check(Case c) {
         var run = new KvBackup(c);
         boolean grows;
-        try (var old = KeyValue.cluster(c).named("old").nodes(3).needing(Capability.BACKUP).start()) {
+        try (var old = KeyValue.cluster(c)
+                .named("old")
+                .nodes(3)
+                .needing(Capability.BACKUP)
+                .start()) {
             c.step("keys are set, replaced and deleted", () -> run.fill(old));
             c.step("a backup is taken while that goes on", () -> run.backUp(old));
             grows = old.has(Capability.LEARNER);
@@ -94,21 +103,29 @@ class KvBackup {
 
     private void serves(KvCluster cluster) {
         holds(cluster, "restored.has-the-data", leader(cluster)::restored);
-        c.check("restored.takes-writes", cluster.client().set("after-the-restore", "new").said(), is(ACKED));
+        c.check(
+                "restored.takes-writes",
+                cluster.client().set("after-the-restore", "new").said(),
+                is(ACKED));
     }
 
     private void grow(KvCluster cluster) {
         cluster.members().bringIn(5);
         cluster.waitForCaughtUp(cluster.bounds().caughtUp(), 5);
-        cluster.within("promoted-in-time", cluster.bounds().promoted(),
-            () -> cluster.client().changeMembership(Set.of(4, 5)).seen());
+        cluster.within(
+                "promoted-in-time",
+                cluster.bounds().promoted(),
+                () -> cluster.client().changeMembership(Set.of(4, 5)).seen());
         cluster.waitForReady(Set.of(4, 5));
         holds(cluster, "grown.new-member-has-the-data", cluster.node(5)::local);
     }
 
     private void holds(KvCluster cluster, String id, Function<String, Answer> read) {
         allowed.forEach((key, answers) -> {
-            Answer answer = cluster.within("read-in-time", cluster.bounds().failover(), () -> read.apply(key).seen());
+            Answer answer = cluster.within(
+                    "read-in-time",
+                    cluster.bounds().failover(),
+                    () -> read.apply(key).seen());
             c.check(id, answer.said(), is(in(answers)));
         });
     }

@@ -27,7 +27,9 @@ import systems.kv.KvCluster;
 import systems.kv.KvNode;
 
 class KvBadStarts {
-    static void main(String[] args) { Case.run(args, KvBadStarts::check); }
+    static void main(String[] args) {
+        Case.run(args, KvBadStarts::check);
+    }
 
     private static final int WRITES = 30;
     private final Case c;
@@ -42,7 +44,8 @@ class KvBadStarts {
     }
 
     static void check(Case c) {
-        boolean upgrades = c.options().olderBinary().isPresent() || c.options().olderVersion().isPresent();
+        boolean upgrades = c.options().olderBinary().isPresent()
+                || c.options().olderVersion().isPresent();
         var moments = new BadMoments(c);
         Optional<String> found = moments.search(trial -> {
             var asked = KeyValue.cluster(c).named(trial.name()).nodes(1).onLossyDisks();
@@ -85,6 +88,7 @@ class KvBadStarts {
             cluster.closeUnjudged(); // a node that does not start again has told enough
             throw e;
         }
-        for (String key : confirmed) c.check("confirmed.is-there", cluster.client().get(key).said(), is(value(key)));
+        for (String key : confirmed)
+            c.check("confirmed.is-there", cluster.client().get(key).said(), is(value(key)));
     }
 }

@@ -17,14 +17,18 @@ import systems.kv.KvClient;
 import systems.kv.KvCluster;
 
 class KvLeaks {
-    static void main(String[] args) { Case.run(args, KvLeaks::check); }
+    static void main(String[] args) {
+        Case.run(args, KvLeaks::check);
+    }
 
     static void check(Case c) {
         try (var cluster = KeyValue.cluster(c).nodes(3).start()) {
             cluster.client().set("large", "x".repeat(100_000));
-            c.step("the same requests, again and again", () -> cluster.judgeLeaks(() -> {
-                for (int node : cluster.ids()) for (Api api : cluster.apis()) turn(cluster, node, api);
-            }));
+            c.step(
+                    "the same requests, again and again",
+                    () -> cluster.judgeLeaks(() -> {
+                        for (int node : cluster.ids()) for (Api api : cluster.apis()) turn(cluster, node, api);
+                    }));
         }
     }
 

@@ -25,13 +25,17 @@ import systems.kv.Request.Pair;
 
 /** Servers load, copy and apply their data in chunks of so many keys or bytes; here there is more than one chunk. */
 class KvMuchData {
-    static void main(String[] args) { Case.run(args, KvMuchData::check); }
+    static void main(String[] args) {
+        Case.run(args, KvMuchData::check);
+    }
 
     /** A prime, so that a round number of keys ends within a batch. */
     private static final int BATCH = 97;
+
     private static final int BATCHES = 110;
     /** Without batches each key is a request. */
     private static final int ROWS_OF_SINGLE_KEYS = 12;
+
     private static final int LARGE_VALUES = 10;
     private static final int LARGE_CHARS = 900_000;
     private final Case c;
@@ -57,18 +61,25 @@ class KvMuchData {
         }
     }
 
-    private static String key(int row, int column) { return "row-" + row + "-" + column; }
+    private static String key(int row, int column) {
+        return "row-" + row + "-" + column;
+    }
 
-    private static String text(int row, int column) { return (row + "/" + column + " ").repeat(40); }
+    private static String text(int row, int column) {
+        return (row + "/" + column + " ").repeat(40);
+    }
 
-    private static String large(int number) { return ("" + (char) ('a' + number)).repeat(LARGE_CHARS); }
+    private static String large(int number) {
+        return ("" + (char) ('a' + number)).repeat(LARGE_CHARS);
+    }
 
     void fill() {
         int leader = cluster.waitForLeader(cluster.bounds().failover());
         away = cluster.others(leader).iterator().next();
         cluster.kill(away);
         KvClient writer = cluster.clientFrom(leader);
-        KvClient reader = cluster.clientFrom(cluster.others(leader, away).stream().findFirst().orElse(leader));
+        KvClient reader = cluster.clientFrom(
+                cluster.others(leader, away).stream().findFirst().orElse(leader));
         for (int row = 0; row < rows; row++) {
             c.require("fill.acked", written(writer, row), everyItem(is(ACKED)));
             c.check("fill.is-read-at-once", reader.get(key(row, BATCH - 1)).said(), is(value(text(row, BATCH - 1))));
@@ -80,18 +91,28 @@ class KvMuchData {
     }
 
     private List<String> written(KvClient writer, int row) {
-        List<Pair> pairs = IntStream.range(0, BATCH).mapToObj(i -> new Pair(key(row, i), text(row, i))).toList();
+        List<Pair> pairs = IntStream.range(0, BATCH)
+                .mapToObj(i -> new Pair(key(row, i), text(row, i)))
+                .toList();
         if (cluster.has(Capability.BATCH)) return List.of(writer.batchSet(pairs).said());
-        return pairs.stream().map(pair -> writer.set(pair.key(), pair.value()).said()).toList();
+        return pairs.stream()
+                .map(pair -> writer.set(pair.key(), pair.value()).said())
+                .toList();
     }
 
     /** The last key of each batch stands for it. */
     private void holds(String id, int node) {
         cluster.waitForCaughtUp(cluster.bounds().caughtUpBySnapshot(), node);
-        for (int row = 0; row < rows; row++) c.check(id + ".batches-are-whole",
-            cluster.node(node).held(key(row, BATCH - 1)).said(), is(value(text(row, BATCH - 1))));
+        for (int row = 0; row < rows; row++)
+            c.check(
+                    id + ".batches-are-whole",
+                    cluster.node(node).held(key(row, BATCH - 1)).said(),
+                    is(value(text(row, BATCH - 1))));
         for (int i = 0; i < LARGE_VALUES; i++)
-            c.check(id + ".large-values-are-whole", cluster.node(node).held("large-" + i).said(), is(value(large(i))));
+            c.check(
+                    id + ".large-values-are-whole",
+                    cluster.node(node).held("large-" + i).said(),
+                    is(value(large(i))));
     }
 
     void returned() {

@@ -24,7 +24,9 @@ import systems.kv.KvCluster;
 
 /** The log with the later term is the newer one (Raft 5.4.1). Chance decides which node asks for votes first. */
 class KvLongerStaleLog {
-    static void main(String[] args) { Case.run(args, KvLongerStaleLog::check); }
+    static void main(String[] args) {
+        Case.run(args, KvLongerStaleLog::check);
+    }
 
     private static final int ROUNDS = 5;
     private static final int UNCONFIRMED = 30;
@@ -45,8 +47,11 @@ class KvLongerStaleLog {
         Duration brief = Duration.ofSeconds(1);
         Burst.of(UNCONFIRMED, i -> cluster.node(old).client().within(brief).set(key + "-" + i, "stale"));
         int elected = cluster.waitForLeader(cluster.bounds().failover(), majority);
-        c.requireWithin(cluster.bounds().failover(), "majority.acks",
-            () -> cluster.clientAmong(majority).set(key, "confirmed").said(), is(ACKED));
+        c.requireWithin(
+                cluster.bounds().failover(),
+                "majority.acks",
+                () -> cluster.clientAmong(majority).set(key, "confirmed").said(),
+                is(ACKED));
         cluster.network().cut(old, elected);
         isolation.undo(); // the former leader reaches the follower already when that loses its leader
         cluster.pass(brief);

@@ -20,14 +20,20 @@ import systems.kv.Capability;
 import systems.kv.KvCluster;
 
 class KvJoinBesideADeadMember {
-    static void main(String[] args) { Case.run(args, KvJoinBesideADeadMember::check); }
+    static void main(String[] args) {
+        Case.run(args, KvJoinBesideADeadMember::check);
+    }
 
     private static final int LATE = 4;
 
     static void check(Case c) {
         for (int dead = 1; dead <= 3; dead++) {
             int victim = dead;
-            var wanted = KeyValue.cluster(c).named("without" + victim).nodes(3).later(LATE).needing(Capability.LEARNER);
+            var wanted = KeyValue.cluster(c)
+                    .named("without" + victim)
+                    .nodes(3)
+                    .later(LATE)
+                    .needing(Capability.LEARNER);
             try (var cluster = wanted.start()) {
                 c.step("node " + victim + " dies before the new one starts", () -> join(c, cluster, victim));
             }

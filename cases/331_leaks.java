@@ -22,20 +22,28 @@ import systems.fetchbox.Origin;
 import systems.fetchbox.Part;
 
 class PipelineLeaks {
-    static void main(String[] args) { Case.run(args, PipelineLeaks::check); }
+    static void main(String[] args) {
+        Case.run(args, PipelineLeaks::check);
+    }
 
     static void check(Case c) {
         var origin = Origin.of(c).serve("/good", Answer.ok(c.bytes(200_000))).serve("/gone", Answer.status(404));
         try (var box = FetchBox.pipeline(c).start()) {
-            List<Node> own = Stream.of(box.api(), box.worker()).map(Part::process).distinct().toList();
-            c.step("the same jobs, again and again", () -> Leaks.afterEqualWork(c, own, () -> {
-                box.submit(Manifest.empty());
-                box.job("unknown");
-                String id = box.submit(Manifest.of("good", origin.url("/good")).resource("gone", origin.url("/gone")))
-                    .jobId();
-                box.waitForEnd(id);
-                box.logs(id);
-            }));
+            List<Node> own = Stream.of(box.api(), box.worker())
+                    .map(Part::process)
+                    .distinct()
+                    .toList();
+            c.step(
+                    "the same jobs, again and again",
+                    () -> Leaks.afterEqualWork(c, own, () -> {
+                        box.submit(Manifest.empty());
+                        box.job("unknown");
+                        String id = box.submit(
+                                        Manifest.of("good", origin.url("/good")).resource("gone", origin.url("/gone")))
+                                .jobId();
+                        box.waitForEnd(id);
+                        box.logs(id);
+                    }));
         }
     }
 }

@@ -23,7 +23,9 @@ import systems.s3.JudgedBucket;
 import systems.s3.SdkAnswer;
 
 class S3ObjectsOnAnyServer {
-    static void main(String[] args) { Case.run(args, S3ObjectsOnAnyServer::check); }
+    static void main(String[] args) {
+        Case.run(args, S3ObjectsOnAnyServer::check);
+    }
 
     private final Case c;
     private final JudgedBucket s3;
@@ -63,17 +65,27 @@ class S3ObjectsOnAnyServer {
         c.check(key + ".has-last-modified", get.value(r -> r.response().lastModified()), notNullValue());
     }
 
-    private static String md5(byte[] body) { return "\"" + HexFormat.of().formatHex(Digests.md5(body)) + "\""; }
+    private static String md5(byte[] body) {
+        return "\"" + HexFormat.of().formatHex(Digests.md5(body)) + "\"";
+    }
 
     void overwritten() {
-        s3.put("twice", c.bytes(1000), r -> r.contentType("image/png").metadata(Map.of("owner", "ann", "first", "yes")));
+        s3.put(
+                "twice",
+                c.bytes(1000),
+                r -> r.contentType("image/png").metadata(Map.of("owner", "ann", "first", "yes")));
         String before = s3.head("twice").header("etag");
-        String after = s3.put("twice", c.bytes(10), r -> r.contentType("text/css").metadata(Map.of("owner", "ben"))).header("etag");
+        String after = s3.put(
+                        "twice", c.bytes(10), r -> r.contentType("text/css").metadata(Map.of("owner", "ben")))
+                .header("etag");
         var get = s3.get("twice");
         c.check("overwritten.has-the-new-length", get.header("content-length"), is("10"));
         c.check("overwritten.another-etag", get.header("etag"), allOf(is(after), not(before)));
         c.check("overwritten.has-the-new-type", get.header("content-type"), is("text/css"));
-        c.check("overwritten.has-the-new-metadata-alone", get.header("x-amz-meta-owner") + get.header("x-amz-meta-first"), is("ben"));
+        c.check(
+                "overwritten.has-the-new-metadata-alone",
+                get.header("x-amz-meta-owner") + get.header("x-amz-meta-first"),
+                is("ben"));
     }
 
     void head() {
@@ -83,7 +95,10 @@ class S3ObjectsOnAnyServer {
         c.check("head.tells-the-length", head.value(HeadObjectResponse::contentLength), is(700L));
         c.check("head.tells-the-type", head.value(HeadObjectResponse::contentType), is("text/css"));
         c.check("head.tells-the-metadata", head.header("x-amz-meta-owner"), is("ann"));
-        c.check("head.same-etag", head.value(HeadObjectResponse::eTag), is(s3.get("head").header("etag")));
+        c.check(
+                "head.same-etag",
+                head.value(HeadObjectResponse::eTag),
+                is(s3.get("head").header("etag")));
         c.check("head.has-last-modified", head.value(HeadObjectResponse::lastModified), notNullValue());
     }
 

@@ -17,7 +17,9 @@ import software.amazon.awssdk.core.ResponseBytes;
 import systems.s3.JudgedBucket;
 
 class S3Ranges {
-    static void main(String[] args) { Case.run(args, S3Ranges::check); }
+    static void main(String[] args) {
+        Case.run(args, S3Ranges::check);
+    }
 
     private final Case c;
     private final JudgedBucket s3;
@@ -48,7 +50,10 @@ class S3Ranges {
     private void part(String kind, byte[] body, String range, int from, int to) {
         var get = s3.get("a", r -> r.range(range));
         c.check(kind + ".answers-206", get.status(), is(206));
-        c.check(kind + ".exactly-these-bytes", get.value(ResponseBytes::asByteArray), sameBytes(Arrays.copyOfRange(body, from, to)));
+        c.check(
+                kind + ".exactly-these-bytes",
+                get.value(ResponseBytes::asByteArray),
+                sameBytes(Arrays.copyOfRange(body, from, to)));
         c.check(kind + ".says-which", get.header("content-range"), is("bytes " + from + "-" + (to - 1) + "/1000"));
     }
 

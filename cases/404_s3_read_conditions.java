@@ -19,7 +19,9 @@ import software.amazon.awssdk.services.s3.model.HeadObjectRequest;
 import systems.s3.JudgedBucket;
 
 class S3ReadConditions {
-    static void main(String[] args) { Case.run(args, S3ReadConditions::check); }
+    static void main(String[] args) {
+        Case.run(args, S3ReadConditions::check);
+    }
 
     private final Case c;
     private final JudgedBucket s3;
@@ -48,13 +50,20 @@ class S3ReadConditions {
         asked("if-match.the-same-is-200", 200, r -> r.ifMatch(etag), r -> r.ifMatch(etag));
         asked("if-none-match.the-same-is-304", 304, r -> r.ifNoneMatch(etag), r -> r.ifNoneMatch(etag));
         asked("if-none-match.another-is-200", 200, r -> r.ifNoneMatch(ANOTHER), r -> r.ifNoneMatch(ANOTHER));
-        c.check("if-none-match.has-no-body", s3.get("a", r -> r.ifNoneMatch(etag)).replies().getFirst().body().length, is(0));
+        c.check(
+                "if-none-match.has-no-body",
+                s3.get("a", r -> r.ifNoneMatch(etag)).replies().getFirst().body().length,
+                is(0));
     }
 
-    private void asked(String id, int status, Consumer<GetObjectRequest.Builder> get, Consumer<HeadObjectRequest.Builder> head) {
+    private void asked(
+            String id, int status, Consumer<GetObjectRequest.Builder> get, Consumer<HeadObjectRequest.Builder> head) {
         int got = s3.get("a", get).status();
         c.check(id, got, is(status));
-        c.check(id.substring(0, id.indexOf('.')) + ".by-head", s3.head("a", head).status(), is(got)); // right or wrong, in the same way
+        c.check(
+                id.substring(0, id.indexOf('.')) + ".by-head",
+                s3.head("a", head).status(),
+                is(got)); // right or wrong, in the same way
     }
 
     void byTime() {
@@ -67,7 +76,15 @@ class S3ReadConditions {
 
     void both() {
         Instant before = changed.minus(Duration.ofHours(1));
-        asked("true-if-match.wins-over-the-time", 200, r -> r.ifMatch(etag).ifUnmodifiedSince(before), r -> r.ifMatch(etag).ifUnmodifiedSince(before));
-        asked("false-if-none-match.wins-over-the-time", 304, r -> r.ifNoneMatch(etag).ifModifiedSince(before), r -> r.ifNoneMatch(etag).ifModifiedSince(before));
+        asked(
+                "true-if-match.wins-over-the-time",
+                200,
+                r -> r.ifMatch(etag).ifUnmodifiedSince(before),
+                r -> r.ifMatch(etag).ifUnmodifiedSince(before));
+        asked(
+                "false-if-none-match.wins-over-the-time",
+                304,
+                r -> r.ifNoneMatch(etag).ifModifiedSince(before),
+                r -> r.ifNoneMatch(etag).ifModifiedSince(before));
     }
 }

@@ -18,7 +18,9 @@ import systems.s3.JudgedBucket;
 import systems.s3.SdkAnswer;
 
 class S3ConditionalWrites {
-    static void main(String[] args) { Case.run(args, S3ConditionalWrites::check); }
+    static void main(String[] args) {
+        Case.run(args, S3ConditionalWrites::check);
+    }
 
     private final Case c;
     private final JudgedBucket s3;
@@ -46,7 +48,13 @@ class S3ConditionalWrites {
     }
 
     /** An SDK sends again what got no answer, and by then the condition holds no more. */
-    private int once(String key, String header, String condition) { return s3.signed("PUT", key).header(header, condition).body(c.bytes(50)).send().status(); }
+    private int once(String key, String header, String condition) {
+        return s3.signed("PUT", key)
+                .header(header, condition)
+                .body(c.bytes(50))
+                .send()
+                .status();
+    }
 
     private void refused(String kind, String key, byte[] before, SdkAnswer<?> answer) {
         c.check(kind + ".is-412", answer.status() + " " + answer.errorCode(), is("412 PreconditionFailed"));
@@ -60,8 +68,15 @@ class S3ConditionalWrites {
         c.check("same-etag.answers-200", once("state", "if-match", etag), is(200));
         byte[] second = s3.bytes("state");
         c.check("same-etag.is-stored", second, not(sameBytes(first)));
-        refused("another-etag", "state", second, s3.put("state", c.bytes(50), r -> r.ifMatch(etag))); // the one that was right before
-        c.check("nothing-there.is-refused", s3.put("never", c.bytes(50), r -> r.ifMatch(etag)).status(), is(oneOf(404, 412)));
+        refused(
+                "another-etag",
+                "state",
+                second,
+                s3.put("state", c.bytes(50), r -> r.ifMatch(etag))); // the one that was right before
+        c.check(
+                "nothing-there.is-refused",
+                s3.put("never", c.bytes(50), r -> r.ifMatch(etag)).status(),
+                is(oneOf(404, 412)));
         c.check("nothing-there.creates-nothing", s3.head("never").status(), is(404));
     }
 
@@ -69,7 +84,8 @@ class S3ConditionalWrites {
         byte[] before = c.bytes(50);
         s3.store("parts", before);
         var completed = created("parts", () -> {});
-        s3.whereOffered("conditions of multipart uploads", completed, () -> refused("multipart", "parts", before, completed));
+        s3.whereOffered(
+                "conditions of multipart uploads", completed, () -> refused("multipart", "parts", before, completed));
         var late = created("late", () -> s3.store("late", before));
         s3.whereOffered("conditions of multipart uploads", late, () -> {
             c.check("meanwhile.is-refused", late.status(), is(oneOf(409, 412)));
@@ -80,13 +96,16 @@ class S3ConditionalWrites {
     /** An upload in parts that is to replace nothing. */
     private SdkAnswer<?> created(String key, Runnable meanwhile) {
         String name = s3.key(key);
-        String id = s3.ask(s -> s.createMultipartUpload(r -> r.bucket(s3.name()).key(name))).value(r -> r.uploadId());
-        String etag = s3.ask(s -> s.uploadPart(r -> r.bucket(s3.name()).key(name).uploadId(id).partNumber(1),
-            RequestBody.fromBytes(c.bytes(50)))).value(r -> r.eTag());
+        String id = s3.ask(s -> s.createMultipartUpload(r -> r.bucket(s3.name()).key(name)))
+                .value(r -> r.uploadId());
+        String etag = s3.ask(s -> s.uploadPart(
+                        r -> r.bucket(s3.name()).key(name).uploadId(id).partNumber(1),
+                        RequestBody.fromBytes(c.bytes(50))))
+                .value(r -> r.eTag());
         meanwhile.run();
         var part = CompletedPart.builder().partNumber(1).eTag(etag).build();
-        return s3.ask(s -> s.completeMultipartUpload(r -> r.bucket(s3.name()).key(name).uploadId(id).ifNoneMatch("*")
-            .multipartUpload(u -> u.parts(part))));
+        return s3.ask(s -> s.completeMultipartUpload(
+                r -> r.bucket(s3.name()).key(name).uploadId(id).ifNoneMatch("*").multipartUpload(u -> u.parts(part))));
     }
 
     void others() throws Exception {
@@ -96,7 +115,11 @@ class S3ConditionalWrites {
         s3.whereOffered("conditions of DELETE", deleted, () -> refused("delete", "kept", before, deleted));
         s3.store("kept", before);
         s3.store("source", c.bytes(60));
-        var copied = s3.ask(s -> s.copyObject(r -> r.sourceBucket(s3.name()).sourceKey(s3.key("source")).destinationBucket(s3.name()).destinationKey(s3.key("kept")).ifNoneMatch("*")));
+        var copied = s3.ask(s -> s.copyObject(r -> r.sourceBucket(s3.name())
+                .sourceKey(s3.key("source"))
+                .destinationBucket(s3.name())
+                .destinationKey(s3.key("kept"))
+                .ifNoneMatch("*")));
         s3.whereOffered("conditions of copies", copied, () -> refused("copy", "kept", before, copied));
     }
 }

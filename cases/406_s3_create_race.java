@@ -20,7 +20,9 @@ import kit.Together;
 import systems.s3.JudgedBucket;
 
 class S3CreateRace {
-    static void main(String[] args) { Case.run(args, S3CreateRace::check); }
+    static void main(String[] args) {
+        Case.run(args, S3CreateRace::check);
+    }
 
     private final Case c;
     private final JudgedBucket s3;
@@ -35,17 +37,36 @@ class S3CreateRace {
 
     static void check(Case c) {
         var run = new S3CreateRace(c);
-        c.step("sixteen writers want one lock, " + ROUNDS + " times", () -> IntStream.range(0, ROUNDS).forEach(run::round));
+        c.step(
+                "sixteen writers want one lock, " + ROUNDS + " times",
+                () -> IntStream.range(0, ROUNDS).forEach(run::round));
     }
 
     private void round(int number) {
         String key = "lock-" + number;
         List<byte[]> bodies = Stream.generate(() -> c.bytes(100)).limit(WRITERS).toList();
-        List<Reply> replies = Together.atOnce(WRITERS, i -> s3.signed("PUT", key).header("if-none-match", "*").body(bodies.get(i)).send());
-        List<Integer> winners = IntStream.range(0, WRITERS).filter(i -> replies.get(i).status() == 200).boxed().toList();
+        List<Reply> replies = Together.atOnce(
+                WRITERS,
+                i -> s3.signed("PUT", key)
+                        .header("if-none-match", "*")
+                        .body(bodies.get(i))
+                        .send());
+        List<Integer> winners = IntStream.range(0, WRITERS)
+                .filter(i -> replies.get(i).status() == 200)
+                .boxed()
+                .toList();
         c.check("race.exactly-one-succeeds", winners.size(), is(1));
-        c.check("race.others-are-refused", replies.stream().map(Reply::status).filter(s -> s != 200).toList(), everyItem(is(oneOf(409, 412))));
+        c.check(
+                "race.others-are-refused",
+                replies.stream().map(Reply::status).filter(s -> s != 200).toList(),
+                everyItem(is(oneOf(409, 412))));
         byte[] stored = s3.bytes(key);
-        c.check("race.object-is-the-winners", IntStream.range(0, WRITERS).filter(i -> Arrays.equals(bodies.get(i), stored)).boxed().toList(), is(winners));
+        c.check(
+                "race.object-is-the-winners",
+                IntStream.range(0, WRITERS)
+                        .filter(i -> Arrays.equals(bodies.get(i), stored))
+                        .boxed()
+                        .toList(),
+                is(winners));
     }
 }

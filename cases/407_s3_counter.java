@@ -21,7 +21,9 @@ import kit.Together;
 import systems.s3.JudgedBucket;
 
 class S3Counter {
-    static void main(String[] args) { Case.run(args, S3Counter::check); }
+    static void main(String[] args) {
+        Case.run(args, S3Counter::check);
+    }
 
     private final Case c;
     private final JudgedBucket s3;
@@ -35,12 +37,16 @@ class S3Counter {
     private static final int TIMES_EACH = 10;
     private static final Duration LIMIT = Duration.ofSeconds(15);
 
-    static void check(Case c) { c.step("eight clients raise one number", new S3Counter(c)::count); }
+    static void check(Case c) {
+        c.step("eight clients raise one number", new S3Counter(c)::count);
+    }
 
     void count() {
         s3.store("number", "0".getBytes(StandardCharsets.UTF_8));
         long deadline = System.nanoTime() + LIMIT.toNanos();
-        List<Integer> written = Together.atOnce(CLIENTS, i -> raise(deadline)).stream().flatMap(List::stream).toList();
+        List<Integer> written = Together.atOnce(CLIENTS, i -> raise(deadline)).stream()
+                .flatMap(List::stream)
+                .toList();
         c.check("counter.somebody-gets-on", written.size(), greaterThan(0));
         c.check("counter.no-number-is-written-twice", written.size() - new HashSet<>(written).size(), is(0));
         c.check("counter.has-every-step", s3.signed("GET", "number").send().text(), is("" + written.size()));
@@ -53,7 +59,10 @@ class S3Counter {
             Reply now = s3.signed("GET", "number").send();
             if (now.status() != 200) continue; // 408 judges that
             int next = Integer.parseInt(now.text()) + 1;
-            Reply put = s3.signed("PUT", "number").header("if-match", now.header("etag")).body("" + next).send();
+            Reply put = s3.signed("PUT", "number")
+                    .header("if-match", now.header("etag"))
+                    .body("" + next)
+                    .send();
             if (put.status() == 200) written.add(next);
         }
         return written;

@@ -23,7 +23,9 @@ import kit.Together;
 import systems.s3.JudgedBucket;
 
 class S3Overwrites {
-    static void main(String[] args) { Case.run(args, S3Overwrites::check); }
+    static void main(String[] args) {
+        Case.run(args, S3Overwrites::check);
+    }
 
     private final Case c;
     private final JudgedBucket s3;
@@ -41,16 +43,33 @@ class S3Overwrites {
     /** @param own the ETag that these bytes have by A4 */
     private record Read(int status, String version, String etag, String own) {}
 
-    static void check(Case c) { c.step("two writers overwrite what four readers read", new S3Overwrites(c)::overwrite); }
+    static void check(Case c) {
+        c.step("two writers overwrite what four readers read", new S3Overwrites(c)::overwrite);
+    }
 
     void overwrite() {
         write(0, 0);
         long end = System.nanoTime() + TIME.toNanos();
-        List<Read> reads = Together.atOnce(WRITERS + READERS, i -> i < WRITERS ? writeUntil(end, i) : readUntil(end)).stream().flatMap(List::stream).toList();
-        c.check("read.somebody-read", reads.stream().filter(r -> r.status == 200).count(), greaterThan(0L));
-        c.check("read.is-never-missing", reads.stream().map(Read::status).distinct().toList(), not(hasItem(404)));
+        List<Read> reads =
+                Together.atOnce(WRITERS + READERS, i -> i < WRITERS ? writeUntil(end, i) : readUntil(end)).stream()
+                        .flatMap(List::stream)
+                        .toList();
+        c.check(
+                "read.somebody-read",
+                reads.stream().filter(r -> r.status == 200).count(),
+                greaterThan(0L));
+        c.check(
+                "read.is-never-missing",
+                reads.stream().map(Read::status).distinct().toList(),
+                not(hasItem(404)));
         c.check("read.is-one-version", torn, is(empty()));
-        c.check("read.has-its-etag", reads.stream().filter(r -> r.status == 200 && !r.own.equals(r.etag)).limit(3).toList(), is(empty()));
+        c.check(
+                "read.has-its-etag",
+                reads.stream()
+                        .filter(r -> r.status == 200 && !r.own.equals(r.etag))
+                        .limit(3)
+                        .toList(),
+                is(empty()));
     }
 
     /** Each version has one byte all over, and a length of its own; every fifth is larger than what a server writes at a time. */
@@ -60,7 +79,9 @@ class S3Overwrites {
         s3.signed("PUT", "busy").body(body).send();
     }
 
-    private static String version(byte[] body) { return body.length == 0 ? "nothing" : (char) body[0] + " x " + body.length; }
+    private static String version(byte[] body) {
+        return body.length == 0 ? "nothing" : (char) body[0] + " x " + body.length;
+    }
 
     private List<Read> writeUntil(long end, int writer) {
         for (int i = 1; System.nanoTime() < end; i++) write(writer, i);
@@ -72,7 +93,11 @@ class S3Overwrites {
         while (System.nanoTime() < end) {
             try {
                 Reply get = s3.signed("GET", "busy").send();
-                reads.add(new Read(get.status(), version(get.body()), get.etag(), HexFormat.of().formatHex(Digests.md5(get.body()))));
+                reads.add(new Read(
+                        get.status(),
+                        version(get.body()),
+                        get.etag(),
+                        HexFormat.of().formatHex(Digests.md5(get.body()))));
                 if (get.status() == 200 && !isWhole(get.body())) tear(version(get.body()) + ", and other bytes");
             } catch (NoAnswer e) {
                 tear("broken off: " + e.getMessage());
@@ -88,5 +113,7 @@ class S3Overwrites {
         return rest >= 0 && body.length > 0 && body[0] == 'a' + rest % 26;
     }
 
-    private synchronized void tear(String what) { if (torn.size() < 3) torn.add(what); }
+    private synchronized void tear(String what) {
+        if (torn.size() < 3) torn.add(what);
+    }
 }

@@ -19,7 +19,9 @@ import systems.s3.JudgedBucket;
 import systems.s3.ObjectClients;
 
 class S3Histories {
-    static void main(String[] args) { Case.run(args, S3Histories::check); }
+    static void main(String[] args) {
+        Case.run(args, S3Histories::check);
+    }
 
     private final Case c;
     private final JudgedBucket s3;

@@ -22,7 +22,9 @@ import systems.s3.SdkAnswer;
 import systems.s3.SignedRequest;
 
 class S3Checksums {
-    static void main(String[] args) { Case.run(args, S3Checksums::check); }
+    static void main(String[] args) {
+        Case.run(args, S3Checksums::check);
+    }
 
     private final Case c;
     private final JudgedBucket s3;
@@ -32,7 +34,8 @@ class S3Checksums {
         s3 = JudgedBucket.of(c);
     }
 
-    private static final byte[] DIGITS = "123456789".getBytes(StandardCharsets.US_ASCII); // the check values of CRCs are made of them
+    private static final byte[] DIGITS =
+            "123456789".getBytes(StandardCharsets.US_ASCII); // the check values of CRCs are made of them
 
     static void check(Case c) {
         var run = new S3Checksums(c);
@@ -45,17 +48,28 @@ class S3Checksums {
         judged("crc32", "y/Q5Jg==", "AAAAAA==");
         judged("crc32c", "4waSgw==", "AAAAAA==");
         judged("sha1", "98O8HYCOBHMq32eZZczDTKeuNEE=", "AAAAAAAAAAAAAAAAAAAAAAAAAAA=");
-        judged("sha256", "FeKw08M4keuw8e9gnsQZQgwg4yDOlMZfvIwzEkSOsiU=", Base64.getEncoder().encodeToString(new byte[32]));
+        judged(
+                "sha256",
+                "FeKw08M4keuw8e9gnsQZQgwg4yDOlMZfvIwzEkSOsiU=",
+                Base64.getEncoder().encodeToString(new byte[32]));
         SdkAnswer<?> first = s3.put("crc64nvme", DIGITS, r -> r.checksumCRC64NVME("rosUhgp5mIg="));
         s3.whereOffered("crc64nvme", first, () -> judged("crc64nvme", "rosUhgp5mIg=", "AAAAAAAAAAA="));
     }
 
     private void judged(String name, String right, String wrong) {
-        c.check(name + ".taken", upload(name, DIGITS).header("x-amz-checksum-" + name, right).send().status(), is(200));
+        c.check(
+                name + ".taken",
+                upload(name, DIGITS)
+                        .header("x-amz-checksum-" + name, right)
+                        .send()
+                        .status(),
+                is(200));
         refused(name, "x-amz-checksum-" + name, wrong, startsWith("400 "));
     }
 
-    private SignedRequest upload(String key, byte[] body) { return s3.signed("PUT", key).body(body); }
+    private SignedRequest upload(String key, byte[] body) {
+        return s3.signed("PUT", key).body(body);
+    }
 
     /** Whatever was there before stays. */
     private void refused(String key, String header, String value, Matcher<String> how) {
@@ -65,8 +79,18 @@ class S3Checksums {
     }
 
     void md5() {
-        c.check("md5.taken", upload("md5", DIGITS).header("content-md5", Base64.getEncoder().encodeToString(Digests.md5(DIGITS))).send().status(), is(200));
-        refused("md5", "content-md5", Base64.getEncoder().encodeToString(Digests.md5(new byte[1])), is("400 BadDigest"));
+        c.check(
+                "md5.taken",
+                upload("md5", DIGITS)
+                        .header("content-md5", Base64.getEncoder().encodeToString(Digests.md5(DIGITS)))
+                        .send()
+                        .status(),
+                is(200));
+        refused(
+                "md5",
+                "content-md5",
+                Base64.getEncoder().encodeToString(Digests.md5(new byte[1])),
+                is("400 BadDigest"));
         s3.store("no-md5", DIGITS);
         refused("no-md5", "content-md5", "abc", is("400 InvalidDigest"));
     }

@@ -24,7 +24,9 @@ import software.amazon.awssdk.services.s3.model.ChecksumAlgorithm;
 import systems.s3.JudgedBucket;
 
 class S3FramedUploads {
-    static void main(String[] args) { Case.run(args, S3FramedUploads::check); }
+    static void main(String[] args) {
+        Case.run(args, S3FramedUploads::check);
+    }
 
     private final Case c;
     private final JudgedBucket s3;
@@ -45,15 +47,20 @@ class S3FramedUploads {
     /** Some servers refuse one in ten, at random. */
     void often() {
         int refused = 0;
-        for (int i = 0; i < 50; i++) if (s3.uploadOnce("often", c.bytes(i), r -> {}).status() != 200) refused++;
+        for (int i = 0; i < 50; i++)
+            if (s3.uploadOnce("often", c.bytes(i), r -> {}).status() != 200) refused++;
         c.check("sdk-often.none-of-50-is-refused", refused, is(0));
     }
 
     void bySdk() {
-        for (var algorithm : List.of(ChecksumAlgorithm.CRC32, ChecksumAlgorithm.CRC32_C, ChecksumAlgorithm.SHA1, ChecksumAlgorithm.SHA256)) {
+        for (var algorithm : List.of(
+                ChecksumAlgorithm.CRC32, ChecksumAlgorithm.CRC32_C, ChecksumAlgorithm.SHA1, ChecksumAlgorithm.SHA256)) {
             String kind = "sdk-" + algorithm.toString().toLowerCase(Locale.ROOT);
             byte[] body = c.bytes(200_000);
-            c.check(kind + ".answers-200", s3.upload(kind, body, r -> r.checksumAlgorithm(algorithm)).status(), is(200));
+            c.check(
+                    kind + ".answers-200",
+                    s3.upload(kind, body, r -> r.checksumAlgorithm(algorithm)).status(),
+                    is(200));
             stored(kind, kind, body);
         }
     }
@@ -74,8 +81,13 @@ class S3FramedUploads {
         frame(frames, body, 0, half);
         frame(frames, body, half, body.length - half);
         frames.writeBytes(("0\r\nx-amz-checksum-crc32:" + checksum + "\r\n\r\n").getBytes(StandardCharsets.US_ASCII));
-        return s3.signed("PUT", key).header("x-amz-content-sha256", "STREAMING-UNSIGNED-PAYLOAD-TRAILER").header("x-amz-trailer", "x-amz-checksum-crc32")
-            .header("content-encoding", "aws-chunked").header("x-amz-decoded-content-length", String.valueOf(body.length)).body(frames.toByteArray()).send();
+        return s3.signed("PUT", key)
+                .header("x-amz-content-sha256", "STREAMING-UNSIGNED-PAYLOAD-TRAILER")
+                .header("x-amz-trailer", "x-amz-checksum-crc32")
+                .header("content-encoding", "aws-chunked")
+                .header("x-amz-decoded-content-length", String.valueOf(body.length))
+                .body(frames.toByteArray())
+                .send();
     }
 
     private static void frame(ByteArrayOutputStream frames, byte[] body, int from, int length) {
@@ -88,7 +100,8 @@ class S3FramedUploads {
         var crc = new CRC32();
         crc.update(body);
         long sum = crc.getValue();
-        return Base64.getEncoder().encodeToString(new byte[] {(byte) (sum >> 24), (byte) (sum >> 16), (byte) (sum >> 8), (byte) sum});
+        return Base64.getEncoder()
+                .encodeToString(new byte[] {(byte) (sum >> 24), (byte) (sum >> 16), (byte) (sum >> 8), (byte) sum});
     }
 
     void unsigned() {
@@ -101,7 +114,10 @@ class S3FramedUploads {
         byte[] before = c.bytes(50);
         s3.store("wrong-trailer", before);
         byte[] body = c.bytes(70_000); // as many as were taken with the right one
-        c.check("wrong-trailer.is-refused", framed("wrong-trailer", body, "AAAAAA==").status(), is(400));
+        c.check(
+                "wrong-trailer.is-refused",
+                framed("wrong-trailer", body, "AAAAAA==").status(),
+                is(400));
         c.check("wrong-trailer.changes-nothing", s3.bytes("wrong-trailer"), sameBytes(before));
     }
 }

@@ -23,7 +23,9 @@ import software.amazon.awssdk.services.s3.model.ObjectAttributes;
 import systems.s3.JudgedBucket;
 
 class S3ToldChecksums {
-    static void main(String[] args) { Case.run(args, S3ToldChecksums::check); }
+    static void main(String[] args) {
+        Case.run(args, S3ToldChecksums::check);
+    }
 
     private final Case c;
     private final JudgedBucket s3;
@@ -44,25 +46,53 @@ class S3ToldChecksums {
 
     void told() throws Exception {
         s3.signed("PUT", "a").header("x-amz-checksum-crc32", CRC32).body(DIGITS).send();
-        c.check("told.with-get", s3.get("a", r -> r.checksumMode(ChecksumMode.ENABLED)).header("x-amz-checksum-crc32"), is(CRC32));
-        c.check("told.with-head", s3.head("a", r -> r.checksumMode(ChecksumMode.ENABLED)).header("x-amz-checksum-crc32"), is(CRC32));
-        var attributes = s3.ask(s -> s.getObjectAttributes(r -> r.bucket(s3.name()).key(s3.key("a")).objectAttributes(ObjectAttributes.E_TAG, ObjectAttributes.OBJECT_SIZE, ObjectAttributes.CHECKSUM)));
+        c.check(
+                "told.with-get",
+                s3.get("a", r -> r.checksumMode(ChecksumMode.ENABLED)).header("x-amz-checksum-crc32"),
+                is(CRC32));
+        c.check(
+                "told.with-head",
+                s3.head("a", r -> r.checksumMode(ChecksumMode.ENABLED)).header("x-amz-checksum-crc32"),
+                is(CRC32));
+        var attributes = s3.ask(s -> s.getObjectAttributes(r -> r.bucket(s3.name())
+                .key(s3.key("a"))
+                .objectAttributes(ObjectAttributes.E_TAG, ObjectAttributes.OBJECT_SIZE, ObjectAttributes.CHECKSUM)));
         s3.whereOffered("GetObjectAttributes", attributes, () -> {
             c.check("attributes.size", attributes.value(a -> a.objectSize()), is(9L));
             c.check("attributes.etag", attributes.value(a -> a.eTag()), is("25f9e794323b453885f5181f1b624d0b"));
-            c.check("attributes.checksum", attributes.value(a -> a.checksum() == null ? null : a.checksum().checksumCRC32()), is(CRC32));
+            c.check(
+                    "attributes.checksum",
+                    attributes.value(
+                            a -> a.checksum() == null ? null : a.checksum().checksumCRC32()),
+                    is(CRC32));
         });
     }
 
     /** A checksum of checksums: that of the parts' digests, one after the other, and how many there are. */
     void parts() throws Exception {
-        var begun = s3.ask(s -> s.createMultipartUpload(r -> r.bucket(s3.name()).key(s3.key("b")).checksumAlgorithm(ChecksumAlgorithm.SHA256)));
+        var begun = s3.ask(s -> s.createMultipartUpload(
+                r -> r.bucket(s3.name()).key(s3.key("b")).checksumAlgorithm(ChecksumAlgorithm.SHA256)));
         s3.whereOffered("checksums of multipart uploads", begun, () -> {
-            String sum = Base64.getEncoder().encodeToString(java.util.HexFormat.of().parseHex(Digests.sha256(DIGITS)));
-            var part = s3.ask(s -> s.uploadPart(r -> r.bucket(s3.name()).key(s3.key("b")).uploadId(begun.value(u -> u.uploadId())).partNumber(1).checksumSHA256(sum), RequestBody.fromBytes(DIGITS)));
-            var completed = s3.ask(s -> s.completeMultipartUpload(r -> r.bucket(s3.name()).key(s3.key("b")).uploadId(begun.value(u -> u.uploadId()))
-                .multipartUpload(u -> u.parts(List.of(CompletedPart.builder().partNumber(1).eTag(part.value(p -> p.eTag())).checksumSHA256(sum).build())))));
-            String ofSums = Base64.getEncoder().encodeToString(java.util.HexFormat.of().parseHex(Digests.sha256(Base64.getDecoder().decode(sum))));
+            String sum =
+                    Base64.getEncoder().encodeToString(java.util.HexFormat.of().parseHex(Digests.sha256(DIGITS)));
+            var part = s3.ask(s -> s.uploadPart(
+                    r -> r.bucket(s3.name())
+                            .key(s3.key("b"))
+                            .uploadId(begun.value(u -> u.uploadId()))
+                            .partNumber(1)
+                            .checksumSHA256(sum),
+                    RequestBody.fromBytes(DIGITS)));
+            var completed = s3.ask(s -> s.completeMultipartUpload(r -> r.bucket(s3.name())
+                    .key(s3.key("b"))
+                    .uploadId(begun.value(u -> u.uploadId()))
+                    .multipartUpload(u -> u.parts(List.of(CompletedPart.builder()
+                            .partNumber(1)
+                            .eTag(part.value(p -> p.eTag()))
+                            .checksumSHA256(sum)
+                            .build())))));
+            String ofSums = Base64.getEncoder()
+                    .encodeToString(java.util.HexFormat.of()
+                            .parseHex(Digests.sha256(Base64.getDecoder().decode(sum))));
             c.check("parts.checksum-of-checksums", completed.value(r -> r.checksumSHA256()), is(ofSums + "-1"));
         });
     }

@@ -17,7 +17,9 @@ import software.amazon.awssdk.services.s3.model.ListObjectsV2Response;
 import systems.s3.JudgedBucket;
 
 class S3FoldersInLists {
-    static void main(String[] args) { Case.run(args, S3FoldersInLists::check); }
+    static void main(String[] args) {
+        Case.run(args, S3FoldersInLists::check);
+    }
 
     private final Case c;
     private final JudgedBucket s3;
@@ -35,11 +37,15 @@ class S3FoldersInLists {
     }
 
     void folders() {
-        for (String key : List.of("f/a/1", "f/a/2", "f/a/b/3", "f/b/1", "f/c", "f/d/1", "f/d/2", "f/e")) s3.store(key, c.bytes(1));
+        for (String key : List.of("f/a/1", "f/a/2", "f/a/b/3", "f/b/1", "f/c", "f/d/1", "f/d/2", "f/e"))
+            s3.store(key, c.bytes(1));
         var list = s3.list("f/", r -> r.delimiter("/"));
         c.check("folders.are-common-prefixes", s3.folders(list), containsInAnyOrder("f/a/", "f/b/", "f/d/"));
         c.check("folders.other-keys-are-listed", s3.keys(list), containsInAnyOrder("f/c", "f/e"));
-        c.check("folders.without-a-slash-it-is-the-folder", s3.folders(s3.list("f/a", r -> r.delimiter("/"))), contains("f/a/"));
+        c.check(
+                "folders.without-a-slash-it-is-the-folder",
+                s3.folders(s3.list("f/a", r -> r.delimiter("/"))),
+                contains("f/a/"));
     }
 
     void pages() {
@@ -52,7 +58,10 @@ class S3FoldersInLists {
                 List<String> both = new ArrayList<>(s3.folders(list));
                 both.addAll(s3.keys(list));
                 c.check("folder-pages.count-as-one", both.size(), lessThanOrEqualTo(size));
-                c.check("folder-pages.count-as-one-in-key-count", list.value(ListObjectsV2Response::keyCount), is(both.size()));
+                c.check(
+                        "folder-pages.count-as-one-in-key-count",
+                        list.value(ListObjectsV2Response::keyCount),
+                        is(both.size()));
                 seen.addAll(both);
                 token = list.value(ListObjectsV2Response::nextContinuationToken);
             }

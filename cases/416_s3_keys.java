@@ -17,7 +17,9 @@ import kit.Case;
 import systems.s3.JudgedBucket;
 
 class S3Keys {
-    static void main(String[] args) { Case.run(args, S3Keys::check); }
+    static void main(String[] args) {
+        Case.run(args, S3Keys::check);
+    }
 
     private final Case c;
     private final JudgedBucket s3;
@@ -34,7 +36,21 @@ class S3Keys {
         c.step("a key has up to 1,024 bytes", run::length);
     }
 
-    private final Map<String, String> names = new LinkedHashMap<>(Map.of("space", "a b", "plus", "a+b", "at", "me@home", "sign-others", "&=:,;$!'()*~", "letters-umlauts", "Grüße", "letters-others", "日本/Ж/😀", "percent", "100%41"));
+    private final Map<String, String> names = new LinkedHashMap<>(Map.of(
+            "space",
+            "a b",
+            "plus",
+            "a+b",
+            "at",
+            "me@home",
+            "sign-others",
+            "&=:,;$!'()*~",
+            "letters-umlauts",
+            "Grüße",
+            "letters-others",
+            "日本/Ж/😀",
+            "percent",
+            "100%41"));
 
     private void kept(String kind, String name) {
         String key = "k/" + name;
@@ -42,7 +58,10 @@ class S3Keys {
         c.check(kind + ".is-stored", s3.put(key, body).status(), is(200));
         c.check(kind + ".is-found", s3.bytes(key), sameBytes(body));
         c.check(kind + ".is-listed", s3.keys("k/"), contains(key));
-        var copied = s3.ask(s -> s.copyObject(r -> r.sourceBucket(s3.name()).sourceKey(s3.key(key)).destinationBucket(s3.name()).destinationKey(s3.key("copy"))));
+        var copied = s3.ask(s -> s.copyObject(r -> r.sourceBucket(s3.name())
+                .sourceKey(s3.key(key))
+                .destinationBucket(s3.name())
+                .destinationKey(s3.key("copy"))));
         c.check(kind + ".can-be-copied", copied.status() + " " + copied.errorCode(), is("200 "));
         c.check(kind + ".can-be-copied", s3.bytes("copy"), sameBytes(body));
         s3.delete(key);
@@ -51,7 +70,8 @@ class S3Keys {
 
     /** Each in place of its twin would show. */
     void twins() {
-        Map<String, String> twins = Map.of("percent", "p/100%41 p/100A", "letter-case", "c/Makefile c/makefile", "plus", "s/a+b s/a%20b");
+        Map<String, String> twins =
+                Map.of("percent", "p/100%41 p/100A", "letter-case", "c/Makefile c/makefile", "plus", "s/a+b s/a%20b");
         twins.forEach((kind, both) -> {
             String[] keys = both.split(" ");
             byte[] first = c.bytes(30);

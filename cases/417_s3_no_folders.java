@@ -17,7 +17,9 @@ import kit.Case;
 import systems.s3.JudgedBucket;
 
 class S3NoFolders {
-    static void main(String[] args) { Case.run(args, S3NoFolders::check); }
+    static void main(String[] args) {
+        Case.run(args, S3NoFolders::check);
+    }
 
     private final Case c;
     private final JudgedBucket s3;
@@ -44,9 +46,13 @@ class S3NoFolders {
         c.check("parent.is-not-listed", s3.keys("dir"), contains("dir/x"));
     }
 
-    void beside() { together("beside", "both", "both/", "both/x"); }
+    void beside() {
+        together("beside", "both", "both/", "both/x");
+    }
 
-    void doubled() { together("double-slash", "a//b", "a/b"); }
+    void doubled() {
+        together("double-slash", "a//b", "a/b");
+    }
 
     private void together(String kind, String... keys) {
         Map<String, String> etags = new TreeMap<>();
@@ -55,7 +61,8 @@ class S3NoFolders {
             c.check(kind + ".are-stored", put.status(), is(200));
             etags.put(key, put.header("etag"));
         }
-        etags.forEach((key, etag) -> c.check(kind + ".have-bytes-of-their-own", s3.get(key).header("etag"), is(etag)));
+        etags.forEach((key, etag) ->
+                c.check(kind + ".have-bytes-of-their-own", s3.get(key).header("etag"), is(etag)));
         c.check(kind + ".are-listed", s3.keys(keys[0].substring(0, 1)), containsInAnyOrder(keys));
     }
 

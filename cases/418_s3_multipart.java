@@ -21,7 +21,9 @@ import systems.s3.JudgedBucket;
 import systems.s3.PartedUpload;
 
 class S3Multipart {
-    static void main(String[] args) { Case.run(args, S3Multipart::check); }
+    static void main(String[] args) {
+        Case.run(args, S3Multipart::check);
+    }
 
     private final Case c;
     private final JudgedBucket s3;
@@ -48,29 +50,57 @@ class S3Multipart {
         upload.part(7, last); // numbers may be left out, and come in any order
         upload.part(2, c.bytes(PartedUpload.LEAST_BYTES));
         upload.part(2, first);
-        var parts = s3.ask(s -> s.listParts(r -> r.bucket(s3.name()).key(s3.key("large")).uploadId(upload.id())));
-        c.check("parts.numbers-and-sizes", parts.value(p -> p.parts().stream().map(x -> x.partNumber() + " " + x.size()).toList()), is(List.of("2 " + first.length, "7 1000")));
-        c.check("parts.have-etags", parts.value(p -> p.parts().stream().map(x -> x.eTag()).toList()), everyItem(not(emptyOrNullString())));
+        var parts = s3.ask(
+                s -> s.listParts(r -> r.bucket(s3.name()).key(s3.key("large")).uploadId(upload.id())));
+        c.check(
+                "parts.numbers-and-sizes",
+                parts.value(p -> p.parts().stream()
+                        .map(x -> x.partNumber() + " " + x.size())
+                        .toList()),
+                is(List.of("2 " + first.length, "7 1000")));
+        c.check(
+                "parts.have-etags",
+                parts.value(p -> p.parts().stream().map(x -> x.eTag()).toList()),
+                everyItem(not(emptyOrNullString())));
         c.check("uploads.are-listed", uploads(), hasItem(upload.id()));
         c.check("before.there-is-no-object", s3.head("large").status(), is(404));
         c.check("before.none-is-listed", s3.keys("large"), is(empty()));
         c.check("order.completes", upload.complete().status(), is(200));
-        c.check("repeated.answers-200", upload.complete().status(), is(200)); // as an SDK sends it whose answer was lost
+        c.check(
+                "repeated.answers-200",
+                upload.complete().status(),
+                is(200)); // as an SDK sends it whose answer was lost
         byte[] whole = s3.bytes("large");
-        c.check("order.by-numbers", whole == null ? null : Arrays.copyOfRange(whole, Math.max(0, whole.length - 1000), whole.length), sameBytes(last));
-        c.check("again.the-later-part-counts", whole == null ? null : Arrays.copyOf(whole, whole.length - 1000), sameBytes(first));
+        c.check(
+                "order.by-numbers",
+                whole == null ? null : Arrays.copyOfRange(whole, Math.max(0, whole.length - 1000), whole.length),
+                sameBytes(last));
+        c.check(
+                "again.the-later-part-counts",
+                whole == null ? null : Arrays.copyOf(whole, whole.length - 1000),
+                sameBytes(first));
         c.check("uploads.end", uploads(), not(hasItem(upload.id())));
     }
 
     private List<String> uploads() {
-        return s3.ask(s -> s.listMultipartUploads(r -> r.bucket(s3.name()).prefix(s3.key("")))).value(ListMultipartUploadsResponse::uploads) instanceof List<MultipartUpload> all ? all.stream().map(MultipartUpload::uploadId).toList() : List.of();
+        return s3.ask(s -> s.listMultipartUploads(r -> r.bucket(s3.name()).prefix(s3.key(""))))
+                                .value(ListMultipartUploadsResponse::uploads)
+                        instanceof List<MultipartUpload> all
+                ? all.stream().map(MultipartUpload::uploadId).toList()
+                : List.of();
     }
 
     void copied() {
         byte[] source = c.bytes(2000);
         s3.store("source", source);
         var upload = PartedUpload.begin(s3, "copied");
-        var part = s3.ask(s -> s.uploadPartCopy(r -> r.sourceBucket(s3.name()).sourceKey(s3.key("source")).copySourceRange("bytes=500-1499").destinationBucket(s3.name()).destinationKey(s3.key("copied")).uploadId(upload.id()).partNumber(1)));
+        var part = s3.ask(s -> s.uploadPartCopy(r -> r.sourceBucket(s3.name())
+                .sourceKey(s3.key("source"))
+                .copySourceRange("bytes=500-1499")
+                .destinationBucket(s3.name())
+                .destinationKey(s3.key("copied"))
+                .uploadId(upload.id())
+                .partNumber(1)));
         c.check("copied-part.answers-200", part.status(), is(200));
         upload.named(1, part.value(p -> p.copyPartResult().eTag()));
         upload.complete();
@@ -78,7 +108,11 @@ class S3Multipart {
     }
 
     void onePart() throws Exception {
-        var upload = PartedUpload.begin(s3, "single", r -> r.contentType("image/png").metadata(Map.of("owner", "ann"))); // with numbers left out, it is not said which part is meant
+        var upload = PartedUpload.begin(
+                s3,
+                "single",
+                r -> r.contentType("image/png")
+                        .metadata(Map.of("owner", "ann"))); // with numbers left out, it is not said which part is meant
         upload.part(1, c.bytes(1000));
         upload.complete();
         c.check("given.type", s3.head("single").header("content-type"), is("image/png"));

@@ -17,7 +17,9 @@ import systems.s3.PartedUpload;
 import systems.s3.SdkAnswer;
 
 class S3MultipartMistakes {
-    static void main(String[] args) { Case.run(args, S3MultipartMistakes::check); }
+    static void main(String[] args) {
+        Case.run(args, S3MultipartMistakes::check);
+    }
 
     private final Case c;
     private final JudgedBucket s3;
@@ -37,7 +39,9 @@ class S3MultipartMistakes {
 
     private static final String ANOTHER = "\"00000000000000000000000000000000\"";
 
-    private void refused(String kind, String how, SdkAnswer<?> answer) { c.check(kind + ".is-refused", answer.status() + " " + answer.errorCode(), is(how)); }
+    private void refused(String kind, String how, SdkAnswer<?> answer) {
+        c.check(kind + ".is-refused", answer.status() + " " + answer.errorCode(), is(how));
+    }
 
     void parts() {
         var wrong = PartedUpload.begin(s3, "a");

@@ -23,7 +23,9 @@ import systems.s3.JudgedBucket;
 import systems.s3.SdkAnswer;
 
 class S3DeleteMany {
-    static void main(String[] args) { Case.run(args, S3DeleteMany::check); }
+    static void main(String[] args) {
+        Case.run(args, S3DeleteMany::check);
+    }
 
     private final Case c;
     private final JudgedBucket s3;
@@ -42,12 +44,19 @@ class S3DeleteMany {
     }
 
     private SdkAnswer<DeleteObjectsResponse> delete(boolean quiet, Stream<String> keys) {
-        List<ObjectIdentifier> all = keys.map(k -> ObjectIdentifier.builder().key(s3.key(k)).build()).toList();
-        return s3.ask(s -> s.deleteObjects(r -> r.bucket(s3.name()).delete(d -> d.objects(all).quiet(quiet))));
+        List<ObjectIdentifier> all =
+                keys.map(k -> ObjectIdentifier.builder().key(s3.key(k)).build()).toList();
+        return s3.ask(s -> s.deleteObjects(
+                r -> r.bucket(s3.name()).delete(d -> d.objects(all).quiet(quiet))));
     }
 
     private List<String> told(SdkAnswer<DeleteObjectsResponse> answer) {
-        return answer.result() == null ? List.of() : answer.result().deleted().stream().map(DeletedObject::key).map(k -> k.substring(s3.key("").length())).toList();
+        return answer.result() == null
+                ? List.of()
+                : answer.result().deleted().stream()
+                        .map(DeletedObject::key)
+                        .map(k -> k.substring(s3.key("").length()))
+                        .toList();
     }
 
     /** The SDK sends a checksum, and no MD5. */
@@ -78,7 +87,11 @@ class S3DeleteMany {
     void thousand() {
         Together.share(4, 1000, i -> s3.store("t/" + i, new byte[] {1}));
         c.check("thousand.are-listed", s3.keys("t/").size(), is(1000));
-        c.check("thousand.are-told", told(delete(false, IntStream.range(0, 1000).mapToObj(i -> "t/" + i))).size(), is(1000));
+        c.check(
+                "thousand.are-told",
+                told(delete(false, IntStream.range(0, 1000).mapToObj(i -> "t/" + i)))
+                        .size(),
+                is(1000));
         c.check("thousand.are-gone", s3.keys("t/"), is(empty()));
     }
 }

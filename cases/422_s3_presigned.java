@@ -16,7 +16,9 @@ import kit.Case;
 import systems.s3.JudgedBucket;
 
 class S3Presigned {
-    static void main(String[] args) { Case.run(args, S3Presigned::check); }
+    static void main(String[] args) {
+        Case.run(args, S3Presigned::check);
+    }
 
     private final Case c;
     private final JudgedBucket s3;
@@ -37,13 +39,32 @@ class S3Presigned {
     void used() {
         body = c.bytes(500);
         s3.store("a", body);
-        c.check("get.whole-body", s3.http().get(s3.usual().presignedGet(s3.name(), s3.key("a"))).send().body(), sameBytes(body));
+        c.check(
+                "get.whole-body",
+                s3.http()
+                        .get(s3.usual().presignedGet(s3.name(), s3.key("a")))
+                        .send()
+                        .body(),
+                sameBytes(body));
         byte[] other = c.bytes(600);
-        c.check("put.answers-200", s3.http().put(s3.usual().presignedPut(s3.name(), s3.key("b")), other).send().status(), is(200));
+        c.check(
+                "put.answers-200",
+                s3.http()
+                        .put(s3.usual().presignedPut(s3.name(), s3.key("b")), other)
+                        .send()
+                        .status(),
+                is(200));
         c.check("put.is-stored", s3.bytes("b"), sameBytes(other));
-        String named = s3.usual().presignedGet(s3.name(), s3.key("a"), Duration.ofHours(1),
-            r -> r.responseContentDisposition("attachment; filename=\"report.pdf\""));
-        c.check("file-name.is-told", s3.http().get(named).send().header("content-disposition"), is("attachment; filename=\"report.pdf\""));
+        String named = s3.usual()
+                .presignedGet(
+                        s3.name(),
+                        s3.key("a"),
+                        Duration.ofHours(1),
+                        r -> r.responseContentDisposition("attachment; filename=\"report.pdf\""));
+        c.check(
+                "file-name.is-told",
+                s3.http().get(named).send().header("content-disposition"),
+                is("attachment; filename=\"report.pdf\""));
     }
 
     void misused() {
@@ -51,6 +72,10 @@ class S3Presigned {
         String elsewhere = s3.usual().presignedGet(s3.name(), s3.key("a")).replaceFirst("/a\\?", "/secret?");
         c.check("another-key.is-403", s3.http().get(elsewhere).send().status(), is(403));
         String brief = s3.usual().presignedGet(s3.name(), s3.key("a"), Duration.ofSeconds(1), r -> {});
-        c.checkWithin(Duration.ofSeconds(10), "expired.is-403", () -> s3.http().get(brief).send().status(), is(403));
+        c.checkWithin(
+                Duration.ofSeconds(10),
+                "expired.is-403",
+                () -> s3.http().get(brief).send().status(),
+                is(403));
     }
 }

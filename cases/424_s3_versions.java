@@ -19,7 +19,9 @@ import software.amazon.awssdk.services.s3.model.ObjectVersion;
 import systems.s3.JudgedBucket;
 
 class S3Versions {
-    static void main(String[] args) { Case.run(args, S3Versions::check); }
+    static void main(String[] args) {
+        Case.run(args, S3Versions::check);
+    }
 
     private final Case c;
     private final JudgedBucket s3;
@@ -36,13 +38,19 @@ class S3Versions {
 
     /** Versions may be kept a while after that was asked (docs.aws.amazon.com/AmazonS3/latest/userguide/Welcome.html). */
     private static final Duration SOON = Duration.ofSeconds(20);
+
     private JudgedBucket bucket;
 
     void versions() {
         bucket = s3.another();
-        var on = bucket.ask(s -> s.putBucketVersioning(r -> r.bucket(bucket.name()).versioningConfiguration(v -> v.status(BucketVersioningStatus.ENABLED))));
+        var on = bucket.ask(s -> s.putBucketVersioning(
+                r -> r.bucket(bucket.name()).versioningConfiguration(v -> v.status(BucketVersioningStatus.ENABLED))));
         s3.requireOffered("versions", on);
-        c.checkWithin(SOON, "version.each-has-an-id", () -> bucket.put("first", c.bytes(1)).header("x-amz-version-id"), not(emptyString()));
+        c.checkWithin(
+                SOON,
+                "version.each-has-an-id",
+                () -> bucket.put("first", c.bytes(1)).header("x-amz-version-id"),
+                not(emptyString()));
         String first = bucket.put("a", c.bytes(10)).header("x-amz-version-id");
         String second = bucket.put("a", c.bytes(20)).header("x-amz-version-id");
         c.check("version.each-has-an-id", List.of(first, second), everyItem(not(emptyString())));
@@ -53,10 +61,25 @@ class S3Versions {
         String mark = bucket.delete("a").header("x-amz-version-id");
         c.check("mark.get-is-404", bucket.get("a").status(), is(404));
         c.check("mark.versions-stay", length(second), is("20"));
-        var list = bucket.ask(s -> s.listObjectVersions(r -> r.bucket(bucket.name()).prefix("a")));
-        c.check("list.newest-first", list.value(l -> l.versions().stream().map(ObjectVersion::versionId).toList()), is(List.of(second, first)));
-        c.check("list.has-the-mark", list.value(l -> l.deleteMarkers().stream().map(DeleteMarkerEntry::versionId).toList()), is(List.of(mark)));
-        c.check("list.says-which-is-latest", list.value(l -> l.deleteMarkers().stream().map(DeleteMarkerEntry::isLatest).toList()), is(List.of(true)));
+        var list = bucket.ask(
+                s -> s.listObjectVersions(r -> r.bucket(bucket.name()).prefix("a")));
+        c.check(
+                "list.newest-first",
+                list.value(
+                        l -> l.versions().stream().map(ObjectVersion::versionId).toList()),
+                is(List.of(second, first)));
+        c.check(
+                "list.has-the-mark",
+                list.value(l -> l.deleteMarkers().stream()
+                        .map(DeleteMarkerEntry::versionId)
+                        .toList()),
+                is(List.of(mark)));
+        c.check(
+                "list.says-which-is-latest",
+                list.value(l -> l.deleteMarkers().stream()
+                        .map(DeleteMarkerEntry::isLatest)
+                        .toList()),
+                is(List.of(true)));
 
         bucket.delete("a", r -> r.versionId(mark));
         c.check("back.without-the-mark", bucket.get("a").header("content-length"), is("20"));
@@ -65,10 +88,15 @@ class S3Versions {
         c.check("gone.the-one-before-is-there", bucket.get("a").header("content-length"), is("10"));
 
         bucket.put("b", c.bytes(10));
-        var many = bucket.ask(s -> s.deleteObjects(r -> r.bucket(bucket.name()).delete(d -> d.objects(o -> o.key("b")))));
-        String made = bucket.ask(s -> s.listObjectVersions(r -> r.bucket(bucket.name()).prefix("b"))).value(l -> l.deleteMarkers().getFirst().versionId());
+        var many =
+                bucket.ask(s -> s.deleteObjects(r -> r.bucket(bucket.name()).delete(d -> d.objects(o -> o.key("b")))));
+        String made = bucket.ask(
+                        s -> s.listObjectVersions(r -> r.bucket(bucket.name()).prefix("b")))
+                .value(l -> l.deleteMarkers().getFirst().versionId());
         c.check("many.tells-the-mark", many.value(d -> d.deleted().getFirst().deleteMarkerVersionId()), is(made));
     }
 
-    private String length(String version) { return bucket.get("a", r -> r.versionId(version)).header("content-length"); }
+    private String length(String version) {
+        return bucket.get("a", r -> r.versionId(version)).header("content-length");
+    }
 }

@@ -16,7 +16,9 @@ import kit.Case;
 import systems.s3.JudgedBucket;
 
 class S3Access {
-    static void main(String[] args) { Case.run(args, S3Access::check); }
+    static void main(String[] args) {
+        Case.run(args, S3Access::check);
+    }
 
     private final Case c;
     private final JudgedBucket s3;
@@ -41,13 +43,31 @@ class S3Access {
 
     void signatures() throws Exception {
         s3.store("a", c.bytes(10));
-        refused("secret", "403 SignatureDoesNotMatch", s3.signed("GET", "a").by(s3.accessKeyId(), "another-secret").send());
-        refused("stranger", "403 InvalidAccessKeyId", s3.signed("GET", "a").by("AKIANOBODYKNOWSTHIS0", "another-secret").send());
-        refused("nobody", "403 AccessDenied", s3.http().get("/" + s3.name() + "/" + s3.key("a")).send());
-        refused("late", "403 RequestTimeTooSkewed", s3.signed("GET", "a").late(Duration.ofHours(1)).send());
-        Reply owned = s3.signed("GET", "a").header("x-amz-expected-bucket-owner", "111122223333").send();
+        refused(
+                "secret",
+                "403 SignatureDoesNotMatch",
+                s3.signed("GET", "a").by(s3.accessKeyId(), "another-secret").send());
+        refused(
+                "stranger",
+                "403 InvalidAccessKeyId",
+                s3.signed("GET", "a")
+                        .by("AKIANOBODYKNOWSTHIS0", "another-secret")
+                        .send());
+        refused(
+                "nobody",
+                "403 AccessDenied",
+                s3.http().get("/" + s3.name() + "/" + s3.key("a")).send());
+        refused(
+                "late",
+                "403 RequestTimeTooSkewed",
+                s3.signed("GET", "a").late(Duration.ofHours(1)).send());
+        Reply owned = s3.signed("GET", "a")
+                .header("x-amz-expected-bucket-owner", "111122223333")
+                .send();
         s3.whereOffered("owners of buckets", owned, () -> c.check("another-owner.is-403", owned.status(), is(403)));
     }
 
-    private void refused(String kind, String how, Reply reply) { c.check(kind + ".is-refused", reply.status() + " " + s3.errorCode(reply), is(how)); }
+    private void refused(String kind, String how, Reply reply) {
+        c.check(kind + ".is-refused", reply.status() + " " + s3.errorCode(reply), is(how));
+    }
 }

@@ -16,7 +16,9 @@ import kit.Case;
 import systems.s3.JudgedBucket;
 
 class S3BrokenUploads {
-    static void main(String[] args) { Case.run(args, S3BrokenUploads::check); }
+    static void main(String[] args) {
+        Case.run(args, S3BrokenUploads::check);
+    }
 
     private final Case c;
     private final JudgedBucket s3;
@@ -28,7 +30,9 @@ class S3BrokenUploads {
 
     private static final Duration TIME = Duration.ofMillis(1500);
 
-    static void check(Case c) { c.step("the connection ends in the middle of a body", new S3BrokenUploads(c)::half); }
+    static void check(Case c) {
+        c.step("the connection ends in the middle of a body", new S3BrokenUploads(c)::half);
+    }
 
     void half() {
         byte[] before = c.bytes(5000);

@@ -15,7 +15,9 @@ import systems.s3.JudgedBucket;
 import systems.s3.LetterObjects;
 
 class S3Killed {
-    static void main(String[] args) { Case.run(args, S3Killed::check); }
+    static void main(String[] args) {
+        Case.run(args, S3Killed::check);
+    }
 
     static void check(Case c) {
         var s3 = JudgedBucket.alone(c);

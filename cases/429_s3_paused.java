@@ -16,12 +16,19 @@ import systems.s3.LinkedBucket;
 import systems.s3.ObjectClients;
 
 class S3Paused {
-    static void main(String[] args) { Case.run(args, S3Paused::check); }
+    static void main(String[] args) {
+        Case.run(args, S3Paused::check);
+    }
 
     static void check(Case c) {
         var s3 = JudgedBucket.alone(c);
-        c.step("the server stands still, and goes on", () -> ObjectClients.judgeAcross(c, s3, "paused", "resumed", () -> new Pause(s3.process(), s3::answers).in(c)));
+        c.step(
+                "the server stands still, and goes on",
+                () -> ObjectClients.judgeAcross(
+                        c, s3, "paused", "resumed", () -> new Pause(s3.process(), s3::answers).in(c)));
         var linked = LinkedBucket.of(c, s3);
-        c.step("it is cut off from its clients, and found again", () -> ObjectClients.judgeAcross(c, linked.bucket(), "cut-off", "mended", linked::cut));
+        c.step(
+                "it is cut off from its clients, and found again",
+                () -> ObjectClients.judgeAcross(c, linked.bucket(), "cut-off", "mended", linked::cut));
     }
 }

@@ -16,7 +16,9 @@ import systems.s3.JudgedBucket;
 import systems.s3.PartedUpload;
 
 class S3LongLists {
-    static void main(String[] args) { Case.run(args, S3LongLists::check); }
+    static void main(String[] args) {
+        Case.run(args, S3LongLists::check);
+    }
 
     private final Case c;
     private final JudgedBucket s3;

@@ -14,7 +14,9 @@ import systems.s3.JudgedBucket;
 import systems.s3.LetterObjects;
 
 class S3PowerLoss {
-    static void main(String[] args) { Case.run(args, S3PowerLoss::check); }
+    static void main(String[] args) {
+        Case.run(args, S3PowerLoss::check);
+    }
 
     static void check(Case c) {
         var s3 = JudgedBucket.onLossyDisk(c);

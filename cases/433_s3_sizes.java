@@ -25,7 +25,9 @@ import systems.s3.LargeBody;
 import systems.s3.PartedUpload;
 
 class S3Sizes {
-    static void main(String[] args) { Case.run(args, S3Sizes::check); }
+    static void main(String[] args) {
+        Case.run(args, S3Sizes::check);
+    }
 
     private final Case c;
     private final JudgedBucket s3;
@@ -51,23 +53,39 @@ class S3Sizes {
     void parts() {
         var upload = PartedUpload.begin(s3, "parts");
         Together.share(CLIENTS, PARTS, i -> upload.tinyPart(i + 1));
-        c.check("parts.are-listed", upload.listed(), is(IntStream.rangeClosed(1, PARTS).boxed().toList()));
+        c.check(
+                "parts.are-listed",
+                upload.listed(),
+                is(IntStream.rangeClosed(1, PARTS).boxed().toList()));
         upload.abort();
     }
 
     void keys() {
         Together.share(CLIENTS, KEYS, i -> s3.store("k/" + (KEYS + i), new byte[] {1}));
-        c.check("keys.are-listed", s3.keys("k/"), is(IntStream.range(KEYS, 2 * KEYS).mapToObj(i -> "k/" + i).toList()));
+        c.check(
+                "keys.are-listed",
+                s3.keys("k/"),
+                is(IntStream.range(KEYS, 2 * KEYS).mapToObj(i -> "k/" + i).toList()));
     }
 
     void large() {
         if (s3.isShortOf(2 * LARGE)) throw new Skipped("an object of 5 GiB needs 10 GiB of disk");
         var body = new LargeBody(c.bytes(LargeBody.BLOCK), LARGE);
-        c.check("large.is-taken", s3.ask(s -> s.putObject(r -> r.bucket(s3.name()).key(s3.key("large")), RequestBody.fromContentProvider(body::stream, LARGE, "application/octet-stream"))).status(), is(200));
+        c.check(
+                "large.is-taken",
+                s3.ask(s -> s.putObject(
+                                r -> r.bucket(s3.name()).key(s3.key("large")),
+                                RequestBody.fromContentProvider(body::stream, LARGE, "application/octet-stream")))
+                        .status(),
+                is(200));
         c.check("large.has-its-length", s3.head("large").value(HeadObjectResponse::contentLength), is(LARGE));
         for (long block = 0; block < LARGE / LargeBody.BLOCK; block += PIECE) {
             long from = block * LargeBody.BLOCK;
-            c.check("large.same-bytes", s3.get("large", r -> r.range("bytes=" + from + "-" + (from + (long) PIECE * LargeBody.BLOCK - 1))).value(ResponseBytes::asByteArray), sameBytes(body.blocks(block, PIECE)));
+            c.check(
+                    "large.same-bytes",
+                    s3.get("large", r -> r.range("bytes=" + from + "-" + (from + (long) PIECE * LargeBody.BLOCK - 1)))
+                            .value(ResponseBytes::asByteArray),
+                    sameBytes(body.blocks(block, PIECE)));
         }
         s3.delete("large");
     }

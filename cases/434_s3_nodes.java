@@ -18,7 +18,9 @@ import systems.s3.ObjectClients;
 import systems.s3.SpreadBucket;
 
 class S3Nodes {
-    static void main(String[] args) { Case.run(args, S3Nodes::check); }
+    static void main(String[] args) {
+        Case.run(args, S3Nodes::check);
+    }
 
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final int SOME = 200;
@@ -37,7 +39,11 @@ class S3Nodes {
             spread.other(2).relaunch();
             spread.other(2).awaitAnswer(LIMIT);
         });
-        c.step("a node stands still", () -> ObjectClients.judgeAcross(c, s3, "paused", "resumed", spread.other(3)::pause));
-        c.step("a node is reached by nobody", () -> ObjectClients.judgeAcross(c, s3, "hidden", "found", () -> spread.hide(2)));
+        c.step(
+                "a node stands still",
+                () -> ObjectClients.judgeAcross(c, s3, "paused", "resumed", spread.other(3)::pause));
+        c.step(
+                "a node is reached by nobody",
+                () -> ObjectClients.judgeAcross(c, s3, "hidden", "found", () -> spread.hide(2)));
     }
 }

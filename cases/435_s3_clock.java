@@ -22,11 +22,14 @@ import software.amazon.awssdk.core.SdkGlobalTime;
 import systems.s3.JudgedBucket;
 
 class S3Clock {
-    static void main(String[] args) { Case.run(args, S3Clock::check); }
+    static void main(String[] args) {
+        Case.run(args, S3Clock::check);
+    }
 
     private static final Duration OFF = Duration.ofMinutes(20);
     /** Amazon allows 15 minutes: no request is refused, and the order of writes is judged by itself. */
     private static final Duration TOLERATED = Duration.ofMinutes(10);
+
     private static final Duration DATE_LIMIT = Duration.ofSeconds(10);
     private final Case c;
     private final JudgedBucket s3;
@@ -46,15 +49,22 @@ class S3Clock {
         c.step("it is 20 minutes behind them", () -> run.apart(OFF.negated()));
     }
 
-    private Injected clock(Duration ahead) { return new WrongClock(s3.process(), ahead, 0, s3::answers).in(c); }
+    private Injected clock(Duration ahead) {
+        return new WrongClock(s3.process(), ahead, 0, s3::answers).in(c);
+    }
 
-    private String date() { return s3.signed("HEAD", "replaced").send().header("date"); }
+    private String date() {
+        return s3.signed("HEAD", "replaced").send().header("date");
+    }
 
     /** The SDK sets its clock by the Date of a refusal, and servers on fasthttp renew that only once a second. */
     private void awaitNewDate() {
         String before = date();
-        Wait.until("the server's Date moves on", DATE_LIMIT, s3.process(),
-            () -> before.isEmpty() || !date().equals(before) ? Seen.done(true) : Seen.notYet(before));
+        Wait.until(
+                "the server's Date moves on",
+                DATE_LIMIT,
+                s3.process(),
+                () -> before.isEmpty() || !date().equals(before) ? Seen.done(true) : Seen.notYet(before));
     }
 
     void apart(Duration ahead) {

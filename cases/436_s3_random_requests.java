@@ -32,17 +32,24 @@ import systems.schedule.Step.Ask;
 import systems.schedule.Vocabulary;
 
 class S3RandomRequests {
-    static void main(String[] args) { Case.run(args, S3RandomRequests::check); }
+    static void main(String[] args) {
+        Case.run(args, S3RandomRequests::check);
+    }
 
     private static final int MOST_PAGES = 100;
     private static final String WRONG = "\"" + "0".repeat(32) + "\"";
     private static final Vocabulary WORDS = new Vocabulary(1)
-        .writes("small", "put", "size=0,1,4096,65537", "folder=none,one,two")
-        .writes("large", "put", "size=1048576,6000000", "folder=none,one,two")
-        .deletes("delete", "folder=none,one,two")
-        .reads("refused", "if=match,none-match", "folder=none,one")
-        .reads("get", "part=all,first,last,half", "if=nothing,match,none-match", "etag=same,other", "folder=none,one")
-        .overall("list", "prefix=all,k,one", "after=nothing,key,gap", "limit=1,3,1000", "delimiter=none,slash");
+            .writes("small", "put", "size=0,1,4096,65537", "folder=none,one,two")
+            .writes("large", "put", "size=1048576,6000000", "folder=none,one,two")
+            .deletes("delete", "folder=none,one,two")
+            .reads("refused", "if=match,none-match", "folder=none,one")
+            .reads(
+                    "get",
+                    "part=all,first,last,half",
+                    "if=nothing,match,none-match",
+                    "etag=same,other",
+                    "folder=none,one")
+            .overall("list", "prefix=all,k,one", "after=nothing,key,gap", "limit=1,3,1000", "delimiter=none,slash");
     private final Case c;
     private final JudgedBucket s3;
     private final String folder;
@@ -79,27 +86,38 @@ class S3RandomRequests {
                 owed.has(key, Owed.NOTHING);
             }
             case "refused" -> refused(ask, key);
-            case "get" -> c.check(kindOfGet(ask, key) + ".is-right",
-                word(s3.get(key, request -> options(ask, key, request))), is(wanted(ask, key)));
+            case "get" ->
+                c.check(
+                        kindOfGet(ask, key) + ".is-right",
+                        word(s3.get(key, request -> options(ask, key, request))),
+                        is(wanted(ask, key)));
             default -> list(ask);
         }
         if (ask.operation().matches("put|delete"))
             c.check(ask.operation() + ".is-read-afterwards", word(s3.get(key)), is(in(owed.of(key))));
     }
 
-    private static String word(byte[] body) { return body.length + " bytes " + Digests.sha256(body); }
+    private static String word(byte[] body) {
+        return body.length + " bytes " + Digests.sha256(body);
+    }
 
     private static String word(SdkAnswer<ResponseBytes<GetObjectResponse>> get) {
         if (get.result() != null) return word(get.result().asByteArray());
         return get.status() == 404 ? Owed.NOTHING : "status " + get.status();
     }
 
-    private boolean isThere(String key) { return !owed.of(key).contains(Owed.NOTHING); }
+    private boolean isThere(String key) {
+        return !owed.of(key).contains(Owed.NOTHING);
+    }
 
     /** Its condition does not hold: it changes nothing. */
     private void refused(Ask ask, String key) {
         boolean match = ask.option("if").equals("match") || !isThere(key);
-        int status = s3.put(key, c.bytes(20), r -> { if (match) r.ifMatch(WRONG); else r.ifNoneMatch("*"); }).status();
+        int status = s3.put(key, c.bytes(20), r -> {
+                    if (match) r.ifMatch(WRONG);
+                    else r.ifNoneMatch("*");
+                })
+                .status();
         String kind = !isThere(key) ? "free-key" : match ? "other-etag" : "taken-key";
         c.check(kind + ".is-refused", status, is(in(isThere(key) ? List.of(412) : List.of(404, 412))));
         if (!c.check(kind + ".changes-nothing", word(s3.get(key)), is(in(owed.of(key))))) restore(key);
@@ -124,14 +142,16 @@ class S3RandomRequests {
     /** First byte, and the one after the last. */
     private int[] range(Ask ask, String key) {
         int size = isThere(key) ? bodies.get(key).length : 0;
-        int from = ask.option("part").equals("last") ? size - 1 : ask.option("part").equals("half") ? size / 2 : 0;
+        int from = ask.option("part").equals("last")
+                ? size - 1
+                : ask.option("part").equals("half") ? size / 2 : 0;
         return new int[] {Math.max(0, from), ask.option("part").equals("first") ? Math.min(1, size) : size};
     }
 
     private void options(Ask ask, String key, GetObjectRequest.Builder request) {
         int[] range = range(ask, key);
-        if (range[1] > 0 && !ask.option("part").equals("all")) request.range("bytes=" + range[0] + "-"
-            + (range[1] - 1));
+        if (range[1] > 0 && !ask.option("part").equals("all"))
+            request.range("bytes=" + range[0] + "-" + (range[1] - 1));
         String etag = ask.option("etag").equals("same") ? etags.getOrDefault(key, WRONG) : WRONG;
         if (ask.option("if").equals("match")) request.ifMatch(etag);
         if (ask.option("if").equals("none-match")) request.ifNoneMatch(etag);
@@ -149,23 +169,31 @@ class S3RandomRequests {
     private void list(Ask ask) {
         String prefix = folder + ask.option("prefix").replace("all", "");
         String delimiter = ask.option("delimiter").equals("slash") ? "/" : "";
-        List<String> tops = owed.listed(prefix, "", "/").stream().filter(key -> !key.endsWith("/")).toList();
+        List<String> tops = owed.listed(prefix, "", "/").stream()
+                .filter(key -> !key.endsWith("/"))
+                .toList();
         boolean whole = ask.option("after").equals("nothing") || tops.isEmpty();
-        String after = whole ? "" : tops.get(tops.size() / 2) + (ask.option("after").equals("gap") ? "!" : "");
+        String after =
+                whole ? "" : tops.get(tops.size() / 2) + (ask.option("after").equals("gap") ? "!" : "");
         List<String> seen = new ArrayList<>();
         String token = null;
         for (int page = 0; page == 0 || token != null && page < MOST_PAGES; page++) {
             String from = token;
-            var told = s3.list(prefix, r -> r.maxKeys(ask.number("limit")).continuationToken(from)
-                .delimiter(delimiter.isEmpty() ? null : delimiter).startAfter(after.isEmpty() ? null : s3.key(after)));
+            var told = s3.list(
+                    prefix,
+                    r -> r.maxKeys(ask.number("limit"))
+                            .continuationToken(from)
+                            .delimiter(delimiter.isEmpty() ? null : delimiter)
+                            .startAfter(after.isEmpty() ? null : s3.key(after)));
             seen.addAll(s3.keys(told));
             seen.addAll(s3.folders(told));
             token = told.value(ListObjectsV2Response::nextContinuationToken);
         }
         List<String> wanted = owed.listed(prefix, after, delimiter);
         boolean paged = wanted.size() > ask.number("limit");
-        String kind = !whole ? "start-after" : delimiter.isEmpty() ? (paged ? "pages" : "list")
-            : paged ? "folder-pages" : "folder-list";
+        String kind = !whole
+                ? "start-after"
+                : delimiter.isEmpty() ? (paged ? "pages" : "list") : paged ? "folder-pages" : "folder-list";
         c.check(kind + ".is-complete", seen.stream().sorted().toList(), is(wanted));
     }
 }

@@ -15,21 +15,25 @@ import kit.Case;
 import systems.s3.JudgedBucket;
 
 class S3Leaks {
-    static void main(String[] args) { Case.run(args, S3Leaks::check); }
+    static void main(String[] args) {
+        Case.run(args, S3Leaks::check);
+    }
 
     static void check(Case c) {
         var s3 = JudgedBucket.alone(c);
         byte[] small = c.bytes(1000);
         s3.store("large", c.bytes(200_000));
-        c.step("the same requests, again and again", () -> Leaks.afterEqualWork(c, List.of(s3.process()), () -> {
-            s3.put("small", small);
-            s3.delete("small");
-            s3.list("", r -> r.delimiter("/"));
-            s3.head("large");
-            s3.get("large");
-            s3.get("large", r -> r.range("bytes=0-9"));
-            refused(s3, small);
-        }));
+        c.step(
+                "the same requests, again and again",
+                () -> Leaks.afterEqualWork(c, List.of(s3.process()), () -> {
+                    s3.put("small", small);
+                    s3.delete("small");
+                    s3.list("", r -> r.delimiter("/"));
+                    s3.head("large");
+                    s3.get("large");
+                    s3.get("large", r -> r.range("bytes=0-9"));
+                    refused(s3, small);
+                }));
     }
 
     private static void refused(JudgedBucket s3, byte[] body) {

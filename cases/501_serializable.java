@@ -22,7 +22,9 @@ import systems.database.Stories;
 import systems.database.Story;
 
 class SerializableStories {
-    static void main(String[] args) { Case.run(args, SerializableStories::check); }
+    static void main(String[] args) {
+        Case.run(args, SerializableStories::check);
+    }
 
     private final Case c;
     private final DatabaseCluster database;
@@ -36,8 +38,9 @@ class SerializableStories {
         try (var database = Database.cluster(c).start()) {
             var run = new SerializableStories(c, database);
             c.step("two read the same, and each writes what the other one read", run::skew);
-            c.step("two each miss what the other wrote, while a third writes there and rolls back",
-                () -> run.judge("overwritten", Stories.missedAndOverwritten(database)));
+            c.step(
+                    "two each miss what the other wrote, while a third writes there and rolls back",
+                    () -> run.judge("overwritten", Stories.missedAndOverwritten(database)));
             c.step("who only reads sees one of two, which had to come second", run::onlyReads);
         }
     }

@@ -22,7 +22,9 @@ import systems.database.DatabaseCluster;
 import systems.database.Story;
 
 class RepeatableReadStories {
-    static void main(String[] args) { Case.run(args, RepeatableReadStories::check); }
+    static void main(String[] args) {
+        Case.run(args, RepeatableReadStories::check);
+    }
 
     private final Case c;
     private final DatabaseCluster database;
@@ -87,6 +89,7 @@ class RepeatableReadStories {
         Actor second = story.begin().list("x").list("y");
         first.append("x").commit();
         second.append("y").commit();
-        c.note("they " + story.said() + "; as serializable transactions: " + story.judge(Level.SERIALIZABLE, Order.FREE));
+        c.note("they " + story.said() + "; as serializable transactions: "
+                + story.judge(Level.SERIALIZABLE, Order.FREE));
     }
 }

@@ -22,7 +22,9 @@ import systems.database.DatabaseCluster;
 import systems.database.Story;
 
 class ReadCommittedStories {
-    static void main(String[] args) { Case.run(args, ReadCommittedStories::check); }
+    static void main(String[] args) {
+        Case.run(args, ReadCommittedStories::check);
+    }
 
     private final Case c;
     private final DatabaseCluster database;
@@ -79,7 +81,14 @@ class ReadCommittedStories {
 
     void ownWrites() {
         Story story = database.story(Level.READ_COMMITTED);
-        story.begin().append("x").list("x").append("x").list("x").write("y").read("y").commit();
+        story.begin()
+                .append("x")
+                .list("x")
+                .append("x")
+                .list("x")
+                .write("y")
+                .read("y")
+                .commit();
         judge("own-writes", story, Order.FREE);
     }
 

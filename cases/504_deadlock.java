@@ -23,7 +23,9 @@ import systems.database.DatabaseCluster;
 import systems.database.Story;
 
 class Deadlock {
-    static void main(String[] args) { Case.run(args, Deadlock::check); }
+    static void main(String[] args) {
+        Case.run(args, Deadlock::check);
+    }
 
     private final Case c;
     private final DatabaseCluster database;
@@ -51,5 +53,8 @@ class Deadlock {
         c.checkWithin(database.bounds().deadlock(), id + ".one-is-refused", story::ends, is(ends(count)));
     }
 
-    private static List<String> ends(int count) { return Stream.concat(Stream.generate(() -> COMMITTED).limit(count - 1), Stream.of(REFUSED)).toList(); }
+    private static List<String> ends(int count) {
+        return Stream.concat(Stream.generate(() -> COMMITTED).limit(count - 1), Stream.of(REFUSED))
+                .toList();
+    }
 }

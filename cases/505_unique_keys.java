@@ -26,7 +26,9 @@ import systems.Database;
 import systems.database.DatabaseCluster;
 
 class UniqueKeys {
-    static void main(String[] args) { Case.run(args, UniqueKeys::check); }
+    static void main(String[] args) {
+        Case.run(args, UniqueKeys::check);
+    }
 
     private static final int CLIENTS = 6;
     private static final int SEATS = 30;
@@ -41,7 +43,8 @@ class UniqueKeys {
     static void check(Case c) {
         try (var database = Database.cluster(c).start()) {
             var run = new UniqueKeys(c, database);
-            for (Level level : List.of(Level.READ_COMMITTED, Level.REPEATABLE_READ, Level.SERIALIZABLE)) c.step("each seat is sold once, at " + level, () -> run.race(level));
+            for (Level level : List.of(Level.READ_COMMITTED, Level.REPEATABLE_READ, Level.SERIALIZABLE))
+                c.step("each seat is sold once, at " + level, () -> run.race(level));
         }
     }
 
@@ -51,13 +54,18 @@ class UniqueKeys {
         database.session().prepare("create table " + table + " (seat int primary key)");
         Map<Integer, List<String>> told = new ConcurrentHashMap<>();
         database.crowd(CLIENTS, SEATS, (session, seat, random) -> {
-            var outcome = session.transact(level, t -> t.update("insert into " + table + " values (?)", seat));
-            told.computeIfAbsent(seat, s -> new CopyOnWriteArrayList<>()).add(outcome.said());
-        }).await();
+                    var outcome = session.transact(level, t -> t.update("insert into " + table + " values (?)", seat));
+                    told.computeIfAbsent(seat, s -> new CopyOnWriteArrayList<>())
+                            .add(outcome.said());
+                })
+                .await();
         Map<Integer, Integer> buyers = new TreeMap<>();
         told.forEach((seat, all) -> buyers.put(seat, Collections.frequency(all, COMMITTED)));
         buyers.values().removeIf(count -> count == 1);
         c.check("seats.with-none-or-several-buyers", buyers, is(anEmptyMap()));
-        c.check("seats.others-hear-why", told.values().stream().flatMap(List::stream).distinct().toList(), everyItem(is(oneOf(COMMITTED, DUPLICATE, REFUSED))));
+        c.check(
+                "seats.others-hear-why",
+                told.values().stream().flatMap(List::stream).distinct().toList(),
+                everyItem(is(oneOf(COMMITTED, DUPLICATE, REFUSED))));
     }
 }

@@ -22,7 +22,9 @@ import systems.database.DatabaseCluster;
 import systems.database.Session;
 
 class BankAccounts {
-    static void main(String[] args) { Case.run(args, BankAccounts::check); }
+    static void main(String[] args) {
+        Case.run(args, BankAccounts::check);
+    }
 
     private static final int CLIENTS = 5;
     private static final int TURNS = 60;
@@ -44,7 +46,8 @@ class BankAccounts {
         try (var database = Database.cluster(c).start()) {
             var run = new BankAccounts(c, database);
             database.session().prepare("create table accounts (id int primary key, balance bigint not null)");
-            for (Level level : List.of(Level.REPEATABLE_READ, Level.SERIALIZABLE)) c.step("money is moved and added up, at " + level, () -> run.trade(level));
+            for (Level level : List.of(Level.REPEATABLE_READ, Level.SERIALIZABLE))
+                c.step("money is moved and added up, at " + level, () -> run.trade(level));
         }
     }
 
@@ -55,11 +58,15 @@ class BankAccounts {
             for (int i = 0; i < ACCOUNTS; i++) session.prepare("insert into accounts values (" + i + ", " + EACH + ")");
             sums.clear();
             database.crowd(CLIENTS, TURNS, (client, turn, random) -> {
-                if (turn % 3 == 0) sum(client, level);
-                else move(client, level, random);
-            }).await();
+                        if (turn % 3 == 0) sum(client, level);
+                        else move(client, level, random);
+                    })
+                    .await();
             sums.addAll(session.numbers(SUM));
-            c.check(id + ".no-other-sum", sums.stream().filter(sum -> sum != ACCOUNTS * EACH).toList(), is(empty()));
+            c.check(
+                    id + ".no-other-sum",
+                    sums.stream().filter(sum -> sum != ACCOUNTS * EACH).toList(),
+                    is(empty()));
         }
     }
 

@@ -27,12 +27,15 @@ import systems.database.Session;
 import systems.database.Story;
 
 class JobQueue {
-    static void main(String[] args) { Case.run(args, JobQueue::check); }
+    static void main(String[] args) {
+        Case.run(args, JobQueue::check);
+    }
 
     private static final int WORKERS = 6;
     private static final int JOBS = 120;
     private static final int TURNS = 60;
-    private static final String NEXT = "select id from jobs where state = 'new' order by id limit 1 for update skip locked";
+    private static final String NEXT =
+            "select id from jobs where state = 'new' order by id limit 1 for update skip locked";
     private final Case c;
     private final DatabaseCluster database;
     private final AtomicInteger entries = new AtomicInteger();
@@ -45,8 +48,10 @@ class JobQueue {
     static void check(Case c) {
         try (var database = Database.cluster(c).start()) {
             var run = new JobQueue(c, database);
-            database.session().prepare("create table jobs (id int primary key, state varchar(10) not null)",
-                "create table work (entry int primary key, job int not null)");
+            database.session()
+                    .prepare(
+                            "create table jobs (id int primary key, state varchar(10) not null)",
+                            "create table work (entry int primary key, job int not null)");
             c.step("the next worker gets the next job, and that of a worker who gave up", run::story);
             c.step("many workers, some of whom die at their work", run::crowd);
         }
@@ -55,7 +60,9 @@ class JobQueue {
     private void fill(int jobs) {
         try (Session session = database.session()) {
             session.prepare("delete from jobs", "delete from work");
-            session.prepare(LongStream.range(0, jobs).mapToObj(id -> "insert into jobs values (" + id + ", 'new')").toArray(String[]::new));
+            session.prepare(LongStream.range(0, jobs)
+                    .mapToObj(id -> "insert into jobs values (" + id + ", 'new')")
+                    .toArray(String[]::new));
         }
     }
 
@@ -78,12 +85,16 @@ class JobQueue {
         Set<Long> held = ConcurrentHashMap.newKeySet();
         List<Long> twice = new CopyOnWriteArrayList<>();
         database.crowd(WORKERS, TURNS, (session, turn, random) -> {
-            Session.Work work = t -> work(t, held, twice);
-            if (random.nextInt(10) == 0) session.die(Level.READ_COMMITTED, work);
-            else session.transact(Level.READ_COMMITTED, work);
-        }).await();
+                    Session.Work work = t -> work(t, held, twice);
+                    if (random.nextInt(10) == 0) session.die(Level.READ_COMMITTED, work);
+                    else session.transact(Level.READ_COMMITTED, work);
+                })
+                .await();
         c.check("crowd.one-worker-at-a-time", twice, is(empty()));
-        c.check("crowd.each-job-is-done-once", database.session().numbers("select job from work order by job"), is(LongStream.range(0, JOBS).boxed().toList()));
+        c.check(
+                "crowd.each-job-is-done-once",
+                database.session().numbers("select job from work order by job"),
+                is(LongStream.range(0, JOBS).boxed().toList()));
     }
 
     /** The job is held from the answer on until just before the end. */

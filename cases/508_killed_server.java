@@ -15,7 +15,9 @@ import systems.Database;
 import systems.database.Orders;
 
 class KilledServer {
-    static void main(String[] args) { Case.run(args, KilledServer::check); }
+    static void main(String[] args) {
+        Case.run(args, KilledServer::check);
+    }
 
     static void check(Case c) {
         if (!c.options().at().isEmpty()) throw new Skipped("it kills the server, and that of --at is its owner's");

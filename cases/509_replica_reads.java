@@ -25,7 +25,9 @@ import systems.database.DatabaseCluster;
 import systems.database.Session;
 
 class ReplicaReads {
-    static void main(String[] args) { Case.run(args, ReplicaReads::check); }
+    static void main(String[] args) {
+        Case.run(args, ReplicaReads::check);
+    }
 
     private static final int COMMITS = 300;
     private static final String LEFT = "select n from halves where side = 'left'";
@@ -39,7 +41,10 @@ class ReplicaReads {
     ReplicaReads(Case c, DatabaseCluster database) {
         this.c = c;
         this.database = database;
-        database.session().prepare("create table halves (side varchar(5) primary key, n bigint not null)", "insert into halves values ('left', 0), ('right', 0)");
+        database.session()
+                .prepare(
+                        "create table halves (side varchar(5) primary key, n bigint not null)",
+                        "insert into halves values ('left', 0), ('right', 0)");
         replica = database.replica();
     }
 
@@ -66,7 +71,13 @@ class ReplicaReads {
         return List.of();
     }
 
-    private void has(String when, long number) { c.checkWithin(database.bounds().replicated(), when + ".has-what-was-committed", this::pair, is(List.of(number, number))); }
+    private void has(String when, long number) {
+        c.checkWithin(
+                database.bounds().replicated(),
+                when + ".has-what-was-committed",
+                this::pair,
+                is(List.of(number, number)));
+    }
 
     void read() {
         var ended = new AtomicBoolean();
@@ -82,8 +93,12 @@ class ReplicaReads {
         writer.await();
         pairs.removeIf(List::isEmpty);
         if (pairs.isEmpty()) throw new NoWitness("the replica answered no read while the primary was written to");
-        c.note("the replica was read " + pairs.size() + " times, and showed " + pairs.stream().distinct().count() + " states");
-        c.check("pairs.are-whole", pairs.stream().filter(pair -> !pair.get(0).equals(pair.get(1))).toList(), is(empty()));
+        c.note("the replica was read " + pairs.size() + " times, and showed "
+                + pairs.stream().distinct().count() + " states");
+        c.check(
+                "pairs.are-whole",
+                pairs.stream().filter(pair -> !pair.get(0).equals(pair.get(1))).toList(),
+                is(empty()));
         List<Long> lefts = pairs.stream().map(List::getFirst).toList();
         c.check("pairs.never-go-back", lefts, is(lefts.stream().sorted().toList()));
     }

@@ -26,7 +26,9 @@ import systems.database.Attempt;
 import systems.database.DatabaseCluster;
 
 class RandomTransactions {
-    static void main(String[] args) { Case.run(args, RandomTransactions::check); }
+    static void main(String[] args) {
+        Case.run(args, RandomTransactions::check);
+    }
 
     private static final int CLIENTS = 8;
     private static final int TURNS = 50;
@@ -44,16 +46,23 @@ class RandomTransactions {
         try (var database = Database.cluster(c).start()) {
             var run = new RandomTransactions(c, database);
             c.step("at read committed", () -> run.mix("read-committed", Level.READ_COMMITTED, Order.FREE));
-            c.step("at repeatable read, and in the order of time", () -> run.mix("repeatable-read", Level.REPEATABLE_READ, Order.REAL_TIME));
+            c.step(
+                    "at repeatable read, and in the order of time",
+                    () -> run.mix("repeatable-read", Level.REPEATABLE_READ, Order.REAL_TIME));
             c.step("at serializable", () -> run.mix("serializable", Level.SERIALIZABLE, Order.FREE));
         }
     }
 
     void mix(String id, Level level, Order order) {
         var recorder = new TransactionRecorder();
-        database.crowd(CLIENTS, TURNS, (session, turn, random) -> session.transact(level, recorder, t -> some(t, id, random))).await();
+        database.crowd(
+                        CLIENTS,
+                        TURNS,
+                        (session, turn, random) -> session.transact(level, recorder, t -> some(t, id, random)))
+                .await();
         var history = recorder.transactions();
-        long committed = history.stream().filter(t -> t.ending() == Ending.COMMITTED).count();
+        long committed =
+                history.stream().filter(t -> t.ending() == Ending.COMMITTED).count();
         c.note(committed + " of " + history.size() + " transactions committed");
         c.check(id + ".is-kept", Isolation.judge(history, level, order, Budget.standard()), isolated());
         c.check(id + ".somebody-commits", committed, greaterThan(0L));

@@ -23,10 +23,14 @@ import systems.database.DatabaseCluster;
 import systems.database.Session;
 
 class OthersDataStays {
-    static void main(String[] args) { Case.run(args, OthersDataStays::check); }
+    static void main(String[] args) {
+        Case.run(args, OthersDataStays::check);
+    }
 
     private static final Duration LIMIT = Duration.ofMinutes(3);
-    private static final String SCHEMAS = "select schema_name from information_schema.schemata where schema_name not like 'pg\\_%' order by schema_name";
+    private static final String SCHEMAS =
+            "select schema_name from information_schema.schemata where schema_name not like 'pg\\_%' order by"
+                    + " schema_name";
     private final Case c;
     private final DatabaseCluster database;
     private final Session session;
@@ -46,14 +50,21 @@ class OthersDataStays {
             var run = new OthersDataStays(c, database);
             c.step("a case runs to its end", run::ended);
             c.step("a case is killed", run::killed);
-            c.step("what others had is there", () -> c.check("theirs.stays", run.session.numbers("select id from theirs order by id"), is(List.of(1L, 2L, 3L))));
+            c.step(
+                    "what others had is there",
+                    () -> c.check(
+                            "theirs.stays",
+                            run.session.numbers("select id from theirs order by id"),
+                            is(List.of(1L, 2L, 3L))));
         }
     }
 
     /** All but those of cases that run beside this one: a case's schema ends with the id of its process. */
     private List<Object> schemas() {
-        return session.ask(SCHEMAS).stream().filter(name -> !("" + name).startsWith("casebook_")
-            || processes.stream().anyMatch(process -> ("" + name).endsWith("_" + process.pid()))).toList();
+        return session.ask(SCHEMAS).stream()
+                .filter(name -> !("" + name).startsWith("casebook_")
+                        || processes.stream().anyMatch(process -> ("" + name).endsWith("_" + process.pid())))
+                .toList();
     }
 
     private ChildCase started(String number, String name) {
@@ -70,7 +81,11 @@ class OthersDataStays {
 
     void killed() {
         ChildCase child = started("506", "killed");
-        Wait.until("the case has a schema", LIMIT, () -> {}, () -> schemas().size() > before.size() ? Seen.done(true) : Seen.notYet("none"));
+        Wait.until(
+                "the case has a schema",
+                LIMIT,
+                () -> {},
+                () -> schemas().size() > before.size() ? Seen.done(true) : Seen.notYet("none"));
         child.close();
         c.checkWithin(LIMIT, "killed.leaves-no-schema", this::schemas, is(before));
     }

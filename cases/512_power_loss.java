@@ -14,7 +14,9 @@ import systems.Database;
 import systems.database.Orders;
 
 class PowerLost {
-    static void main(String[] args) { Case.run(args, PowerLost::check); }
+    static void main(String[] args) {
+        Case.run(args, PowerLost::check);
+    }
 
     static void check(Case c) {
         try (var database = Database.cluster(c).onLossyDisks().start()) {

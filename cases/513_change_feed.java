@@ -24,7 +24,9 @@ import systems.database.Session;
 
 /** The feed is PostgreSQL's logical replication, or the binary log of MariaDB and MySQL. */
 class ChangeFeed {
-    static void main(String[] args) { Case.run(args, ChangeFeed::check); }
+    static void main(String[] args) {
+        Case.run(args, ChangeFeed::check);
+    }
 
     private static final int KEYS = 20;
     private static final int LOOKS = 8;
@@ -55,8 +57,8 @@ class ChangeFeed {
                 run.follows(orders);
                 List<Object> rows = publisher.session().ask(STOCK);
                 Session reader = run.subscriber.session();
-                c.checkWithin(publisher.bounds().fed(), "feed.has-updates-and-deletes",
-                    () -> reader.ask(STOCK), is(rows));
+                c.checkWithin(
+                        publisher.bounds().fed(), "feed.has-updates-and-deletes", () -> reader.ask(STOCK), is(rows));
             });
         }
     }
@@ -84,8 +86,11 @@ class ChangeFeed {
 
     private void follows(Orders orders) {
         var owed = orders.acknowledged();
-        c.requireWithin(publisher.bounds().fed(), "feed.has-what-was-committed",
-            () -> Orders.missing(subscriber, owed), is(empty()));
+        c.requireWithin(
+                publisher.bounds().fed(),
+                "feed.has-what-was-committed",
+                () -> Orders.missing(subscriber, owed),
+                is(empty()));
         for (int i = 0; i < LOOKS; i++) orders.judgeMoment(subscriber);
     }
 }

@@ -29,9 +29,12 @@ import systems.database.Outcome;
 import systems.database.Session;
 
 class PublicationChanges {
-    static void main(String[] args) { Case.run(args, PublicationChanges::check); }
+    static void main(String[] args) {
+        Case.run(args, PublicationChanges::check);
+    }
 
-    private static final List<String> TABLES = IntStream.range(0, 6).mapToObj(i -> "part" + i).toList();
+    private static final List<String> TABLES =
+            IntStream.range(0, 6).mapToObj(i -> "part" + i).toList();
     private static final String COLUMNS = " (id bigint primary key)";
     private static final int CLIENTS = 6;
     private static final int COMMITS_BETWEEN = 100;
@@ -46,7 +49,8 @@ class PublicationChanges {
         this.c = c;
         this.database = database;
         publisher = database.session();
-        subscriber = c.settingUp(() -> database.subscriber(List.of(TABLES.getFirst() + COLUMNS))).session();
+        subscriber = c.settingUp(() -> database.subscriber(List.of(TABLES.getFirst() + COLUMNS)))
+                .session();
     }
 
     static void check(Case c) {
@@ -76,11 +80,15 @@ class PublicationChanges {
 
     private void publish(String table, Crowd writers) {
         publisher.prepare("alter publication feed add table " + table);
-        String refreshed = subscriber.outside("alter subscription feed refresh publication").said();
+        String refreshed = subscriber
+                .outside("alter subscription feed refresh publication")
+                .said();
         c.witness("the subscriber takes the table", refreshed, is(Outcome.COMMITTED));
-        c.requireWithin(database.bounds().fed(), "table.is-copied",
-            () -> subscriber.ask("select srrelid::regclass::text from pg_subscription_rel where srsubstate <> 'r'"),
-            is(empty()));
+        c.requireWithin(
+                database.bounds().fed(),
+                "table.is-copied",
+                () -> subscriber.ask("select srrelid::regclass::text from pg_subscription_rel where srsubstate <> 'r'"),
+                is(empty()));
         long wanted = commits.get() + COMMITS_BETWEEN;
         writers.until(COMMITS_BETWEEN + " more commits", database.bounds().ready(), () -> commits.get() >= wanted);
     }
@@ -88,9 +96,16 @@ class PublicationChanges {
     private void arrives(String table) {
         List<Long> rows = publisher.numbers("select id from " + table + " order by id");
         c.witness("rows of " + table + " on the publisher", rows.size(), greaterThan(0));
-        c.requireWithin(database.bounds().fed(), "feed.misses-no-row", () -> {
-            var there = new HashSet<>(subscriber.numbers("select id from " + table));
-            return Few.of(rows.stream().filter(id -> !there.contains(id)).map(id -> id + " of " + table).toList());
-        }, is(empty()));
+        c.requireWithin(
+                database.bounds().fed(),
+                "feed.misses-no-row",
+                () -> {
+                    var there = new HashSet<>(subscriber.numbers("select id from " + table));
+                    return Few.of(rows.stream()
+                            .filter(id -> !there.contains(id))
+                            .map(id -> id + " of " + table)
+                            .toList());
+                },
+                is(empty()));
     }
 }

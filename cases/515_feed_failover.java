@@ -27,10 +27,12 @@ import systems.database.Session;
 
 /** Source: "Logical Replication Failover" in the manual of PostgreSQL 17 and later. */
 class FeedFailover {
-    static void main(String[] args) { Case.run(args, FeedFailover::check); }
+    static void main(String[] args) {
+        Case.run(args, FeedFailover::check);
+    }
 
     private static final String LASTING_SLOTS =
-        "select slot_name::text from pg_replication_slots where synced and not temporary";
+            "select slot_name::text from pg_replication_slots where synced and not temporary";
     private final Case c;
     private final DatabaseCluster database;
 
@@ -52,23 +54,37 @@ class FeedFailover {
                 orders.awaitMore();
                 orders.stop();
             });
-            c.witness("orders on the new publisher", database.session().numbers("select id from orders").size(),
-                greaterThan(0));
-            c.step("the subscriber has the rows of the new publisher, and no others", () -> c.checkWithin(
-                database.bounds().fed(), "feed.has-the-same-rows", () -> run.differences(subscriber), is(empty())));
+            c.witness(
+                    "orders on the new publisher",
+                    database.session().numbers("select id from orders").size(),
+                    greaterThan(0));
+            c.step(
+                    "the subscriber has the rows of the new publisher, and no others",
+                    () -> c.checkWithin(
+                            database.bounds().fed(),
+                            "feed.has-the-same-rows",
+                            () -> run.differences(subscriber),
+                            is(empty())));
         }
     }
 
     /** The replica copies slots, and the subscriber gets nothing that the replica does not have yet. */
     private DatabaseCluster subscriber() {
         Session primary = database.session();
-        long release = primary.numbers("select current_setting('server_version_num')::int / 10000").getFirst();
+        long release = primary.numbers("select current_setting('server_version_num')::int / 10000")
+                .getFirst();
         if (release < 17) throw new Skipped("slots outlive a failover since PostgreSQL 17");
-        send(primary, "select pg_create_physical_replication_slot('standby', true)",
-            "alter system set synchronized_standby_slots = 'standby'", "select pg_reload_conf()");
-        send(database.replica(), "alter system set primary_slot_name = 'standby'",
-            "alter system set hot_standby_feedback = on", "alter system set sync_replication_slots = on",
-            "select pg_reload_conf()");
+        send(
+                primary,
+                "select pg_create_physical_replication_slot('standby', true)",
+                "alter system set synchronized_standby_slots = 'standby'",
+                "select pg_reload_conf()");
+        send(
+                database.replica(),
+                "alter system set primary_slot_name = 'standby'",
+                "alter system set hot_standby_feedback = on",
+                "alter system set sync_replication_slots = on",
+                "select pg_reload_conf()");
         return database.subscriber(Orders.TABLES);
     }
 
@@ -76,17 +92,23 @@ class FeedFailover {
     private void slotIsCopied() {
         Session primary = database.session();
         Session replica = database.replica();
-        c.requireWithin(database.bounds().fed(), "slot.reaches-the-replica", () -> {
-            primary.ask("select pg_log_standby_snapshot()::text");
-            return replica.ask(LASTING_SLOTS);
-        }, contains("feed"));
+        c.requireWithin(
+                database.bounds().fed(),
+                "slot.reaches-the-replica",
+                () -> {
+                    primary.ask("select pg_log_standby_snapshot()::text");
+                    return replica.ask(LASTING_SLOTS);
+                },
+                contains("feed"));
     }
 
     private void failOver(DatabaseCluster subscriber) {
         Session replica = database.replica();
         database.kill();
         send(replica, "select pg_promote()");
-        send(subscriber.session(), "alter subscription feed connection '" + database.failOver().connection() + "'");
+        send(
+                subscriber.session(),
+                "alter subscription feed connection '" + database.failOver().connection() + "'");
     }
 
     private void send(Session session, String... statements) {
@@ -94,8 +116,10 @@ class FeedFailover {
     }
 
     private List<String> differences(DatabaseCluster subscriber) {
-        return Stream.concat(lacking("the subscriber", subscriber, database),
-            lacking("the new publisher", database, subscriber)).toList();
+        return Stream.concat(
+                        lacking("the subscriber", subscriber, database),
+                        lacking("the new publisher", database, subscriber))
+                .toList();
     }
 
     private static Stream<String> lacking(String name, DatabaseCluster one, DatabaseCluster other) {

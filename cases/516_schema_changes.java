@@ -32,25 +32,40 @@ import systems.database.Outcome;
 import systems.database.Session;
 
 class SchemaChanges {
-    static void main(String[] args) { Case.run(args, SchemaChanges::check); }
+    static void main(String[] args) {
+        Case.run(args, SchemaChanges::check);
+    }
 
     /** One ALTER TABLE in both dialects, and the columns that the table has afterwards. */
     private record Change(String title, String postgres, String mysql, String columns) {}
 
     /** The last one leads back to where the first one begins. */
     private static final List<Change> CHANGES = List.of(
-        new Change("a column comes, without a copy", "add column flag int not null default 7",
-            "add column flag int not null default 7, algorithm = instant", "id big, amount int, note var, flag int"),
-        new Change("a column gets wider, by a copy", "alter column amount type bigint",
-            "modify amount bigint not null, algorithm = copy", "id big, amount big, note var, flag int"),
-        new Change("a column goes", "drop column flag", "drop column flag, force, algorithm = inplace",
-            "id big, amount big, note var"),
-        new Change("a column gets narrower, by a copy", "alter column amount type int",
-            "modify amount int not null, algorithm = copy", "id big, amount int, note var"));
+            new Change(
+                    "a column comes, without a copy",
+                    "add column flag int not null default 7",
+                    "add column flag int not null default 7, algorithm = instant",
+                    "id big, amount int, note var, flag int"),
+            new Change(
+                    "a column gets wider, by a copy",
+                    "alter column amount type bigint",
+                    "modify amount bigint not null, algorithm = copy",
+                    "id big, amount big, note var, flag int"),
+            new Change(
+                    "a column goes",
+                    "drop column flag",
+                    "drop column flag, force, algorithm = inplace",
+                    "id big, amount big, note var"),
+            new Change(
+                    "a column gets narrower, by a copy",
+                    "alter column amount type int",
+                    "modify amount int not null, algorithm = copy",
+                    "id big, amount int, note var"));
+
     private static final int ROWS = 1 << 15;
     private static final int KILLS_OF_EACH = 2;
     private static final String SUMS = "select concat(count(*), ' rows, amount ', sum(amount), ', notes ', "
-        + "sum(id * length(note))) from items where id <= " + ROWS;
+            + "sum(id * length(note))) from items where id <= " + ROWS;
     private final Case c;
     private final DatabaseCluster database;
     private final boolean postgres;
@@ -65,8 +80,9 @@ class SchemaChanges {
         this.database = database;
         postgres = Database.isPostgres(c);
         Session session = database.session();
-        session.prepare("create table items (id bigint primary key, amount int not null, note varchar(40))",
-            "insert into items values (1, 100, 'first')");
+        session.prepare(
+                "create table items (id bigint primary key, amount int not null, note varchar(40))",
+                "insert into items values (1, 100, 'first')");
         for (int n = 1; n < ROWS; n *= 2)
             session.prepare("insert into items select id + " + n + ", amount, concat('item ', id) from items");
         sums = session.ask(SUMS).getFirst();
@@ -107,7 +123,9 @@ class SchemaChanges {
 
     private Outcome alter(Session session, Change change) {
         String sql = "alter table items " + (postgres ? change.postgres() : change.mysql());
-        try (session) { return session.transact(Level.READ_COMMITTED, t -> t.update(sql)); }
+        try (session) {
+            return session.transact(Level.READ_COMMITTED, t -> t.update(sql));
+        }
     }
 
     /** Returns how long the change took. */
@@ -136,10 +154,11 @@ class SchemaChanges {
 
     private String columns() {
         String sql = "select concat(column_name, ' ', substring(replace(data_type, 'character ', ''), 1, 3)) from "
-            + "information_schema.columns where table_name = 'items' and table_schema = "
-            + (postgres ? "current_schema()" : "database()") + " order by ordinal_position";
+                + "information_schema.columns where table_name = 'items' and table_schema = "
+                + (postgres ? "current_schema()" : "database()") + " order by ordinal_position";
         try (Session session = database.session()) {
-            return String.join(", ", session.ask(sql).stream().map(String::valueOf).toList());
+            return String.join(
+                    ", ", session.ask(sql).stream().map(String::valueOf).toList());
         }
     }
 

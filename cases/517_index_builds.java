@@ -29,13 +29,16 @@ import systems.database.Outcome;
 import systems.database.Session;
 
 class IndexBuilds {
-    static void main(String[] args) { Case.run(args, IndexBuilds::check); }
+    static void main(String[] args) {
+        Case.run(args, IndexBuilds::check);
+    }
 
     private static final int CLIENTS = 6;
     private static final int BUILDS = 12;
     private static final int COMMITS_BETWEEN = 30;
     /** The longest time that a transaction manager takes between the two phases; InnoDB gets both at once. */
     private static final long DECISION_NANOS = 200_000_000;
+
     private final Case c;
     private final DatabaseCluster database;
     private final boolean postgres;
@@ -69,14 +72,17 @@ class IndexBuilds {
     private void write(Session session, int turn, SplittableRandom random) {
         long code = codes.incrementAndGet();
         String insert = "insert into seats values (" + code + ")";
-        Outcome outcome = random.nextInt(3) > 0 ? session.transact(Level.READ_COMMITTED, t -> t.update(insert))
-            : commitInTwoPhases(session, insert, "'t" + code + "'", random.nextLong(DECISION_NANOS));
+        Outcome outcome = random.nextInt(3) > 0
+                ? session.transact(Level.READ_COMMITTED, t -> t.update(insert))
+                : commitInTwoPhases(session, insert, "'t" + code + "'", random.nextLong(DECISION_NANOS));
         if (outcome.isCommitted()) acknowledged.add(code);
     }
 
     private Outcome commitInTwoPhases(Session session, String insert, String name, long decisionNanos) {
-        Outcome outcome = postgres ? session.outside("begin", insert, "prepare transaction " + name)
-            : session.outside("xa start " + name, insert, "xa end " + name, "xa prepare " + name, "xa commit " + name);
+        Outcome outcome = postgres
+                ? session.outside("begin", insert, "prepare transaction " + name)
+                : session.outside(
+                        "xa start " + name, insert, "xa end " + name, "xa prepare " + name, "xa commit " + name);
         LockSupport.parkNanos(decisionNanos);
         if (postgres && outcome.isCommitted()) outcome = session.outside("commit prepared " + name);
         if (!inTwoPhases.equals(Outcome.COMMITTED)) inTwoPhases = outcome.said();
@@ -84,8 +90,11 @@ class IndexBuilds {
     }
 
     private void build(Session session, Crowd writers) {
-        send(session, postgres ? "create index concurrently by_code on seats (code)"
-            : "create index by_code on seats (code) algorithm = inplace lock = none");
+        send(
+                session,
+                postgres
+                        ? "create index concurrently by_code on seats (code)"
+                        : "create index by_code on seats (code) algorithm = inplace lock = none");
         int wanted = acknowledged.size() + COMMITS_BETWEEN;
         writers.until("more commits", database.bounds().ready(), () -> acknowledged.size() >= wanted);
         Set<Long> missing = new TreeSet<>(acknowledged);

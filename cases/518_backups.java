@@ -24,11 +24,14 @@ import systems.database.Outcome;
 import systems.database.Session;
 
 class Backups {
-    static void main(String[] args) { Case.run(args, Backups::check); }
+    static void main(String[] args) {
+        Case.run(args, Backups::check);
+    }
 
     /** Texts that a dump has to quote. */
     private static final List<String> NOTES =
-        List.of("", " it's ", "a\tb\nc\r\n", "\\.", "\\N", "NULL", "\"; --", "ä€😀", "x".repeat(10_000));
+            List.of("", " it's ", "a\tb\nc\r\n", "\\.", "\\N", "NULL", "\"; --", "ä€😀", "x".repeat(10_000));
+
     private static final String TICKETS = "select note from tickets order by id";
     private final Case c;
     private final Orders orders;
@@ -38,10 +41,12 @@ class Backups {
     private Backups(Case c, DatabaseCluster database) {
         this.c = c;
         Session session = database.session();
-        session.prepare("create table tickets (id serial primary key, note text)"
-            + (Database.isPostgres(c) ? "" : " charset utf8mb4"), "insert into tickets (note) values (null)");
+        session.prepare(
+                "create table tickets (id serial primary key, note text)"
+                        + (Database.isPostgres(c) ? "" : " charset utf8mb4"),
+                "insert into tickets (note) values (null)");
         NOTES.forEach(note ->
-            session.transact(Level.READ_COMMITTED, t -> t.update("insert into tickets (note) values (?)", note)));
+                session.transact(Level.READ_COMMITTED, t -> t.update("insert into tickets (note) values (?)", note)));
         tickets = session.ask(TICKETS);
         orders = Orders.in(c, database);
     }
@@ -66,10 +71,14 @@ class Backups {
             orders.judgeMoment(copy);
             Session session = copy.session();
             c.check("restored.has-the-same-texts", session.ask(TICKETS), is(tickets));
-            c.check("restored.takes-rows-with-new-ids",
-                said(session, "insert into tickets (note) values ('new')"), is(Outcome.COMMITTED));
-            c.check("restored.refuses-duplicates",
-                said(session, "insert into orders select min(id) from orders"), is(Outcome.DUPLICATE));
+            c.check(
+                    "restored.takes-rows-with-new-ids",
+                    said(session, "insert into tickets (note) values ('new')"),
+                    is(Outcome.COMMITTED));
+            c.check(
+                    "restored.refuses-duplicates",
+                    said(session, "insert into orders select min(id) from orders"),
+                    is(Outcome.DUPLICATE));
         } catch (Skipped e) {
             c.note("left out: " + e.getMessage());
         }

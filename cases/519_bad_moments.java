@@ -26,13 +26,25 @@ import systems.database.DatabaseCluster;
 import systems.database.Session;
 
 class DatabaseBadMoments {
-    static void main(String[] args) { Case.run(args, DatabaseBadMoments::check); }
+    static void main(String[] args) {
+        Case.run(args, DatabaseBadMoments::check);
+    }
 
     private static final int ROWS_BETWEEN = 5;
-    private static final List<String> POSTGRES = List.of("alter table log alter column id type bigint", "checkpoint",
-        "create index by_id on log (id)", "truncate scratch", "vacuum full log", "drop table scratch", "checkpoint");
-    private static final List<String> MYSQL = List.of("alter table log modify id bigint, algorithm = copy",
-        "create index by_id on log (id)", "truncate scratch", "alter table log force", "drop table scratch");
+    private static final List<String> POSTGRES = List.of(
+            "alter table log alter column id type bigint",
+            "checkpoint",
+            "create index by_id on log (id)",
+            "truncate scratch",
+            "vacuum full log",
+            "drop table scratch",
+            "checkpoint");
+    private static final List<String> MYSQL = List.of(
+            "alter table log modify id bigint, algorithm = copy",
+            "create index by_id on log (id)",
+            "truncate scratch",
+            "alter table log force",
+            "drop table scratch");
     private final Case c;
     private final DatabaseCluster database;
     private long committed;
@@ -75,5 +87,7 @@ class DatabaseBadMoments {
         c.check("committed.is-there", rows, is(oneOf(upTo(committed), upTo(committed + 1))));
     }
 
-    private static List<Long> upTo(long last) { return LongStream.rangeClosed(1, last).boxed().toList(); }
+    private static List<Long> upTo(long last) {
+        return LongStream.rangeClosed(1, last).boxed().toList();
+    }
 }

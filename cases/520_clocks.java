@@ -20,14 +20,17 @@ import systems.database.DatabaseCluster;
 import systems.database.Orders;
 
 class DatabaseClocks {
-    static void main(String[] args) { Case.run(args, DatabaseClocks::check); }
+    static void main(String[] args) {
+        Case.run(args, DatabaseClocks::check);
+    }
 
     private static final Duration FAR = Duration.ofHours(2);
 
     static void check(Case c) {
         if (!c.options().at().isEmpty()) throw new Skipped("it sets the clock of a server of its own, not of --at");
-        if (!Database.isPostgres(c)) throw new Skipped("threads of MySQL and MariaDB wait until a time of day, which"
-            + " the kernel measures by the machine's clock, and a case can set only that of a process");
+        if (!Database.isPostgres(c))
+            throw new Skipped("threads of MySQL and MariaDB wait until a time of day, which"
+                    + " the kernel measures by the machine's clock, and a case can set only that of a process");
         try (var database = Database.cluster(c).start()) {
             Orders orders = Orders.in(c, database);
             c.step("the clock is two hours ahead", () -> jump(database, orders, FAR));
@@ -43,7 +46,8 @@ class DatabaseClocks {
     /** The last checkpoint and the commits behind it have the wrong time when the server recovers by the right one. */
     private static void jump(DatabaseCluster database, Orders orders, Duration by) {
         orders.awaitMore();
-        try (var _ = database.clock(by); var session = database.session()) {
+        try (var _ = database.clock(by);
+                var session = database.session()) {
             orders.awaitMore();
             session.prepare("checkpoint");
             orders.awaitMore();

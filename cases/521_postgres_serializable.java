@@ -16,13 +16,19 @@ import systems.published.Releases;
 
 /** Source: https://jepsen.io/analyses/postgresql-12.3. Mended in 12.4 and 9.5.23 to 11.9. */
 class PostgresSerializable {
-    static void main(String[] args) { Case.run(args, PostgresSerializable::check); }
+    static void main(String[] args) {
+        Case.run(args, PostgresSerializable::check);
+    }
 
-    static void check(Case c) { new Releases("12.3.0", "12.6.0").judge(c, run -> missed(c, run.release())); }
+    static void check(Case c) {
+        new Releases("12.3.0", "12.6.0").judge(c, run -> missed(c, run.release()));
+    }
 
     private static Optional<String> missed(Case c, String release) {
         try (var database = Database.cluster(c).postgres(release).start()) {
-            return Stories.missedAndOverwritten(database).judge() instanceof Judgement.Broken broken ? Optional.of(broken.toString()) : Optional.empty();
+            return Stories.missedAndOverwritten(database).judge() instanceof Judgement.Broken broken
+                    ? Optional.of(broken.toString())
+                    : Optional.empty();
         }
     }
 }

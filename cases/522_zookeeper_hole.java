@@ -22,17 +22,25 @@ import systems.published.Releases;
 
 /** Source: https://issues.apache.org/jira/browse/ZOOKEEPER-4925 */
 class ZooKeeperHole {
-    static void main(String[] args) { Case.run(args, ZooKeeperHole::check); }
+    static void main(String[] args) {
+        Case.run(args, ZooKeeperHole::check);
+    }
 
     private static final int WRITES = 10;
     private final KvCluster cluster;
     private final List<String> acknowledged = new ArrayList<>();
 
-    private ZooKeeperHole(KvCluster cluster) { this.cluster = cluster; }
+    private ZooKeeperHole(KvCluster cluster) {
+        this.cluster = cluster;
+    }
 
     static void check(Case c) {
         new Releases("3.9.3", "3.9.4").judge(c, run -> {
-            try (var cluster = KeyValue.cluster(c).named(run.name()).nodes(5).shelf("ApacheZooKeeper", "org.apache.zookeeper:zookeeper:" + run.release()).start()) {
+            try (var cluster = KeyValue.cluster(c)
+                    .named(run.name())
+                    .nodes(5)
+                    .shelf("ApacheZooKeeper", "org.apache.zookeeper:zookeeper:" + run.release())
+                    .start()) {
                 return new ZooKeeperHole(cluster).missing();
             }
         });
@@ -54,10 +62,13 @@ class ZooKeeperHole {
         cluster.waitForLeader(cluster.bounds().failover(), Set.copyOf(cluster.living()));
         cluster.restart(longAway);
         var reader = cluster.clientFrom(longAway);
-        List<String> gone = acknowledged.stream().filter(key -> reader.get(key).value().isEmpty()).toList();
+        List<String> gone = acknowledged.stream()
+                .filter(key -> reader.get(key).value().isEmpty())
+                .toList();
         if (gone.isEmpty()) return Optional.empty();
         cluster.closeUnjudged();
-        return Optional.of("node " + longAway + " misses " + gone.size() + " of " + acknowledged.size() + " acknowledged writes, " + gone.getFirst() + " the first");
+        return Optional.of("node " + longAway + " misses " + gone.size() + " of " + acknowledged.size()
+                + " acknowledged writes, " + gone.getFirst() + " the first");
     }
 
     private void write() {

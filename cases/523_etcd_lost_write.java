@@ -22,7 +22,9 @@ import systems.published.Releases;
 
 /** Source: https://github.com/etcd-io/etcd/issues/14370. An entry is applied, and told, while it is still being written. */
 class EtcdLostWrite {
-    static void main(String[] args) { Case.run(args, EtcdLostWrite::check); }
+    static void main(String[] args) {
+        Case.run(args, EtcdLostWrite::check);
+    }
 
     private static final int TRIES = 3;
     private static final int LOSSES = 5;
@@ -32,11 +34,18 @@ class EtcdLostWrite {
     /** By writer, who has a key of his own, and counts. */
     private final AtomicIntegerArray acknowledged = new AtomicIntegerArray(WRITERS);
 
-    private EtcdLostWrite(KvCluster cluster) { this.cluster = cluster; }
+    private EtcdLostWrite(KvCluster cluster) {
+        this.cluster = cluster;
+    }
 
     static void check(Case c) {
         new Releases("3.5.1", "3.5.5").of(Program.ETCD).judge(c, TRIES, run -> {
-            try (var cluster = KeyValue.cluster(c).named(run.name()).nodes(1).onLossyDisks().etcd(Program.ETCD.of(run.release())).start()) {
+            try (var cluster = KeyValue.cluster(c)
+                    .named(run.name())
+                    .nodes(1)
+                    .onLossyDisks()
+                    .etcd(Program.ETCD.of(run.release()))
+                    .start()) {
                 return new EtcdLostWrite(cluster).lost(c);
             }
         });
@@ -48,8 +57,11 @@ class EtcdLostWrite {
             Burst.of(WRITERS, writer -> count(writer, left));
             cluster.restart(1);
             for (int writer = 0; writer < WRITERS; writer++) {
-                int kept = Integer.parseInt(cluster.client().get("" + writer).value().orElse("0"));
-                if (kept < acknowledged.get(writer)) return Optional.of("after power loss " + loss + " a key has " + kept + ", though " + acknowledged.get(writer) + " was acknowledged");
+                int kept = Integer.parseInt(
+                        cluster.client().get("" + writer).value().orElse("0"));
+                if (kept < acknowledged.get(writer))
+                    return Optional.of("after power loss " + loss + " a key has " + kept + ", though "
+                            + acknowledged.get(writer) + " was acknowledged");
             }
         }
         return Optional.empty();

@@ -21,15 +21,23 @@ import systems.published.Releases;
 
 /** Source: https://issues.apache.org/jira/browse/KAFKA-15489. Mended in 3.7.0. */
 class KafkaTwoLeaders {
-    static void main(String[] args) { Case.run(args, KafkaTwoLeaders::check); }
+    static void main(String[] args) {
+        Case.run(args, KafkaTwoLeaders::check);
+    }
 
     /** A leader is to stop after one and a half times the two seconds that a follower has patience. */
     private static final Duration TIME_TO_NOTICE = Duration.ofSeconds(10);
+
     private static final Duration AFTER_THAT = Duration.ofSeconds(3);
 
     static void check(Case c) {
         new Releases("3.6.2", "3.7.2").judge(c, run -> {
-            try (var cluster = ReplicatedLog.cluster(c).named(run.name()).nodes(3).links().kafka(run.release()).start()) {
+            try (var cluster = ReplicatedLog.cluster(c)
+                    .named(run.name())
+                    .nodes(3)
+                    .links()
+                    .kafka(run.release())
+                    .start()) {
                 return twoLeaders(cluster);
             }
         });
@@ -38,9 +46,14 @@ class KafkaTwoLeaders {
     private static Optional<String> twoLeaders(LogCluster cluster) {
         int old = cluster.waitForConsensus(cluster.bounds().election());
         cluster.network().isolate(old);
-        int elected = cluster.waitForConsensus(cluster.bounds().quorumBack(), cluster.others(old)); // two that compete for votes may need a while
+        int elected = cluster.waitForConsensus(
+                cluster.bounds().quorumBack(), cluster.others(old)); // two that compete for votes may need a while
         cluster.pass(TIME_TO_NOTICE);
-        List<LeaderSample> claims = cluster.observe(AFTER_THAT).stream().filter(sample -> sample.node() == old && sample.claims()).toList();
-        return claims.isEmpty() ? Optional.empty() : Optional.of("node " + old + " is cut off and claims to lead, while " + elected + " leads the others");
+        List<LeaderSample> claims = cluster.observe(AFTER_THAT).stream()
+                .filter(sample -> sample.node() == old && sample.claims())
+                .toList();
+        return claims.isEmpty()
+                ? Optional.empty()
+                : Optional.of("node " + old + " is cut off and claims to lead, while " + elected + " leads the others");
     }
 }

@@ -43,7 +43,9 @@ import systems.published.Releases;
  * Sources: https://issues.apache.org/jira/browse/KAFKA-17754 and https://jepsen.io/analyses/bufstream-0.1.0. Mended by KIP-890 in 4.0.
  */
 class KafkaLateCommit {
-    static void main(String[] args) { Case.run(args, KafkaLateCommit::check); }
+    static void main(String[] args) {
+        Case.run(args, KafkaLateCommit::check);
+    }
 
     private static final Duration LIMIT = Duration.ofSeconds(20);
     private static final Duration POLL = Duration.ofMillis(200);
@@ -51,7 +53,9 @@ class KafkaLateCommit {
     private static final String CLIENT = "shop";
     private final String broker;
 
-    private KafkaLateCommit(String broker) { this.broker = broker; }
+    private KafkaLateCommit(String broker) {
+        this.broker = broker;
+    }
 
     static void check(Case c) {
         new Releases("3.9.1", "4.0.0").judge(c, run -> {
@@ -67,13 +71,17 @@ class KafkaLateCommit {
     }
 
     private Optional<String> readThoughRolledBack(Case c) throws IOException, ExecutionException, InterruptedException {
-        try (var admin = Admin.create(Map.of("bootstrap.servers", broker)); var producer = producer()) {
-            admin.createTopics(List.of(new NewTopic(ORDERS.topic(), 1, (short) 1))).all().get();
+        try (var admin = Admin.create(Map.of("bootstrap.servers", broker));
+                var producer = producer()) {
+            admin.createTopics(List.of(new NewTopic(ORDERS.topic(), 1, (short) 1)))
+                    .all()
+                    .get();
             send(producer, "committed");
             EndTxnRequest late = commit(admin);
             producer.commitTransaction();
             send(producer, "rolled back");
-            c.note("the late commit is answered: " + Wire.ask(broker, late, LIMIT).errorCounts().keySet());
+            c.note("the late commit is answered: "
+                    + Wire.ask(broker, late, LIMIT).errorCounts().keySet());
             rollBack(producer);
         }
         try (var next = producer()) {
@@ -81,17 +89,23 @@ class KafkaLateCommit {
             next.commitTransaction();
         }
         List<String> read = read();
-        return read.contains("rolled back") ? Optional.of("readers of committed records are given " + read) : Optional.empty();
+        return read.contains("rolled back")
+                ? Optional.of("readers of committed records are given " + read)
+                : Optional.empty();
     }
 
     private KafkaProducer<String, String> producer() {
-        var producer = new KafkaProducer<>(Map.of("bootstrap.servers", broker, "transactional.id", CLIENT), new StringSerializer(), new StringSerializer());
+        var producer = new KafkaProducer<>(
+                Map.of("bootstrap.servers", broker, "transactional.id", CLIENT),
+                new StringSerializer(),
+                new StringSerializer());
         producer.initTransactions();
         return producer;
     }
 
     /** Begins a transaction and returns when the broker has the record. */
-    private static void send(KafkaProducer<String, String> producer, String text) throws ExecutionException, InterruptedException {
+    private static void send(KafkaProducer<String, String> producer, String text)
+            throws ExecutionException, InterruptedException {
         producer.beginTransaction();
         producer.send(new ProducerRecord<>(ORDERS.topic(), text)).get();
     }
@@ -106,17 +120,27 @@ class KafkaLateCommit {
 
     /** The commit of the transaction that is under way, as its client sends it. */
     private EndTxnRequest commit(Admin admin) throws IOException, ExecutionException, InterruptedException {
-        var open = admin.describeTransactions(List.of(CLIENT)).description(CLIENT).get();
+        var open =
+                admin.describeTransactions(List.of(CLIENT)).description(CLIENT).get();
         var spoken = (ApiVersionsResponse) Wire.ask(broker, new ApiVersionsRequest.Builder().build(), LIMIT);
-        short version = (short) Math.min(ApiKeys.END_TXN.latestVersion(), spoken.apiVersion(ApiKeys.END_TXN.id).maxVersion());
-        var commit = new EndTxnRequestData().setTransactionalId(CLIENT).setProducerId(open.producerId()).setProducerEpoch((short) open.producerEpoch()).setCommitted(true);
+        short version = (short) Math.min(
+                ApiKeys.END_TXN.latestVersion(),
+                spoken.apiVersion(ApiKeys.END_TXN.id).maxVersion());
+        var commit = new EndTxnRequestData()
+                .setTransactionalId(CLIENT)
+                .setProducerId(open.producerId())
+                .setProducerEpoch((short) open.producerEpoch())
+                .setCommitted(true);
         return new EndTxnRequest.Builder(commit, version > 4).build(version);
     }
 
     /** What readers of committed records are given, up to the last one. */
     private List<String> read() {
         List<String> read = new ArrayList<>();
-        try (var consumer = new KafkaConsumer<>(Map.of("bootstrap.servers", broker, "isolation.level", "read_committed"), new StringDeserializer(), new StringDeserializer())) {
+        try (var consumer = new KafkaConsumer<>(
+                Map.of("bootstrap.servers", broker, "isolation.level", "read_committed"),
+                new StringDeserializer(),
+                new StringDeserializer())) {
             consumer.assign(List.of(ORDERS));
             consumer.seekToBeginning(List.of(ORDERS));
             return Wait.until("readers are given the last record", LIMIT, () -> {}, () -> {

@@ -18,11 +18,16 @@ import systems.published.Releases;
 
 /** Source: https://www.postgresql.org/docs/release/12.6/, "Fix CREATE INDEX CONCURRENTLY to wait for concurrent prepared transactions". */
 class PostgresIndexMisses {
-    static void main(String[] args) { Case.run(args, PostgresIndexMisses::check); }
+    static void main(String[] args) {
+        Case.run(args, PostgresIndexMisses::check);
+    }
 
     static void check(Case c) {
         new Releases("12.3.0", "12.6.0").judge(c, run -> {
-            try (var database = Database.cluster(c).postgres(run.release()).setting("max_prepared_transactions", "5").start()) {
+            try (var database = Database.cluster(c)
+                    .postgres(run.release())
+                    .setting("max_prepared_transactions", "5")
+                    .start()) {
                 return soldTwice(database);
             }
         });
@@ -40,6 +45,8 @@ class PostgresIndexMisses {
         index.rest();
         story.begin().does(t -> t.update("insert into sold values ('12A')")).commit();
         long sold = box.numbers("select count(*) from sold").getFirst();
-        return sold == 1 ? Optional.empty() : Optional.of("a seat is sold " + sold + " times, though a unique index is on it");
+        return sold == 1
+                ? Optional.empty()
+                : Optional.of("a seat is sold " + sold + " times, though a unique index is on it");
     }
 }

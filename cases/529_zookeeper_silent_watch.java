@@ -30,7 +30,9 @@ import systems.published.Releases;
 
 /** Source: https://issues.apache.org/jira/browse/ZOOKEEPER-4466. Mended in 3.9.0. */
 class ZooKeeperSilentWatch {
-    static void main(String[] args) { Case.run(args, ZooKeeperSilentWatch::check); }
+    static void main(String[] args) {
+        Case.run(args, ZooKeeperSilentWatch::check);
+    }
 
     private static final int SESSION_MS = 30_000;
     private static final String TREE = "/tree";
@@ -38,8 +40,12 @@ class ZooKeeperSilentWatch {
 
     static void check(Case c) {
         new Releases("3.8.4", "3.9.4").judge(c, run -> {
-            try (var cluster = KeyValue.cluster(c).named(run.name()).nodes(1).shelf("ApacheZooKeeper", "org.apache.zookeeper:zookeeper:" + run.release()).start();
-                var client = new ZooKeeper(cluster.node(1).address(Api.HTTP), SESSION_MS, event -> {})) {
+            try (var cluster = KeyValue.cluster(c)
+                            .named(run.name())
+                            .nodes(1)
+                            .shelf("ApacheZooKeeper", "org.apache.zookeeper:zookeeper:" + run.release())
+                            .start();
+                    var client = new ZooKeeper(cluster.node(1).address(Api.HTTP), SESSION_MS, event -> {})) {
                 return silent(client);
             } catch (IOException | KeeperException | ExecutionException e) {
                 throw new SetupError("ZooKeeper " + run.release() + " does not serve: " + e.getMessage(), e);
@@ -50,15 +56,19 @@ class ZooKeeperSilentWatch {
         });
     }
 
-    private static Optional<String> silent(ZooKeeper client) throws KeeperException, InterruptedException, ExecutionException {
+    private static Optional<String> silent(ZooKeeper client)
+            throws KeeperException, InterruptedException, ExecutionException {
         Queue<String> heard = new ConcurrentLinkedQueue<>();
         client.create(TREE, new byte[0], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
-        client.addWatch(TREE, event -> heard.add(event.getType() + " " + event.getPath()), AddWatchMode.PERSISTENT_RECURSIVE);
+        client.addWatch(
+                TREE, event -> heard.add(event.getType() + " " + event.getPath()), AddWatchMode.PERSISTENT_RECURSIVE);
         client.getData(TREE, event -> {}, null);
         client.setData(TREE, new byte[1], -1);
         client.create(LEAF, new byte[0], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
         hearAll(client);
-        return heard.contains("NodeCreated " + LEAF) ? Optional.empty() : Optional.of("of a new leaf its watcher hears nothing, only " + List.copyOf(heard));
+        return heard.contains("NodeCreated " + LEAF)
+                ? Optional.empty()
+                : Optional.of("of a new leaf its watcher hears nothing, only " + List.copyOf(heard));
     }
 
     /** A client is told in order: what happened before it asks, it hears before the answer. */

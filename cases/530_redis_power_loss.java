@@ -30,7 +30,9 @@ import systems.service.ServicePlace;
  * lost, and no more.
  */
 class RedisPowerLoss {
-    static void main(String[] args) { Case.run(args, RedisPowerLoss::check); }
+    static void main(String[] args) {
+        Case.run(args, RedisPowerLoss::check);
+    }
 
     private static final Program REDIS = new Program("redis-server", "https://github.com/redis/redis/releases/tag/");
     private static final Duration MAY_BE_LOST = Duration.ofSeconds(3);
@@ -41,6 +43,7 @@ class RedisPowerLoss {
     private final ServiceNode redis;
     /** By key, when it was acknowledged. */
     private final Map<String, Long> acknowledged = new LinkedHashMap<>();
+
     private long lostAt;
 
     private RedisPowerLoss(Case c, ServiceNode redis) {
@@ -49,20 +52,42 @@ class RedisPowerLoss {
     }
 
     static void check(Case c) {
-        new Releases("7.0.4", "7.0.10").of(REDIS).judge(c, run -> new BadMoments(c).search(trial -> {
-            var server = Service.of(c, run.name() + trial.name()).onLossyDisks().ready(RedisPowerLoss::answers);
-            try (var cluster = server.command(n -> line(run.release(), n)).start()) {
-                var steps = new RedisPowerLoss(c, cluster.node(1));
-                trial.during(steps::write, steps::losePower);
-                steps.judge();
-            }
-        }));
+        new Releases("7.0.4", "7.0.10")
+                .of(REDIS)
+                .judge(
+                        c,
+                        run -> new BadMoments(c).search(trial -> {
+                            var server = Service.of(c, run.name() + trial.name())
+                                    .onLossyDisks()
+                                    .ready(RedisPowerLoss::answers);
+                            try (var cluster =
+                                    server.command(n -> line(run.release(), n)).start()) {
+                                var steps = new RedisPowerLoss(c, cluster.node(1));
+                                trial.during(steps::write, steps::losePower);
+                                steps.judge();
+                            }
+                        }));
     }
 
     private static List<String> line(String release, ServicePlace n) {
-        return List.of(REDIS.of(release).toString(), "--bind", "127.0.0.1", "--port", "" + n.port(),
-            "--dir", n.folder().toString(), "--save", "", "--appendonly", "yes", "--appendfsync", "everysec",
-            "--auto-aof-rewrite-percentage", "0", "--rdb-key-save-delay", "20000");
+        return List.of(
+                REDIS.of(release).toString(),
+                "--bind",
+                "127.0.0.1",
+                "--port",
+                "" + n.port(),
+                "--dir",
+                n.folder().toString(),
+                "--save",
+                "",
+                "--appendonly",
+                "yes",
+                "--appendfsync",
+                "everysec",
+                "--auto-aof-rewrite-percentage",
+                "0",
+                "--rdb-key-save-delay",
+                "20000");
     }
 
     private static Jedis client(ServiceNode node) {
@@ -86,7 +111,8 @@ class RedisPowerLoss {
             for (int i = 0; i < KEYS_BEFORE; i++) client.set("before" + i, "kept");
             for (int i = 0; i < WRITES_BEFORE; i++) set(client);
             client.bgrewriteaof();
-            do set(client); while (client.info("persistence").contains("aof_rewrite_in_progress:1"));
+            do set(client);
+            while (client.info("persistence").contains("aof_rewrite_in_progress:1"));
         } catch (JedisException e) {
             c.note("the server answers no more");
         }
@@ -103,9 +129,10 @@ class RedisPowerLoss {
         redis.start();
         try (Jedis client = client(redis)) {
             String found = acknowledged.entrySet().stream()
-                .filter(e -> lostAt - e.getValue() > MAY_BE_LOST.toNanos() && !client.exists(e.getKey())).findFirst()
-                .map(e -> "gone, " + Duration.ofNanos(lostAt - e.getValue()).toSeconds() + " s old")
-                .orElse("there");
+                    .filter(e -> lostAt - e.getValue() > MAY_BE_LOST.toNanos() && !client.exists(e.getKey()))
+                    .findFirst()
+                    .map(e -> "gone, " + Duration.ofNanos(lostAt - e.getValue()).toSeconds() + " s old")
+                    .orElse("there");
             c.check("old-write.is-there", found, is("there"));
         }
     }

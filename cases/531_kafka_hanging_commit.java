@@ -35,13 +35,16 @@ import systems.published.Releases;
 
 /** Source: https://issues.apache.org/jira/browse/KAFKA-20734. */
 class KafkaHangingCommit {
-    static void main(String[] args) { Case.run(args, KafkaHangingCommit::check); }
+    static void main(String[] args) {
+        Case.run(args, KafkaHangingCommit::check);
+    }
 
     private static final Duration LIMIT = Duration.ofSeconds(15);
     /** The coordinator looks for the partition's leader, and gives up. */
     private static final Duration AWAY = Duration.ofSeconds(4);
     /** A mended coordinator ends the transaction as soon as the node is back. */
     private static final Duration TO_END = Duration.ofSeconds(8);
+
     private static final String SHOP = "shop";
     private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
     private final LogCluster cluster;
@@ -54,9 +57,14 @@ class KafkaHangingCommit {
 
     static void check(Case c) {
         new Releases("4.3.1", "4.2.0").judge(c, run -> {
-            try (var cluster = ReplicatedLog.cluster(c).named(run.name()).nodes(3).kafka(run.release()).start()) {
+            try (var cluster = ReplicatedLog.cluster(c)
+                    .named(run.name())
+                    .nodes(3)
+                    .kafka(run.release())
+                    .start()) {
                 String all = cluster.nodes().stream().map(LogNode::address).collect(Collectors.joining(","));
-                try (var admin = Admin.create(Map.of("bootstrap.servers", all)); var shop = producer(all)) {
+                try (var admin = Admin.create(Map.of("bootstrap.servers", all));
+                        var shop = producer(all)) {
                     return new KafkaHangingCommit(cluster, admin).neverRead(shop);
                 }
             } catch (ExecutionException e) {
@@ -76,11 +84,19 @@ class KafkaHangingCommit {
     }
 
     private Optional<String> neverRead(KafkaProducer<String, String> shop)
-        throws ExecutionException, InterruptedException {
-        int coordinator = admin.describeTransactions(List.of(SHOP)).description(SHOP).get().coordinatorId();
+            throws ExecutionException, InterruptedException {
+        int coordinator = admin.describeTransactions(List.of(SHOP))
+                .description(SHOP)
+                .get()
+                .coordinatorId();
         int leader = cluster.waitForLeader(cluster.bounds().partitionLed(), cluster.ids());
-        int only = cluster.others(coordinator).stream().filter(id -> id != leader).findFirst().orElseThrow();
-        admin.createTopics(List.of(new NewTopic(ORDERS.topic(), Map.of(0, List.of(only))))).all().get();
+        int only = cluster.others(coordinator).stream()
+                .filter(id -> id != leader)
+                .findFirst()
+                .orElseThrow();
+        admin.createTopics(List.of(new NewTopic(ORDERS.topic(), Map.of(0, List.of(only)))))
+                .all()
+                .get();
         awaitLeader(true);
         shop.beginTransaction();
         shop.send(new ProducerRecord<>(ORDERS.topic(), "paid")).get();
@@ -90,13 +106,17 @@ class KafkaHangingCommit {
         cluster.pass(AWAY);
         cluster.restart(only);
         commit.join(TO_END);
-        return isRead() ? Optional.empty()
-            : Optional.of("a record that was committed is given to no reader, though its node is back");
+        return isRead()
+                ? Optional.empty()
+                : Optional.of("a record that was committed is given to no reader, though its node is back");
     }
 
     private void awaitLeader(boolean there) {
         Wait.until("the partition has " + (there ? "a" : "no") + " leader", LIMIT, () -> {}, () -> {
-            var told = admin.describeTopics(List.of(ORDERS.topic())).allTopicNames().get().get(ORDERS.topic());
+            var told = admin.describeTopics(List.of(ORDERS.topic()))
+                    .allTopicNames()
+                    .get()
+                    .get(ORDERS.topic());
             var leader = told.partitions().getFirst().leader();
             return there == (leader != null && !leader.isEmpty()) ? Seen.done(true) : Seen.notYet("it is " + leader);
         });

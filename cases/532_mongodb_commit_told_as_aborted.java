@@ -36,13 +36,17 @@ import systems.service.ServiceNode;
  * Source: https://jepsen.io/analyses/mongodb-4.2.6, on SERVER-48307.
  */
 class MongoDbCommitToldAsAborted {
-    static void main(String[] args) { Case.run(args, MongoDbCommitToldAsAborted::check); }
+    static void main(String[] args) {
+        Case.run(args, MongoDbCommitToldAsAborted::check);
+    }
 
     private static final String PLACE = "https://anaconda.org/conda-forge/mongodb/files?version=";
     private static final Program SERVER = new Program("mongod", PLACE);
     private static final Program ROUTER = new Program("mongos", PLACE);
     private static final TransactionOptions SAFE = TransactionOptions.builder()
-        .readConcern(ReadConcern.SNAPSHOT).writeConcern(WriteConcern.MAJORITY).build();
+            .readConcern(ReadConcern.SNAPSHOT)
+            .writeConcern(WriteConcern.MAJORITY)
+            .build();
     private final Case c;
     private final Run run;
 
@@ -52,25 +56,41 @@ class MongoDbCommitToldAsAborted {
     }
 
     static void check(Case c) {
-        new Releases("4.2.6", "4.2.8").of(SERVER).of(ROUTER)
-            .judge(c, run -> new MongoDbCommitToldAsAborted(c, run).runAgain());
+        new Releases("4.2.6", "4.2.8")
+                .of(SERVER)
+                .of(ROUTER)
+                .judge(c, run -> new MongoDbCommitToldAsAborted(c, run).runAgain());
     }
 
     /** A replica set of one node. */
     private ServiceCluster set(String name, String role) {
         String mongod = SERVER.of(run.release()).toString();
         return Service.of(c, name + run.number())
-            .command(n -> List.of(mongod, "--port", "" + n.port(), "--bind_ip", "127.0.0.1",
-                "--dbpath", "" + n.folder(), "--replSet", name, role,
-                "--wiredTigerCacheSizeGB", "0.25", "--nounixsocket"))
-            .first(cluster -> lead(cluster.node(1), name, role)).start();
+                .command(n -> List.of(
+                        mongod,
+                        "--port",
+                        "" + n.port(),
+                        "--bind_ip",
+                        "127.0.0.1",
+                        "--dbpath",
+                        "" + n.folder(),
+                        "--replSet",
+                        name,
+                        role,
+                        "--wiredTigerCacheSizeGB",
+                        "0.25",
+                        "--nounixsocket"))
+                .first(cluster -> lead(cluster.node(1), name, role))
+                .start();
     }
 
     private static void lead(ServiceNode node, String name, String role) {
         var member = new Document("_id", 0).append("host", node.address());
         var set = new Document("_id", name).append("members", List.of(member));
         if (role.equals("--configsvr")) set.append("configsvr", true);
-        try (MongoClient client = direct(node)) { run(client, new Document("replSetInitiate", set)); }
+        try (MongoClient client = direct(node)) {
+            run(client, new Document("replSetInitiate", set));
+        }
         awaitLeader(node);
     }
 
@@ -90,13 +110,23 @@ class MongoDbCommitToldAsAborted {
     }
 
     private Optional<String> runAgain() {
-        try (var config = set("config", "--configsvr"); var written = set("a", "--shardsvr");
-             var read = set("b", "--shardsvr")) {
+        try (var config = set("config", "--configsvr");
+                var written = set("a", "--shardsvr");
+                var read = set("b", "--shardsvr")) {
             String mongos = ROUTER.of(run.release()).toString();
-            var router = Service.of(c, "router" + run.number()).command(n -> List.of(mongos, "--port", "" + n.port(),
-                "--bind_ip", "127.0.0.1", "--configdb", "config/" + config.node(1).address(), "--nounixsocket"));
+            var router = Service.of(c, "router" + run.number())
+                    .command(n -> List.of(
+                            mongos,
+                            "--port",
+                            "" + n.port(),
+                            "--bind_ip",
+                            "127.0.0.1",
+                            "--configdb",
+                            "config/" + config.node(1).address(),
+                            "--nounixsocket"));
             try (var mongo = router.start();
-                 MongoClient client = MongoClients.create("mongodb://" + mongo.node(1).address())) {
+                    MongoClient client =
+                            MongoClients.create("mongodb://" + mongo.node(1).address())) {
                 spread(client, written.node(1), read.node(1));
                 return committedTwice(client, read.node(1));
             }
@@ -113,7 +143,8 @@ class MongoDbCommitToldAsAborted {
         commands.add(new Document("shardCollection", "shop.stock").append("key", new Document("_id", 1)));
         commands.add(new Document("split", "shop.stock").append("middle", new Document("_id", 100)));
         var last = new Document("_id", 200);
-        commands.add(new Document("moveChunk", "shop.stock").append("find", last).append("to", "b"));
+        commands.add(
+                new Document("moveChunk", "shop.stock").append("find", last).append("to", "b"));
         commands.forEach(command -> run(client, command));
         MongoCollection<Document> stock = stock(client);
         for (int id : List.of(1, 200)) stock.insertOne(new Document("_id", id).append("sold", 0));
@@ -138,8 +169,9 @@ class MongoDbCommitToldAsAborted {
         } catch (MongoException e) {
             if (!e.hasErrorLabel(MongoException.TRANSIENT_TRANSACTION_ERROR_LABEL)) throw e;
             int sold = stock.find(Filters.eq(1)).first().getInteger("sold");
-            return sold == 0 ? Optional.empty()
-                : Optional.of("the client is told to sell again, and " + sold + " is sold: " + e.getMessage());
+            return sold == 0
+                    ? Optional.empty()
+                    : Optional.of("the client is told to sell again, and " + sold + " is sold: " + e.getMessage());
         }
     }
 }

@@ -20,16 +20,22 @@ import systems.published.Releases;
 
 /** Source: https://www.mail-archive.com/pgsql-hackers@lists.postgresql.org/msg192952.html, on lost data. */
 class PostgresUnpublishedRows {
-    static void main(String[] args) { Case.run(args, PostgresUnpublishedRows::check); }
+    static void main(String[] args) {
+        Case.run(args, PostgresUnpublishedRows::check);
+    }
 
     /** The inserts that a subscriber of the publication is sent; pgoutput begins each with an I. */
     private static final String SENT = """
         select (select count(*) from pg_logical_slot_get_binary_changes('readers', null, null,
-            'proto_version', '1', 'publication_names', 'orders') where get_byte(data, 0) = ascii('I'))""";
+            'proto_version', '1', 'publication_names', 'orders') where get_byte(data, 0) = ascii('I'))\
+        """;
 
     static void check(Case c) {
         new Releases("17.4.0", "17.5.0").judge(c, run -> {
-            try (var database = Database.cluster(c).postgres(run.release()).setting("wal_level", "logical").start()) {
+            try (var database = Database.cluster(c)
+                    .postgres(run.release())
+                    .setting("wal_level", "logical")
+                    .start()) {
                 return neverSent(database);
             }
         });
@@ -45,7 +51,8 @@ class PostgresUnpublishedRows {
         open.does(t -> t.update("insert into sold values (2)")).commit();
         for (int id : List.of(3, 4)) shop.prepare("insert into sold values (" + id + ")");
         long sent = shop.numbers(SENT).getFirst();
-        return sent >= 2 ? Optional.empty()
-            : Optional.of("of two rows that were written after all this, subscribers are sent " + sent);
+        return sent >= 2
+                ? Optional.empty()
+                : Optional.of("of two rows that were written after all this, subscribers are sent " + sent);
     }
 }

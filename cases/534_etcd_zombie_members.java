@@ -28,7 +28,9 @@ import systems.published.Releases;
 
 /** Source: https://github.com/etcd-io/etcd/issues/20967. 3.6 reads its members from a store that 3.4 left as it was. */
 class EtcdZombieMembers {
-    static void main(String[] args) { Case.run(args, EtcdZombieMembers::check); }
+    static void main(String[] args) {
+        Case.run(args, EtcdZombieMembers::check);
+    }
 
     private static final Duration LIMIT = Duration.ofSeconds(60);
     /** Enough for a snapshot: 3.6 cannot replay the entries that 3.4 wrote. */
@@ -40,12 +42,26 @@ class EtcdZombieMembers {
         Releases between = new Releases("3.5.23", "3.5.33").of(Program.ETCD);
         Path backup = backupOfThree(c, oldest);
         between.judge(c, run -> {
-            var cluster = KeyValue.cluster(c).named(run.name()).nodes(1).etcd(oldest).restoredFrom(backup).start();
+            var cluster = KeyValue.cluster(c)
+                    .named(run.name())
+                    .nodes(1)
+                    .etcd(oldest)
+                    .restoredFrom(backup)
+                    .start();
             try {
                 KvNode node = cluster.node(1);
                 start(node, Program.ETCD.of(run.release()));
-                Wait.until("the cluster is of version 3.5", LIMIT, node.process(), () -> Seen.when(
-                    node.raw().get("/version").send().text("etcdcluster").startsWith("3.5"), "it is older"));
+                Wait.until(
+                        "the cluster is of version 3.5",
+                        LIMIT,
+                        node.process(),
+                        () -> Seen.when(
+                                node.raw()
+                                        .get("/version")
+                                        .send()
+                                        .text("etcdcluster")
+                                        .startsWith("3.5"),
+                                "it is older"));
                 for (int i = 0; i < WRITES; i++) node.client().set("count", "" + i);
                 start(node, newest);
                 return zombies(node);
@@ -71,9 +87,13 @@ class EtcdZombieMembers {
     }
 
     private static Optional<String> zombies(KvNode node) {
-        JsonNode list = node.raw().post("/v3/cluster/member/list", "{}".getBytes(UTF_8)).send().json();
+        JsonNode list = node.raw()
+                .post("/v3/cluster/member/list", "{}".getBytes(UTF_8))
+                .send()
+                .json();
         int members = list.path("members").size();
-        return members == 1 ? Optional.empty()
-            : Optional.of("a cluster of one node lists " + members + " members: " + list.findValuesAsText("name"));
+        return members == 1
+                ? Optional.empty()
+                : Optional.of("a cluster of one node lists " + members + " members: " + list.findValuesAsText("name"));
     }
 }

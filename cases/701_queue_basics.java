@@ -23,7 +23,9 @@ import systems.queue.QueueClient;
 import systems.queue.Queues;
 
 class QueueBasics {
-    static void main(String[] args) { Case.run(args, QueueBasics::check); }
+    static void main(String[] args) {
+        Case.run(args, QueueBasics::check);
+    }
 
     static void check(Case c) {
         var queues = Queues.start(c);
@@ -36,7 +38,8 @@ class QueueBasics {
         });
         c.step("bodies of any bytes, from none to 512 KiB", () -> {
             List<String> sent = Stream.of(0, 1, 255, 4096, 65_537, 512 << 10)
-                .map(size -> producer.send(other, new String(c.bytes(size), ISO_8859_1))).toList();
+                    .map(size -> producer.send(other, new String(c.bytes(size), ISO_8859_1)))
+                    .toList();
             c.check("bodies.are-unchanged", summed(consumer.bodies(other, sent.size())), is(summed(sent)));
         });
         c.step("the consumer leaves, and the next one waits for longer than a message may be held", () -> {
@@ -49,6 +52,8 @@ class QueueBasics {
     }
 
     private static List<String> summed(List<String> bodies) {
-        return bodies.stream().map(body -> "%d bytes, hash %08x".formatted(body.length(), body.hashCode())).toList();
+        return bodies.stream()
+                .map(body -> "%d bytes, hash %08x".formatted(body.length(), body.hashCode()))
+                .toList();
     }
 }

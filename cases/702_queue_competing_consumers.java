@@ -16,14 +16,19 @@ import kit.Case;
 import systems.queue.Queues;
 
 class QueueCompetingConsumers {
-    static void main(String[] args) { Case.run(args, QueueCompetingConsumers::check); }
+    static void main(String[] args) {
+        Case.run(args, QueueCompetingConsumers::check);
+    }
 
     static void check(Case c) {
         var queues = Queues.start(c);
         c.step("six producers and six consumers work at all nodes", () -> {
             queues.work();
             queues.work("bursts", 3, producer -> !producer.send(Queues.JOBS, 2).isEmpty());
-            queues.work("more consumers", 3, consumer -> !consumer.take(Queues.JOBS, 0).isEmpty());
+            queues.work(
+                    "more consumers",
+                    3,
+                    consumer -> !consumer.take(Queues.JOBS, 0).isEmpty());
             queues.pass(queues.seconds(3));
         });
         queues.judge();

@@ -23,7 +23,9 @@ import systems.queue.QueueClient.Message;
 import systems.queue.Queues;
 
 class QueueRedelivery {
-    static void main(String[] args) { Case.run(args, QueueRedelivery::check); }
+    static void main(String[] args) {
+        Case.run(args, QueueRedelivery::check);
+    }
 
     static void check(Case c) {
         var queues = Queues.start(c);
@@ -43,7 +45,10 @@ class QueueRedelivery {
         deliveries.addAll(second.take(queue, 1));
         c.check(how + ".comes-again", deliveries.stream().map(Message::body).toList(), is(List.of(body, body)));
         List<Boolean> marks = deliveries.stream().map(Message::redelivered).toList();
-        queues.step(Feature.MARKS_REDELIVERY, "only the second delivery is marked", () ->
-            c.check(how + ".is-marked", marks, is(List.of(false, true).subList(0, Math.min(2, marks.size())))));
+        queues.step(
+                Feature.MARKS_REDELIVERY,
+                "only the second delivery is marked",
+                () -> c.check(
+                        how + ".is-marked", marks, is(List.of(false, true).subList(0, Math.min(2, marks.size())))));
     }
 }

@@ -14,17 +14,20 @@ import kit.Case;
 import systems.queue.Queues;
 
 class QueueFailover {
-    static void main(String[] args) { Case.run(args, QueueFailover::check); }
+    static void main(String[] args) {
+        Case.run(args, QueueFailover::check);
+    }
 
     static void check(Case c) {
         var queues = Queues.start(c);
         queues.work();
-        for (var node : queues.nodes()) c.step(node + " is killed, and comes back", () -> {
-            node.kill();
-            queues.carriesOnWithout(node);
-            queues.restart();
-            queues.carriesOn();
-        });
+        for (var node : queues.nodes())
+            c.step(node + " is killed, and comes back", () -> {
+                node.kill();
+                queues.carriesOnWithout(node);
+                queues.restart();
+                queues.carriesOn();
+            });
         queues.judge();
     }
 }

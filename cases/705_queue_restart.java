@@ -17,7 +17,9 @@ import systems.own.DrivenNode;
 import systems.queue.Queues;
 
 class QueueRestart {
-    static void main(String[] args) { Case.run(args, QueueRestart::check); }
+    static void main(String[] args) {
+        Case.run(args, QueueRestart::check);
+    }
 
     static void check(Case c) {
         var queues = Queues.start(c);

@@ -14,15 +14,20 @@ import kit.Case;
 import systems.queue.Queues;
 
 class QueuePausedNode {
-    static void main(String[] args) { Case.run(args, QueuePausedNode::check); }
+    static void main(String[] args) {
+        Case.run(args, QueuePausedNode::check);
+    }
 
     static void check(Case c) {
         var queues = Queues.start(c);
         queues.work();
-        for (var node : queues.nodes()) c.step(node + " is paused, and goes on", () -> {
-            try (var _ = node.pause()) { queues.carriesOnWithout(node); }
-            queues.carriesOn();
-        });
+        for (var node : queues.nodes())
+            c.step(node + " is paused, and goes on", () -> {
+                try (var _ = node.pause()) {
+                    queues.carriesOnWithout(node);
+                }
+                queues.carriesOn();
+            });
         queues.judge();
     }
 }

@@ -16,16 +16,21 @@ import systems.own.DrivenCluster.Need;
 import systems.queue.Queues;
 
 class QueuePartition {
-    static void main(String[] args) { Case.run(args, QueuePartition::check); }
+    static void main(String[] args) {
+        Case.run(args, QueuePartition::check);
+    }
 
     static void check(Case c) {
         var queues = Queues.start(c, Need.LINKS);
         queues.work();
-        for (var node : queues.nodes()) c.step(node + " is cut off, and joins again", () -> {
-            CutMode mode = c.random().nextBoolean() ? CutMode.BLACKHOLE : CutMode.REFUSE;
-            try (var _ = node.cut(mode)) { queues.carriesOnWithout(node); }
-            queues.carriesOn();
-        });
+        for (var node : queues.nodes())
+            c.step(node + " is cut off, and joins again", () -> {
+                CutMode mode = c.random().nextBoolean() ? CutMode.BLACKHOLE : CutMode.REFUSE;
+                try (var _ = node.cut(mode)) {
+                    queues.carriesOnWithout(node);
+                }
+                queues.carriesOn();
+            });
         queues.judge();
     }
 }

@@ -18,16 +18,19 @@ import systems.own.DrivenNode;
 import systems.queue.Queues;
 
 class QueuePowerLoss {
-    static void main(String[] args) { Case.run(args, QueuePowerLoss::check); }
+    static void main(String[] args) {
+        Case.run(args, QueuePowerLoss::check);
+    }
 
     static void check(Case c) {
         var queues = Queues.start(c, Feature.SYNCS, Need.LOSSY_DISKS);
         queues.work();
-        for (String when : List.of("for the first time", "again")) c.step("all nodes lose power " + when, () -> {
-            queues.nodes().reversed().forEach(DrivenNode::losePower); // node 1 last: others may share its disk
-            queues.restart();
-            queues.carriesOn();
-        });
+        for (String when : List.of("for the first time", "again"))
+            c.step("all nodes lose power " + when, () -> {
+                queues.nodes().reversed().forEach(DrivenNode::losePower); // node 1 last: others may share its disk
+                queues.restart();
+                queues.carriesOn();
+            });
         queues.judge();
     }
 }

@@ -15,15 +15,18 @@ import systems.own.DrivenCluster.Need;
 import systems.queue.Queues;
 
 class QueueUpgrade {
-    static void main(String[] args) { Case.run(args, QueueUpgrade::check); }
+    static void main(String[] args) {
+        Case.run(args, QueueUpgrade::check);
+    }
 
     static void check(Case c) {
         var queues = Queues.start(c, Need.TWO_RELEASES);
         queues.work();
-        for (var node : queues.nodes()) c.step(node + " is upgraded", () -> {
-            node.upgrade();
-            queues.carriesOn();
-        });
+        for (var node : queues.nodes())
+            c.step(node + " is upgraded", () -> {
+                node.upgrade();
+                queues.carriesOn();
+            });
         queues.judge();
     }
 }

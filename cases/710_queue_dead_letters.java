@@ -29,7 +29,9 @@ import systems.queue.QueueClient.Message;
 import systems.queue.Queues;
 
 class QueueDeadLetters {
-    static void main(String[] args) { Case.run(args, QueueDeadLetters::check); }
+    static void main(String[] args) {
+        Case.run(args, QueueDeadLetters::check);
+    }
 
     static void check(Case c) {
         var queues = Queues.start(c, Feature.DEAD_LETTERS);
@@ -54,9 +56,13 @@ class QueueDeadLetters {
             client.giveBack();
         }
         delivered.addAll(client.bodies(jobs, 0));
-        List<Integer> counts = sent.stream().map(body -> Collections.frequency(delivered, body)).toList();
+        List<Integer> counts = sent.stream()
+                .map(body -> Collections.frequency(delivered, body))
+                .toList();
         c.check("poison.is-delivered-three-times", counts, is(List.of(3, 3, 3, 3)));
-        List<String> byDeath = sent.stream().sorted(Comparator.comparingInt(delivered::lastIndexOf)).toList();
+        List<String> byDeath = sent.stream()
+                .sorted(Comparator.comparingInt(delivered::lastIndexOf))
+                .toList();
         List<Message> letters = client.take(dead, sent.size());
         c.check("dead.come-once-in-order", letters.stream().map(Message::body).toList(), is(byDeath));
         List<Reason> reasons = letters.stream().map(Message::reason).toList();

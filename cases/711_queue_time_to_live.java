@@ -28,13 +28,16 @@ import systems.queue.QueueClient.Message;
 import systems.queue.Queues;
 
 class QueueTimeToLive {
-    static void main(String[] args) { Case.run(args, QueueTimeToLive::check); }
+    static void main(String[] args) {
+        Case.run(args, QueueTimeToLive::check);
+    }
 
     static void check(Case c) {
         var queues = Queues.start(c, Feature.TIME_TO_LIVE);
         String dead = queues.has(Feature.DEAD_LETTERS) ? queues.declare("dead") : "";
         String brief = queues.declare("brief", new Settings(0, 2000, 0, dead));
-        String lasting = queues.declare("lasting", new Settings(0, Duration.ofHours(1).toMillis(), 0, dead));
+        String lasting =
+                queues.declare("lasting", new Settings(0, Duration.ofHours(1).toMillis(), 0, dead));
         QueueClient client = queues.client();
         List<String> kept = client.send(lasting, 5), expired = client.send(brief, 5);
         c.step("messages that live for 2 s get older than that", () -> {
@@ -43,7 +46,10 @@ class QueueTimeToLive {
         });
         queues.step(Feature.DEAD_LETTERS, "they are dead letters now", () -> {
             List<Message> letters = client.take(dead, expired.size());
-            c.check("dead.come-once-in-order", letters.stream().map(Message::body).toList(), is(expired));
+            c.check(
+                    "dead.come-once-in-order",
+                    letters.stream().map(Message::body).toList(),
+                    is(expired));
             List<Reason> reasons = letters.stream().map(Message::reason).toList();
             c.check("dead.tell-the-reason", reasons, everyItem(is(Reason.EXPIRED)));
         });

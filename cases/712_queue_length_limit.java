@@ -23,7 +23,9 @@ import systems.queue.QueueClient;
 import systems.queue.Queues;
 
 class QueueLengthLimit {
-    static void main(String[] args) { Case.run(args, QueueLengthLimit::check); }
+    static void main(String[] args) {
+        Case.run(args, QueueLengthLimit::check);
+    }
 
     static void check(Case c) {
         var queues = Queues.start(c, Feature.LENGTH_LIMIT);
@@ -46,8 +48,11 @@ class QueueLengthLimit {
             List<String> got = new ArrayList<>(consumer.bodies(small, confirmed.size()));
             if (full.equals(blocked)) got.remove("m" + confirmed.size()); // the one that waited may get in now
             c.check("confirmed.and-no-other-come", got, is(confirmed));
-            c.checkWithin(queues.deliveryBound(), "room.is-used-again", () -> consumer.offer(small, "later"),
-                is(QueueClient.CONFIRMED));
+            c.checkWithin(
+                    queues.deliveryBound(),
+                    "room.is-used-again",
+                    () -> consumer.offer(small, "later"),
+                    is(QueueClient.CONFIRMED));
         });
     }
 }

@@ -21,15 +21,19 @@ import systems.queue.QueueClient;
 import systems.queue.Queues;
 
 class QueuePriorities {
-    static void main(String[] args) { Case.run(args, QueuePriorities::check); }
+    static void main(String[] args) {
+        Case.run(args, QueuePriorities::check);
+    }
 
     static void check(Case c) {
         var queues = Queues.start(c, Feature.PRIORITIES);
         c.step("3 urgent messages follow 20 others", () -> overtake(c, queues, "running", () -> {}));
-        c.step("the same, and all nodes restart before a consumer comes", () -> overtake(c, queues, "restarted", () -> {
-            Together.each(queues.nodes(), DrivenNode::stop);
-            queues.restart();
-        }));
+        c.step(
+                "the same, and all nodes restart before a consumer comes",
+                () -> overtake(c, queues, "restarted", () -> {
+                    Together.each(queues.nodes(), DrivenNode::stop);
+                    queues.restart();
+                }));
     }
 
     private static void overtake(Case c, Queues queues, String when, Runnable meanwhile) {
@@ -39,7 +43,13 @@ class QueuePriorities {
         urgent.forEach(body -> producer.sendUrgent(queue, body));
         meanwhile.run();
         List<String> got = queues.patiently(consumer -> consumer.bodies(queue, usual.size() + urgent.size()));
-        c.check(when + ".urgent-overtake", got.stream().limit(10).filter(urgent::contains).toList(), is(urgent));
-        c.check(when + ".others-keep-their-order", got.stream().filter(usual::contains).toList(), is(usual));
+        c.check(
+                when + ".urgent-overtake",
+                got.stream().limit(10).filter(urgent::contains).toList(),
+                is(urgent));
+        c.check(
+                when + ".others-keep-their-order",
+                got.stream().filter(usual::contains).toList(),
+                is(usual));
     }
 }

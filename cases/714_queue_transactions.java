@@ -21,7 +21,9 @@ import systems.queue.QueueClient;
 import systems.queue.Queues;
 
 class QueueTransactions {
-    static void main(String[] args) { Case.run(args, QueueTransactions::check); }
+    static void main(String[] args) {
+        Case.run(args, QueueTransactions::check);
+    }
 
     static void check(Case c) {
         var queues = Queues.start(c, Feature.TRANSACTIONS);

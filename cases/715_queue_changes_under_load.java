@@ -23,7 +23,9 @@ import systems.queue.QueueClient;
 import systems.queue.Queues;
 
 class QueueChangesUnderLoad {
-    static void main(String[] args) { Case.run(args, QueueChangesUnderLoad::check); }
+    static void main(String[] args) {
+        Case.run(args, QueueChangesUnderLoad::check);
+    }
 
     static void check(Case c) {
         var queues = Queues.start(c);
@@ -60,9 +62,10 @@ class QueueChangesUnderLoad {
         queues.pass(Duration.ofMillis(300));
         try (QueueClient producer = queues.client()) {
             return producer.attempt(() -> {
-                producer.offer(queue, producer + "-1");
-                return producer.offer(queue, producer + "-2");
-            }).orElse("no answer");
+                        producer.offer(queue, producer + "-1");
+                        return producer.offer(queue, producer + "-2");
+                    })
+                    .orElse("no answer");
         }
     }
 }

@@ -15,17 +15,21 @@ import systems.queue.QueueClient;
 import systems.queue.Queues;
 
 class QueueLeaks {
-    static void main(String[] args) { Case.run(args, QueueLeaks::check); }
+    static void main(String[] args) {
+        Case.run(args, QueueLeaks::check);
+    }
 
     static void check(Case c) {
         var queues = Queues.start(c);
         String orders = queues.declare("orders");
-        c.step("again and again a new client sends, gives back and acknowledges", () -> queues.judgeLeaks(() -> {
-            try (QueueClient client = queues.client()) {
-                client.send(orders, 1);
-                client.receive(orders).ifPresent(first -> client.giveBack());
-                client.receive(orders).ifPresent(again -> client.ack());
-            }
-        }));
+        c.step(
+                "again and again a new client sends, gives back and acknowledges",
+                () -> queues.judgeLeaks(() -> {
+                    try (QueueClient client = queues.client()) {
+                        client.send(orders, 1);
+                        client.receive(orders).ifPresent(first -> client.giveBack());
+                        client.receive(orders).ifPresent(again -> client.ack());
+                    }
+                }));
     }
 }

@@ -17,7 +17,9 @@ import systems.coordination.Coordination;
 import systems.coordination.Participant;
 
 class LockBasics {
-    static void main(String[] args) { Case.run(args, LockBasics::check); }
+    static void main(String[] args) {
+        Case.run(args, LockBasics::check);
+    }
 
     static void check(Case c) {
         var cluster = Coordination.start(c);

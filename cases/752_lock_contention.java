@@ -17,7 +17,9 @@ import systems.coordination.Coordination;
 import systems.coordination.Participant;
 
 class LockContention {
-    static void main(String[] args) { Case.run(args, LockContention::check); }
+    static void main(String[] args) {
+        Case.run(args, LockContention::check);
+    }
 
     static void check(Case c) {
         var cluster = Coordination.start(c);

@@ -19,15 +19,19 @@ import systems.coordination.Coordination;
 import systems.coordination.Participant;
 
 class LockSleepingHolder {
-    static void main(String[] args) { Case.run(args, LockSleepingHolder::check); }
+    static void main(String[] args) {
+        Case.run(args, LockSleepingHolder::check);
+    }
 
     static void check(Case c) {
         var cluster = Coordination.start(c);
         Participant rival = cluster.lastingClient(), holder = cluster.client();
         Duration lease = holder.lease();
         c.require("free.is-granted", holder.tryLock("job"), is(true));
-        c.step("the holder keeps its lock for two leases", () ->
-            c.checkThroughout(lease.multipliedBy(2), "renewed.lasts-in-time", () -> rival.tryLock("job"), is(false)));
+        c.step(
+                "the holder keeps its lock for two leases",
+                () -> c.checkThroughout(
+                        lease.multipliedBy(2), "renewed.lasts-in-time", () -> rival.tryLock("job"), is(false)));
         c.step("the holder sleeps past its lease", () -> {
             long asleep = System.nanoTime();
             try (var _ = holder.silence()) {
@@ -39,7 +43,10 @@ class LockSleepingHolder {
         });
         c.step("it wakes up, and releases the lock that it believes to hold", () -> {
             cluster.pass(cluster.seconds(2)); // to connect again
-            c.check("stale.learns-of-the-loss", holder.attempt(() -> holder.release("job")).orElse(false), is(false));
+            c.check(
+                    "stale.learns-of-the-loss",
+                    holder.attempt(() -> holder.release("job")).orElse(false),
+                    is(false));
             holder.close();
             c.check("stale.frees-nothing", cluster.isHeld("job"), is(true));
         });

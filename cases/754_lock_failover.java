@@ -16,19 +16,22 @@ import kit.Case;
 import systems.coordination.Coordination;
 
 class LockFailover {
-    static void main(String[] args) { Case.run(args, LockFailover::check); }
+    static void main(String[] args) {
+        Case.run(args, LockFailover::check);
+    }
 
     static void check(Case c) {
         var cluster = Coordination.start(c);
         c.require("free.is-granted", cluster.lastingClient().tryLock("kept"), is(true));
         cluster.work();
-        for (var node : cluster.nodes()) c.step(node + " is killed, and comes back", () -> {
-            node.kill();
-            cluster.carriesOnWithout(node);
-            cluster.restart();
-            cluster.carriesOn();
-            c.check("held.stays-held", cluster.isHeld("kept"), is(true));
-        });
+        for (var node : cluster.nodes())
+            c.step(node + " is killed, and comes back", () -> {
+                node.kill();
+                cluster.carriesOnWithout(node);
+                cluster.restart();
+                cluster.carriesOn();
+                c.check("held.stays-held", cluster.isHeld("kept"), is(true));
+            });
         cluster.judge();
     }
 }

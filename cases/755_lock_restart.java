@@ -19,7 +19,9 @@ import systems.coordination.Coordination;
 import systems.own.DrivenNode;
 
 class LockRestart {
-    static void main(String[] args) { Case.run(args, LockRestart::check); }
+    static void main(String[] args) {
+        Case.run(args, LockRestart::check);
+    }
 
     static void check(Case c) {
         var cluster = Coordination.start(c);

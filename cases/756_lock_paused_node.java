@@ -16,17 +16,22 @@ import kit.Case;
 import systems.coordination.Coordination;
 
 class LockPausedNode {
-    static void main(String[] args) { Case.run(args, LockPausedNode::check); }
+    static void main(String[] args) {
+        Case.run(args, LockPausedNode::check);
+    }
 
     static void check(Case c) {
         var cluster = Coordination.start(c);
         c.require("free.is-granted", cluster.lastingClient().tryLock("kept"), is(true));
         cluster.work();
-        for (var node : cluster.nodes()) c.step(node + " is paused, and goes on", () -> {
-            try (var _ = node.pause()) { cluster.carriesOnWithout(node); }
-            cluster.carriesOn();
-            c.check("held.stays-held", cluster.isHeld("kept"), is(true));
-        });
+        for (var node : cluster.nodes())
+            c.step(node + " is paused, and goes on", () -> {
+                try (var _ = node.pause()) {
+                    cluster.carriesOnWithout(node);
+                }
+                cluster.carriesOn();
+                c.check("held.stays-held", cluster.isHeld("kept"), is(true));
+            });
         cluster.judge();
     }
 }

@@ -18,18 +18,23 @@ import systems.coordination.Coordination;
 import systems.own.DrivenCluster.Need;
 
 class LockPartition {
-    static void main(String[] args) { Case.run(args, LockPartition::check); }
+    static void main(String[] args) {
+        Case.run(args, LockPartition::check);
+    }
 
     static void check(Case c) {
         var cluster = Coordination.start(c, Need.LINKS);
         c.require("free.is-granted", cluster.lastingClient().tryLock("kept"), is(true));
         cluster.work();
-        for (var node : cluster.nodes()) c.step(node + " is cut off, and joins again", () -> {
-            CutMode mode = c.random().nextBoolean() ? CutMode.BLACKHOLE : CutMode.REFUSE;
-            try (var _ = node.cut(mode)) { cluster.carriesOnWithout(node); }
-            cluster.carriesOn();
-            c.check("held.stays-held", cluster.isHeld("kept"), is(true));
-        });
+        for (var node : cluster.nodes())
+            c.step(node + " is cut off, and joins again", () -> {
+                CutMode mode = c.random().nextBoolean() ? CutMode.BLACKHOLE : CutMode.REFUSE;
+                try (var _ = node.cut(mode)) {
+                    cluster.carriesOnWithout(node);
+                }
+                cluster.carriesOn();
+                c.check("held.stays-held", cluster.isHeld("kept"), is(true));
+            });
         cluster.judge();
     }
 }

@@ -20,18 +20,21 @@ import systems.own.DrivenCluster.Need;
 import systems.own.DrivenNode;
 
 class LockPowerLoss {
-    static void main(String[] args) { Case.run(args, LockPowerLoss::check); }
+    static void main(String[] args) {
+        Case.run(args, LockPowerLoss::check);
+    }
 
     static void check(Case c) {
         var cluster = Coordination.start(c, Feature.SYNCS, Need.LOSSY_DISKS);
         c.require("free.is-granted", cluster.lastingClient().tryLock("kept"), is(true));
         cluster.work();
-        for (String when : List.of("for the first time", "again")) c.step("all nodes lose power " + when, () -> {
-            cluster.nodes().reversed().forEach(DrivenNode::losePower); // node 1 last: others may share its disk
-            cluster.restart();
-            cluster.carriesOn();
-            c.check("held.stays-held", cluster.isHeld("kept"), is(true));
-        });
+        for (String when : List.of("for the first time", "again"))
+            c.step("all nodes lose power " + when, () -> {
+                cluster.nodes().reversed().forEach(DrivenNode::losePower); // node 1 last: others may share its disk
+                cluster.restart();
+                cluster.carriesOn();
+                c.check("held.stays-held", cluster.isHeld("kept"), is(true));
+            });
         cluster.judge();
     }
 }

@@ -17,17 +17,20 @@ import systems.coordination.Coordination;
 import systems.own.DrivenCluster.Need;
 
 class LockUpgrade {
-    static void main(String[] args) { Case.run(args, LockUpgrade::check); }
+    static void main(String[] args) {
+        Case.run(args, LockUpgrade::check);
+    }
 
     static void check(Case c) {
         var cluster = Coordination.start(c, Need.TWO_RELEASES);
         c.require("free.is-granted", cluster.lastingClient().tryLock("kept"), is(true));
         cluster.work();
-        for (var node : cluster.nodes()) c.step(node + " is upgraded", () -> {
-            node.upgrade();
-            cluster.carriesOn();
-            c.check("held.stays-held", cluster.isHeld("kept"), is(true));
-        });
+        for (var node : cluster.nodes())
+            c.step(node + " is upgraded", () -> {
+                node.upgrade();
+                cluster.carriesOn();
+                c.check("held.stays-held", cluster.isHeld("kept"), is(true));
+            });
         cluster.judge();
     }
 }

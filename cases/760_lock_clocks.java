@@ -20,14 +20,17 @@ import systems.coordination.Coordination;
 import systems.coordination.Participant;
 
 class LockClocks {
-    static void main(String[] args) { Case.run(args, LockClocks::check); }
+    static void main(String[] args) {
+        Case.run(args, LockClocks::check);
+    }
 
     static void check(Case c) {
         var cluster = Coordination.start(c);
         Duration hour = Duration.ofHours(1);
         c.step("all clocks jump ahead, past the end of a lease of ten minutes", () -> {
             c.require("free.is-granted", cluster.lastingClient().tryLock("kept"), is(true));
-            List<Injected> clocks = cluster.nodes().stream().map(node -> node.clock(hour)).toList();
+            List<Injected> clocks =
+                    cluster.nodes().stream().map(node -> node.clock(hour)).toList();
             c.checkThroughout(cluster.seconds(3), "ahead.ends-no-lease", () -> cluster.isHeld("kept"), is(true));
             clocks.forEach(Injected::undo);
         });

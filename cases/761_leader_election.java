@@ -26,15 +26,20 @@ import systems.coordination.Coordination;
 import systems.coordination.Participant;
 
 class LeaderElection {
-    static void main(String[] args) { Case.run(args, LeaderElection::check); }
+    static void main(String[] args) {
+        Case.run(args, LeaderElection::check);
+    }
 
     static void check(Case c) {
         var cluster = Coordination.start(c, Feature.ELECTIONS);
-        List<Participant> candidates = new ArrayList<>(Stream.generate(cluster::client).limit(4).toList());
+        List<Participant> candidates =
+                new ArrayList<>(Stream.generate(cluster::client).limit(4).toList());
         Supplier<Participant> leader = () -> candidates.remove(elected(c, cluster, "quiet", candidates));
         c.step("the leader sleeps past its lease, and wakes up", () -> {
             Participant sleeper = leader.get();
-            try (var _ = sleeper.silence()) { elected(c, cluster, "asleep", candidates); }
+            try (var _ = sleeper.silence()) {
+                elected(c, cluster, "asleep", candidates);
+            }
             candidates.add(sleeper);
             elected(c, cluster, "awake", candidates);
         });

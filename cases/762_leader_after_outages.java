@@ -28,7 +28,9 @@ import systems.coordination.Participant;
 import systems.own.DrivenNode;
 
 class LeaderAfterOutages {
-    static void main(String[] args) { Case.run(args, LeaderAfterOutages::check); }
+    static void main(String[] args) {
+        Case.run(args, LeaderAfterOutages::check);
+    }
 
     static void check(Case c) {
         var cluster = Coordination.start(c, Feature.ELECTIONS);

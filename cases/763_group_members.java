@@ -27,7 +27,9 @@ import systems.coordination.Participant;
 import systems.own.DrivenNode;
 
 class GroupMembers {
-    static void main(String[] args) { Case.run(args, GroupMembers::check); }
+    static void main(String[] args) {
+        Case.run(args, GroupMembers::check);
+    }
 
     static void check(Case c) {
         var cluster = Coordination.start(c, Feature.MEMBERS);
@@ -58,7 +60,9 @@ class GroupMembers {
         Set<String> names = Stream.of(members).map(Participant::name).collect(Collectors.toSet());
         Supplier<List<Set<String>>> atEachNode = () -> {
             cluster.pass(Duration.ofMillis(500)); // each look opens a session at each node
-            return cluster.nodes().stream().map(_ -> cluster.patiently(client -> client.members("team"))).toList();
+            return cluster.nodes().stream()
+                    .map(_ -> cluster.patiently(client -> client.members("team")))
+                    .toList();
         };
         c.checkWithin(after.plus(cluster.noticeBound()), when + ".all-agree", atEachNode, everyItem(is(names)));
     }

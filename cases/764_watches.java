@@ -24,7 +24,9 @@ import systems.coordination.Coordination;
 import systems.coordination.Participant;
 
 class Watches {
-    static void main(String[] args) { Case.run(args, Watches::check); }
+    static void main(String[] args) {
+        Case.run(args, Watches::check);
+    }
 
     static void check(Case c) {
         var cluster = Coordination.start(c, Feature.WATCHES);
@@ -39,27 +41,38 @@ class Watches {
             }
             return confirmed;
         });
-        Consumer<String> catchesUp = when ->
-            c.checkWithin(cluster.bound(), when + ".newest-is-reported", () -> reported, hasItem(confirmed.getLast()));
+        Consumer<String> catchesUp = when -> c.checkWithin(
+                cluster.bound(), when + ".newest-is-reported", () -> reported, hasItem(confirmed.getLast()));
         c.step("a value changes ten times", () -> {
             change.run();
             catchesUp.accept("quiet");
         });
         c.step("it changes while the watcher has no connection", () -> {
-            try (var _ = watcher.cut()) { change.run(); }
+            try (var _ = watcher.cut()) {
+                change.run();
+            }
             catchesUp.accept("reconnected");
         });
-        for (var node : cluster.nodes()) c.step("it changes before and after " + node + " is killed", () -> {
-            change.run();
-            node.kill();
-            cluster.restart();
-            change.run();
-            catchesUp.accept("killed");
-        });
+        for (var node : cluster.nodes())
+            c.step("it changes before and after " + node + " is killed", () -> {
+                change.run();
+                node.kill();
+                cluster.restart();
+                change.run();
+                catchesUp.accept("killed");
+            });
         // a change without an answer may take effect at any later time
         List<String> certain = reported.stream().filter(confirmed::contains).toList();
-        c.check("reports.are-in-order", certain, is(confirmed.stream().filter(certain::contains).toList()));
-        cluster.step(Feature.EVERY_CHANGE, "each change was reported", () ->
-            c.check("reports.miss-none", confirmed.stream().filter(v -> !certain.contains(v)).toList(), is(empty())));
+        c.check(
+                "reports.are-in-order",
+                certain,
+                is(confirmed.stream().filter(certain::contains).toList()));
+        cluster.step(
+                Feature.EVERY_CHANGE,
+                "each change was reported",
+                () -> c.check(
+                        "reports.miss-none",
+                        confirmed.stream().filter(v -> !certain.contains(v)).toList(),
+                        is(empty())));
     }
 }

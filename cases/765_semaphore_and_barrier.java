@@ -24,7 +24,9 @@ import systems.coordination.Coordination;
 import systems.coordination.Participant;
 
 class SemaphoreAndBarrier {
-    static void main(String[] args) { Case.run(args, SemaphoreAndBarrier::check); }
+    static void main(String[] args) {
+        Case.run(args, SemaphoreAndBarrier::check);
+    }
 
     static void check(Case c) {
         var cluster = Coordination.start(c);
@@ -44,7 +46,9 @@ class SemaphoreAndBarrier {
         });
         cluster.step(Feature.BARRIERS, "two parties wait at a barrier until the third one arrives", () -> {
             List<Future<?>> parties = new ArrayList<>(List.of(a.arrive("start", 3), b.arrive("start", 3)));
-            Supplier<Long> passed = () -> parties.stream().filter(one -> one.state() == Future.State.SUCCESS).count();
+            Supplier<Long> passed = () -> parties.stream()
+                    .filter(one -> one.state() == Future.State.SUCCESS)
+                    .count();
             c.checkThroughout(cluster.seconds(2), "barrier.holds-two", passed, is(0L));
             parties.add(cluster.lastingClient().arrive("start", 3));
             c.checkWithin(cluster.noticeBound(), "barrier.opens-for-three", passed, is(3L));

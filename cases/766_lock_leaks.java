@@ -17,17 +17,21 @@ import systems.coordination.Coordination;
 import systems.coordination.Participant;
 
 class LockLeaks {
-    static void main(String[] args) { Case.run(args, LockLeaks::check); }
+    static void main(String[] args) {
+        Case.run(args, LockLeaks::check);
+    }
 
     static void check(Case c) {
         var cluster = Coordination.start(c);
         c.witness("a lock is granted", cluster.lastingClient().tryLock("held"), is(true));
-        c.step("again and again a new client is refused, releases, and leaves", () -> cluster.judgeLeaks(() -> {
-            try (Participant client = cluster.lastingClient()) {
-                client.tryLock("held");
-                if (client.tryLock("released")) client.release("released");
-                client.tryLock("left");
-            }
-        }));
+        c.step(
+                "again and again a new client is refused, releases, and leaves",
+                () -> cluster.judgeLeaks(() -> {
+                    try (Participant client = cluster.lastingClient()) {
+                        client.tryLock("held");
+                        if (client.tryLock("released")) client.release("released");
+                        client.tryLock("left");
+                    }
+                }));
     }
 }

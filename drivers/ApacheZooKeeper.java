@@ -39,87 +39,177 @@ public class ApacheZooKeeper implements KeyValueServer {
     private static final String LARGEST = System.getenv().getOrDefault("ZOOKEEPER_LARGEST", "1048575");
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    static { System.setProperty("jute.maxbuffer", LARGEST); } // of its client
+    static {
+        System.setProperty("jute.maxbuffer", LARGEST);
+    } // of its client
 
-    @Override public List<String> ports() { return List.of("client", "admin"); }
+    @Override
+    public List<String> ports() {
+        return List.of("client", "admin");
+    }
 
-    @Override public List<String> peerPorts() { return List.of("quorum", "election"); }
+    @Override
+    public List<String> peerPorts() {
+        return List.of("quorum", "election");
+    }
 
-    @Override public Set<Feature> features() { return Set.of(Feature.DELETES_TELL, Feature.BACKUPS); }
+    @Override
+    public Set<Feature> features() {
+        return Set.of(Feature.DELETES_TELL, Feature.BACKUPS);
+    }
 
     /** Nodes tell each other their addresses, so that these are names, which each node finds in its own hosts file. */
-    @Override public List<String> command(Place node, List<Integer> members) throws Exception {
+    @Override
+    public List<String> command(Place node, List<Integer> members) throws Exception {
         Files.writeString(node.folder().resolve("myid"), "" + node.id());
         var file = new Properties();
-        file.putAll(Map.of("tickTime", "1000", "initLimit", "10", "syncLimit", "5", "maxClientCnxns", "0", "maxSessionTimeout", "60000", "dataDir", node.folder().toString()));
-        file.putAll(Map.of("clientPortAddress", node.hostOf("client"), "clientPort", "" + node.portOf("client"),
-            "admin.serverAddress", node.hostOf("admin"), "admin.serverPort", "" + node.portOf("admin")));
-        for (int id : members) file.put("server." + id, "n" + id + ":" + node.peerPortOf(id, "quorum") + ":" + node.peerPortOf(id, "election"));
+        file.putAll(Map.of(
+                "tickTime",
+                "1000",
+                "initLimit",
+                "10",
+                "syncLimit",
+                "5",
+                "maxClientCnxns",
+                "0",
+                "maxSessionTimeout",
+                "60000",
+                "dataDir",
+                node.folder().toString()));
+        file.putAll(Map.of(
+                "clientPortAddress",
+                node.hostOf("client"),
+                "clientPort",
+                "" + node.portOf("client"),
+                "admin.serverAddress",
+                node.hostOf("admin"),
+                "admin.serverPort",
+                "" + node.portOf("admin")));
+        for (int id : members)
+            file.put(
+                    "server." + id,
+                    "n" + id + ":" + node.peerPortOf(id, "quorum") + ":" + node.peerPortOf(id, "election"));
         file.put("snapshot.trust.empty", System.getenv().getOrDefault("ZOOKEEPER_TRUST_EMPTY", "false"));
         Path config = node.folder().resolve("zoo.cfg");
         try (var out = Files.newOutputStream(config)) {
             file.store(out, null);
         }
         List<String> line = new ArrayList<>(node.java());
-        line.addAll(List.of("-Xmx128m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Djute.maxbuffer=" + LARGEST,
-            "-Dorg.slf4j.simpleLogger.defaultLogLevel=warn", "-Djdk.net.hosts.file=" + node.hosts(),
-            "org.apache.zookeeper.server.quorum.QuorumPeerMain", config.toString()));
+        line.addAll(List.of(
+                "-Xmx128m",
+                "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC",
+                "-Djute.maxbuffer=" + LARGEST,
+                "-Dorg.slf4j.simpleLogger.defaultLogLevel=warn",
+                "-Djdk.net.hosts.file=" + node.hosts(),
+                "org.apache.zookeeper.server.quorum.QuorumPeerMain",
+                config.toString()));
         return line;
     }
 
     private static JsonNode ask(Place node, String command) throws Exception {
-        return JSON.readTree(URI.create("http://" + node.at("admin") + "/commands/" + command).toURL());
+        return JSON.readTree(URI.create("http://" + node.at("admin") + "/commands/" + command)
+                .toURL());
     }
 
     /** The upper half of a transaction's number is the epoch, which a leader has for itself. */
-    @Override public Told tell(Place node) throws Exception {
+    @Override
+    public Told tell(Place node) throws Exception {
         JsonNode stats = ask(node, "server_stats").path("server_stats");
         if (stats.isMissingNode()) throw new IllegalStateException("it does not serve");
         long zxid = stats.path("last_processed_zxid").asLong();
-        if (List.of("leader", "standalone").contains(stats.path("server_state").asText())) return Told.leader(node.id()).inTerm((int) (zxid >> 32)).applied(zxid);
+        if (List.of("leader", "standalone").contains(stats.path("server_state").asText()))
+            return Told.leader(node.id()).inTerm((int) (zxid >> 32)).applied(zxid);
         int leader = ask(node, "leader").path("leader_id").asInt(-1);
         return (leader < 0 ? Told.noLeader() : Told.leader(leader)).applied(zxid);
     }
 
     /** The command wants a login with all rights on the root, which any login has here. */
-    @Override public void backup(Place node, Path file) throws Exception {
-        var connection = URI.create("http://" + node.at("admin") + "/commands/snapshot").toURL().openConnection();
+    @Override
+    public void backup(Place node, Path file) throws Exception {
+        var connection = URI.create("http://" + node.at("admin") + "/commands/snapshot")
+                .toURL()
+                .openConnection();
         connection.setRequestProperty("Authorization", "digest casebook:casebook");
-        try (var in = connection.getInputStream()) { Files.copy(in, file); }
+        try (var in = connection.getInputStream()) {
+            Files.copy(in, file);
+        }
     }
 
     /** A server begins with the newest snapshot in its folder; the name tells the number of its last transaction. */
-    @Override public void restore(Place node, Path file) throws Exception {
-        Files.copy(file, Files.createDirectories(node.folder().resolve("version-2")).resolve("snapshot.0"));
+    @Override
+    public void restore(Place node, Path file) throws Exception {
+        Files.copy(
+                file,
+                Files.createDirectories(node.folder().resolve("version-2")).resolve("snapshot.0"));
     }
 
-    @Override public Client connect(Place node) throws Exception { return new Session(new ZooKeeper(node.at("client"), 60_000, event -> {})); }
+    @Override
+    public Client connect(Place node) throws Exception {
+        return new Session(new ZooKeeper(node.at("client"), 60_000, event -> {}));
+    }
 
     private record Session(ZooKeeper zk) implements Client {
-        private static String path(String key) { return "/" + URLEncoder.encode("k" + key, StandardCharsets.UTF_8); }
+        private static String path(String key) {
+            return "/" + URLEncoder.encode("k" + key, StandardCharsets.UTF_8);
+        }
 
-        @Override public boolean isConnected() { return zk.getState().isConnected(); }
+        @Override
+        public boolean isConnected() {
+            return zk.getState().isConnected();
+        }
 
-        @Override public void set(String key, String value) throws Exception {
+        @Override
+        public void set(String key, String value) throws Exception {
             byte[] data = value.getBytes(StandardCharsets.UTF_8);
             while (true) {
-                try { zk.setData(path(key), data, -1); return; } catch (KeeperException.NoNodeException absent) { /* create it */ }
-                try { zk.create(path(key), data, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT); return; } catch (KeeperException.NodeExistsException there) { /* set it */ }
+                try {
+                    zk.setData(path(key), data, -1);
+                    return;
+                } catch (KeeperException.NoNodeException absent) {
+                    /* create it */
+                }
+                try {
+                    zk.create(path(key), data, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+                    return;
+                } catch (KeeperException.NodeExistsException there) {
+                    /* set it */
+                }
             }
         }
 
         /** A read alone may be old, also after {@code sync} (ZOOKEEPER-1675); one that follows a write of the same session is not. */
-        @Override public Optional<String> get(String key) throws Exception {
+        @Override
+        public Optional<String> get(String key) throws Exception {
             var written = new CompletableFuture<Integer>();
-            zk.create("/barrier-", new byte[0], Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL_SEQUENTIAL, (code, path, context, name) -> written.complete(code), null);
+            zk.create(
+                    "/barrier-",
+                    new byte[0],
+                    Ids.OPEN_ACL_UNSAFE,
+                    CreateMode.EPHEMERAL_SEQUENTIAL,
+                    (code, path, context, name) -> written.complete(code),
+                    null);
             if (written.get() != Code.OK.intValue()) throw KeeperException.create(Code.get(written.get()));
-            try { return Optional.of(new String(zk.getData(path(key), false, null), StandardCharsets.UTF_8)); } catch (KeeperException.NoNodeException absent) { return Optional.empty(); }
+            try {
+                return Optional.of(new String(zk.getData(path(key), false, null), StandardCharsets.UTF_8));
+            } catch (KeeperException.NoNodeException absent) {
+                return Optional.empty();
+            }
         }
 
-        @Override public boolean delete(String key) throws Exception {
-            try { zk.delete(path(key), -1); return true; } catch (KeeperException.NoNodeException absent) { return false; }
+        @Override
+        public boolean delete(String key) throws Exception {
+            try {
+                zk.delete(path(key), -1);
+                return true;
+            } catch (KeeperException.NoNodeException absent) {
+                return false;
+            }
         }
 
-        @Override public void close() throws Exception { zk.close(1000); }
+        @Override
+        public void close() throws Exception {
+            zk.close(1000);
+        }
     }
 }

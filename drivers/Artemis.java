@@ -40,19 +40,38 @@ import org.apache.activemq.artemis.core.server.JournalType;
 
 /** Two brokers share one store, the folder of node 1. The one that has its file lock serves, and the other waits. */
 public class Artemis implements QueueServer {
-    @Override public int nodes() { return 2; }
+    @Override
+    public int nodes() {
+        return 2;
+    }
 
-    @Override public List<String> ports() { return List.of("client", "alive"); }
+    @Override
+    public List<String> ports() {
+        return List.of("client", "alive");
+    }
 
-    @Override public List<String> peerPorts() { return List.of(); }
+    @Override
+    public List<String> peerPorts() {
+        return List.of();
+    }
 
-    @Override public Set<Feature> features() { return EnumSet.complementOf(EnumSet.of(Feature.BLOCKS_WHEN_FULL)); }
+    @Override
+    public Set<Feature> features() {
+        return EnumSet.complementOf(EnumSet.of(Feature.BLOCKS_WHEN_FULL));
+    }
 
-    @Override public List<String> command(Place node, List<Integer> members) {
+    @Override
+    public List<String> command(Place node, List<Integer> members) {
         List<String> line = new ArrayList<>(node.java());
-        line.addAll(List.of("-Xmx192m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC",
-            "-Dorg.slf4j.simpleLogger.log.org.apache.activemq.audit=off", Broker.class.getName(),
-            "" + node.member(1).folder(), node.at("client"), "" + node.portOf("alive")));
+        line.addAll(List.of(
+                "-Xmx192m",
+                "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC",
+                "-Dorg.slf4j.simpleLogger.log.org.apache.activemq.audit=off",
+                Broker.class.getName(),
+                "" + node.member(1).folder(),
+                node.at("client"),
+                "" + node.portOf("alive")));
         return line;
     }
 
@@ -61,10 +80,15 @@ public class Artemis implements QueueServer {
         private Broker() {}
 
         public static void main(String[] args) throws Exception {
-            var config = new ConfigurationImpl().setSecurityEnabled(false).setJMXManagementEnabled(false)
-                .setJournalType(JournalType.NIO).setJournalFileSize(1 << 20).setMaxDiskUsage(-1)
-                .setMessageExpiryScanPeriod(500).addAcceptorConfiguration("clients", "tcp://" + args[1])
-                .setHAPolicyConfiguration(new SharedStorePrimaryPolicyConfiguration().setWaitForActivation(false));
+            var config = new ConfigurationImpl()
+                    .setSecurityEnabled(false)
+                    .setJMXManagementEnabled(false)
+                    .setJournalType(JournalType.NIO)
+                    .setJournalFileSize(1 << 20)
+                    .setMaxDiskUsage(-1)
+                    .setMessageExpiryScanPeriod(500)
+                    .addAcceptorConfiguration("clients", "tcp://" + args[1])
+                    .setHAPolicyConfiguration(new SharedStorePrimaryPolicyConfiguration().setWaitForActivation(false));
             config.setBrokerInstance(Path.of(args[0]).toFile());
             var broker = ActiveMQServers.newActiveMQServer(config);
             Runtime.getRuntime().addShutdownHook(new Thread(new FutureTask<>(() -> {
@@ -77,15 +101,19 @@ public class Artemis implements QueueServer {
         }
     }
 
-    @Override public Told tell(Place node) throws Exception {
+    @Override
+    public Told tell(Place node) throws Exception {
         new Socket(InetAddress.getLoopbackAddress(), node.portOf("alive")).close();
         return Told.noLeader();
     }
 
-    @Override public Client connect(Place node) throws Exception {
+    @Override
+    public Client connect(Place node) throws Exception {
         ServerLocator locator = ActiveMQClient.createServerLocator("tcp://" + node.at("client") + "?useEpoll=false")
-            .setConsumerWindowSize(0).setConnectionTTL(15_000).setClientFailureCheckPeriod(5000)
-            .setUseTopologyForLoadBalancing(false);
+                .setConsumerWindowSize(0)
+                .setConnectionTTL(15_000)
+                .setClientFailureCheckPeriod(5000)
+                .setUseTopologyForLoadBalancing(false);
         try {
             return new Connection(locator);
         } catch (Exception e) {
@@ -111,14 +139,15 @@ public class Artemis implements QueueServer {
             producer = plain.createProducer();
         }
 
-        @Override public void declare(String queue, Settings settings) throws Exception {
+        @Override
+        public void declare(String queue, Settings settings) throws Exception {
             String dead = settings.deadLetters().isEmpty() ? "nowhere" : settings.deadLetters();
             ClientMessage request = plain.createMessage(false);
             ManagementHelper.putOperationInvocation(request, "broker", "addAddressSettings", queue, """
                 {"addressFullMessagePolicy": "FAIL", "maxSizeMessages": %s, "expiryDelay": %s,
                  "maxDeliveryAttempts": %s, "deadLetterAddress": "%s", "expiryAddress": "%s"}
-                """.formatted(limit(settings.maxLength()), limit(settings.ttlMs()), limit(settings.maxDeliveries()),
-                dead, dead));
+                """.formatted(
+                    limit(settings.maxLength()), limit(settings.ttlMs()), limit(settings.maxDeliveries()), dead, dead));
             try (var management = new ClientRequestor(plain, "activemq.management")) {
                 ClientMessage reply = management.request(request);
                 if (!ManagementHelper.hasOperationSucceeded(reply))
@@ -128,50 +157,76 @@ public class Artemis implements QueueServer {
                 plain.createQueue(QueueConfiguration.of(queue).setRoutingType(RoutingType.ANYCAST));
         }
 
-        private static long limit(long orZero) { return orZero == 0 ? -1 : orZero; }
+        private static long limit(long orZero) {
+            return orZero == 0 ? -1 : orZero;
+        }
 
-        @Override public void send(String queue, byte[] body) throws Exception { publish(queue, body, 4); }
+        @Override
+        public void send(String queue, byte[] body) throws Exception {
+            publish(queue, body, 4);
+        }
 
-        @Override public void sendUrgent(String queue, byte[] body) throws Exception { publish(queue, body, 9); }
+        @Override
+        public void sendUrgent(String queue, byte[] body) throws Exception {
+            publish(queue, body, 9);
+        }
 
         private void publish(String queue, byte[] body, int priority) throws Exception {
             try {
-                producer.send(queue, plain.createMessage(true).writeBodyBufferBytes(body).setPriority((byte) priority));
+                producer.send(
+                        queue,
+                        plain.createMessage(true).writeBodyBufferBytes(body).setPriority((byte) priority));
             } catch (ActiveMQAddressFullException full) {
                 throw new Refused(full.getMessage());
             }
         }
 
-        @Override public Optional<Delivery> receive(String queue) throws Exception {
+        @Override
+        public Optional<Delivery> receive(String queue) throws Exception {
             if (!consumers.containsKey(queue)) consumers.put(queue, transacted.createConsumer(queue));
             ClientMessage message = consumers.get(queue).receiveImmediate();
             if (message == null) return Optional.empty();
             byte[] body = new byte[message.getBodySize()];
             message.getBodyBuffer().readBytes(body);
             message.acknowledge(); // takes effect at the commit
-            Reason reason = message.containsProperty(Message.HDR_ACTUAL_EXPIRY_TIME) ? Reason.EXPIRED
-                : message.containsProperty(Message.HDR_ORIGINAL_QUEUE) ? Reason.TOO_MANY_DELIVERIES : Reason.NONE;
+            Reason reason = message.containsProperty(Message.HDR_ACTUAL_EXPIRY_TIME)
+                    ? Reason.EXPIRED
+                    : message.containsProperty(Message.HDR_ORIGINAL_QUEUE) ? Reason.TOO_MANY_DELIVERIES : Reason.NONE;
             return Optional.of(new Delivery(body, message.getDeliveryCount() > 1, reason));
         }
 
-        @Override public void ack() throws Exception { if (!begun) commit(); }
+        @Override
+        public void ack() throws Exception {
+            if (!begun) commit();
+        }
 
         /** A consumer that stayed open would fetch the message again at once. */
-        @Override public void giveBack() throws Exception {
+        @Override
+        public void giveBack() throws Exception {
             for (ClientConsumer consumer : consumers.values()) consumer.close();
             consumers.clear();
             rollback();
         }
 
-        @Override public void begin() throws Exception {
+        @Override
+        public void begin() throws Exception {
             producer = transacted.createProducer();
             begun = true;
         }
 
-        @Override public void commit() throws Exception { transacted.commit(); }
+        @Override
+        public void commit() throws Exception {
+            transacted.commit();
+        }
 
-        @Override public void rollback() throws Exception { transacted.rollback(); }
+        @Override
+        public void rollback() throws Exception {
+            transacted.rollback();
+        }
 
-        @Override public void close() { locator.close(); }
+        @Override
+        public void close() {
+            locator.close();
+        }
     }
 }

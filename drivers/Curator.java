@@ -41,34 +41,72 @@ import org.apache.zookeeper.KeeperException;
 
 /** The fencing token of a lock is the number of the transaction that created its node. */
 public class Curator implements CoordinationServer {
-    @Override public List<String> peerPorts() { return List.of("quorum", "election"); }
+    @Override
+    public List<String> peerPorts() {
+        return List.of("quorum", "election");
+    }
 
-    @Override public Set<Feature> features() { return EnumSet.complementOf(EnumSet.of(Feature.EVERY_CHANGE)); }
+    @Override
+    public Set<Feature> features() {
+        return EnumSet.complementOf(EnumSet.of(Feature.EVERY_CHANGE));
+    }
 
     /** Nodes tell each other their addresses, so these are names, which each node finds in its own hosts file. */
-    @Override public List<String> command(Place node, List<Integer> members) throws Exception {
+    @Override
+    public List<String> command(Place node, List<Integer> members) throws Exception {
         Files.writeString(node.folder().resolve("myid"), "" + node.id());
         var settings = new Properties();
-        settings.putAll(Map.of("tickTime", "1000", "initLimit", "10", "syncLimit", "5", "maxClientCnxns", "0",
-            "maxSessionTimeout", "600000", "admin.enableServer", "false", "preAllocSize", "1024",
-            "dataDir", "" + node.folder(), "clientPortAddress", "127.0.0.1", "clientPort", "" + node.portOf("client")));
-        for (int id : members) settings.setProperty("server." + id,
-            "n" + id + ":" + node.peerPortOf(id, "quorum") + ":" + node.peerPortOf(id, "election"));
+        settings.putAll(Map.of(
+                "tickTime",
+                "1000",
+                "initLimit",
+                "10",
+                "syncLimit",
+                "5",
+                "maxClientCnxns",
+                "0",
+                "maxSessionTimeout",
+                "600000",
+                "admin.enableServer",
+                "false",
+                "preAllocSize",
+                "1024",
+                "dataDir",
+                "" + node.folder(),
+                "clientPortAddress",
+                "127.0.0.1",
+                "clientPort",
+                "" + node.portOf("client")));
+        for (int id : members)
+            settings.setProperty(
+                    "server." + id,
+                    "n" + id + ":" + node.peerPortOf(id, "quorum") + ":" + node.peerPortOf(id, "election"));
         Path file = node.folder().resolve("zoo.cfg");
         try (var out = Files.newOutputStream(file)) {
             settings.store(out, null);
         }
         List<String> line = new ArrayList<>(node.java());
-        line.addAll(List.of("-Xmx128m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC",
-            "-Dslf4j.provider=org.slf4j.simple.SimpleServiceProvider", "-Dorg.slf4j.simpleLogger.defaultLogLevel=warn",
-            "-Djdk.net.hosts.file=" + node.hosts(), "org.apache.zookeeper.server.quorum.QuorumPeerMain", "" + file));
+        line.addAll(List.of(
+                "-Xmx128m",
+                "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC",
+                "-Dslf4j.provider=org.slf4j.simple.SimpleServiceProvider",
+                "-Dorg.slf4j.simpleLogger.defaultLogLevel=warn",
+                "-Djdk.net.hosts.file=" + node.hosts(),
+                "org.apache.zookeeper.server.quorum.QuorumPeerMain",
+                "" + file));
         return line;
     }
 
-    @Override public Client connect(Place node, Duration lease) {
-        CuratorFramework zk = CuratorFrameworkFactory.builder().connectString(node.at("client")).ensembleTracker(false)
-            .sessionTimeoutMs((int) lease.toMillis()).connectionTimeoutMs(2000).retryPolicy(new RetryNTimes(1, 300))
-            .build();
+    @Override
+    public Client connect(Place node, Duration lease) {
+        CuratorFramework zk = CuratorFrameworkFactory.builder()
+                .connectString(node.at("client"))
+                .ensembleTracker(false)
+                .sessionTimeoutMs((int) lease.toMillis())
+                .connectionTimeoutMs(2000)
+                .retryPolicy(new RetryNTimes(1, 300))
+                .build();
         zk.start();
         return new Recipes(zk, new HashMap<>(), new HashMap<>());
     }
@@ -77,18 +115,25 @@ public class Curator implements CoordinationServer {
 
     private record Recipes(CuratorFramework zk, Map<String, Held> held, Map<String, LeaderLatch> latches)
             implements Client {
-        @Override public boolean isConnected() { return zk.getZookeeperClient().isConnected(); }
+        @Override
+        public boolean isConnected() {
+            return zk.getZookeeperClient().isConnected();
+        }
 
-        @Override public OptionalLong tryLock(String lock) throws Exception {
+        @Override
+        public OptionalLong tryLock(String lock) throws Exception {
             var mutex = new InterProcessMutex(zk, "/locks/" + lock) {
-                String path() { return getLockPath(); }
+                String path() {
+                    return getLockPath();
+                }
             };
             if (!mutex.acquire(200, TimeUnit.MILLISECONDS)) return OptionalLong.empty();
             held.put(lock, new Held(mutex.path(), mutex::release));
             return OptionalLong.of(zk.checkExists().forPath(mutex.path()).getCzxid());
         }
 
-        @Override public boolean tryAcquire(String semaphore, int permits) throws Exception {
+        @Override
+        public boolean tryAcquire(String semaphore, int permits) throws Exception {
             String path = "/semaphores/" + semaphore;
             Lease permit = new InterProcessSemaphoreV2(zk, path, permits).acquire(1, TimeUnit.SECONDS);
             if (permit != null) held.put(semaphore, new Held(path + "/leases/" + permit.getNodeName(), permit));
@@ -96,7 +141,8 @@ public class Curator implements CoordinationServer {
         }
 
         /** The recipes do not say whether their node was still there. A write to it does; a read could be stale. */
-        @Override public boolean release(String name) throws Exception {
+        @Override
+        public boolean release(String name) throws Exception {
             Held it = held.remove(name);
             if (it == null) return false;
             try (var _ = it.release()) {
@@ -107,7 +153,8 @@ public class Curator implements CoordinationServer {
             }
         }
 
-        @Override public boolean leads(String election) throws Exception {
+        @Override
+        public boolean leads(String election) throws Exception {
             if (!latches.containsKey(election)) {
                 latches.put(election, new LeaderLatch(zk, "/elections/" + election));
                 latches.get(election).start();
@@ -115,40 +162,52 @@ public class Curator implements CoordinationServer {
             return latches.get(election).hasLeadership();
         }
 
-        @Override public void join(String group, String member) throws Exception {
+        @Override
+        public void join(String group, String member) throws Exception {
             zk.create().creatingParentsIfNeeded().withMode(CreateMode.EPHEMERAL).forPath("/" + group + "/" + member);
         }
 
-        @Override public Set<String> members(String group) throws Exception {
+        @Override
+        public Set<String> members(String group) throws Exception {
             return Set.copyOf(zk.getChildren().forPath("/" + group));
         }
 
-        @Override public void put(String key, String value) throws Exception {
+        @Override
+        public void put(String key, String value) throws Exception {
             zk.create().orSetData().forPath("/" + key, value.getBytes(UTF_8));
         }
 
-        @Override public void watch(String key, Consumer<String> listener) throws Exception {
+        @Override
+        public void watch(String key, Consumer<String> listener) throws Exception {
             var ready = new CompletableFuture<Boolean>();
             CuratorCache cache = CuratorCache.build(zk, "/" + key);
-            cache.listenable().addListener(CuratorCacheListener.builder().forInitialized(() -> ready.complete(true))
-                .forCreatesAndChanges((_, now) -> listener.accept(new String(now.getData(), UTF_8))).build());
+            cache.listenable()
+                    .addListener(CuratorCacheListener.builder()
+                            .forInitialized(() -> ready.complete(true))
+                            .forCreatesAndChanges((_, now) -> listener.accept(new String(now.getData(), UTF_8)))
+                            .build());
             cache.start();
             ready.get();
         }
 
-        @Override public Future<?> arrive(String barrier, int parties) {
-            var entered = new FutureTask<>(() ->
-                new DistributedDoubleBarrier(zk, "/barriers/" + barrier, parties).enter(1, TimeUnit.HOURS));
+        @Override
+        public Future<?> arrive(String barrier, int parties) {
+            var entered = new FutureTask<>(
+                    () -> new DistributedDoubleBarrier(zk, "/barriers/" + barrier, parties).enter(1, TimeUnit.HOURS));
             Thread.startVirtualThread(entered);
             return entered;
         }
 
-        @Override public long nextId(String generator) throws Exception {
+        @Override
+        public long nextId(String generator) throws Exception {
             var next = new DistributedAtomicLong(zk, "/" + generator, new RetryNTimes(20, 5)).increment();
             if (!next.succeeded()) throw new NotTaken("other clients were quicker each time");
             return next.postValue();
         }
 
-        @Override public void close() { zk.close(); }
+        @Override
+        public void close() {
+            zk.close();
+        }
     }
 }

@@ -33,40 +33,75 @@ public class EtcdLeases implements CoordinationServer {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     /** A member has one address for all its peers, so no link can stand between two nodes. */
-    @Override public List<String> peerPorts() { return List.of(); }
+    @Override
+    public List<String> peerPorts() {
+        return List.of();
+    }
 
-    @Override public List<String> ports() { return List.of("client", "raft"); }
+    @Override
+    public List<String> ports() {
+        return List.of("client", "raft");
+    }
 
-    @Override public Set<Feature> features() {
+    @Override
+    public Set<Feature> features() {
         return EnumSet.complementOf(EnumSet.of(Feature.SEMAPHORES, Feature.BARRIERS));
     }
 
-    @Override public List<String> command(Place node, List<Integer> members) {
+    @Override
+    public List<String> command(Place node, List<Integer> members) {
         String clients = "http://" + node.at("client"), peers = "http://" + node.at("raft");
-        var all = members.stream().map(id -> "n" + id + "=http://" + node.member(id).at("raft")).toList();
-        return List.of(node.program("etcd"), "--name", "n" + node.id(), "--data-dir", node.folder() + "/data",
-            "--listen-client-urls", clients, "--advertise-client-urls", clients, "--listen-peer-urls", peers,
-            "--initial-advertise-peer-urls", peers, "--initial-cluster", String.join(",", all));
+        var all = members.stream()
+                .map(id -> "n" + id + "=http://" + node.member(id).at("raft"))
+                .toList();
+        return List.of(
+                node.program("etcd"),
+                "--name",
+                "n" + node.id(),
+                "--data-dir",
+                node.folder() + "/data",
+                "--listen-client-urls",
+                clients,
+                "--advertise-client-urls",
+                clients,
+                "--listen-peer-urls",
+                peers,
+                "--initial-advertise-peer-urls",
+                peers,
+                "--initial-cluster",
+                String.join(",", all));
     }
 
-    @Override public Client connect(Place node, Duration lease) throws Exception { return new Lessee(node, lease); }
+    @Override
+    public Client connect(Place node, Duration lease) throws Exception {
+        return new Lessee(node, lease);
+    }
 
-    private static byte[] bytes(String text) { return text.getBytes(UTF_8); }
+    private static byte[] bytes(String text) {
+        return text.getBytes(UTF_8);
+    }
 
-    private static String text(JsonNode coded) { return new String(Base64.getDecoder().decode(coded.asText()), UTF_8); }
+    private static String text(JsonNode coded) {
+        return new String(Base64.getDecoder().decode(coded.asText()), UTF_8);
+    }
 
     private static final class Lessee implements Client {
-        private final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+        private final HttpClient http =
+                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
         private final ExecutorService background = Executors.newVirtualThreadPerTaskExecutor();
         private final Place node;
         private volatile long lease;
 
         Lessee(Place node, Duration ttl) throws Exception {
             this.node = node;
-            Callable<Long> grant = () -> ask("lease/grant", Map.of("TTL", ttl.toSeconds())).path("ID").asLong();
+            Callable<Long> grant = () -> ask("lease/grant", Map.of("TTL", ttl.toSeconds()))
+                    .path("ID")
+                    .asLong();
             lease = grant.call();
             repeat(ttl.dividedBy(4), () -> {
-                boolean isOver = !ask("lease/keepalive", Map.of("ID", lease)).required("result").has("TTL");
+                boolean isOver = !ask("lease/keepalive", Map.of("ID", lease))
+                        .required("result")
+                        .has("TTL");
                 if (isOver) lease = grant.call();
                 return lease;
             });
@@ -83,7 +118,8 @@ public class EtcdLeases implements CoordinationServer {
 
         private HttpRequest request(String path, Map<String, ?> body) throws IOException {
             return HttpRequest.newBuilder(URI.create("http://" + node.at("client") + "/v3/" + path))
-                .POST(BodyPublishers.ofByteArray(JSON.writeValueAsBytes(body))).build();
+                    .POST(BodyPublishers.ofByteArray(JSON.writeValueAsBytes(body)))
+                    .build();
         }
 
         private JsonNode ask(String path, Map<String, ?> body) throws Exception {
@@ -99,39 +135,50 @@ public class EtcdLeases implements CoordinationServer {
             return answer.path("succeeded").asBoolean() ? OptionalLong.of(revision(answer)) : OptionalLong.empty();
         }
 
-        private static long revision(JsonNode answer) { return answer.at("/header/revision").asLong(); }
+        private static long revision(JsonNode answer) {
+            return answer.at("/header/revision").asLong();
+        }
 
-        @Override public OptionalLong tryLock(String lock) throws Exception {
+        @Override
+        public OptionalLong tryLock(String lock) throws Exception {
             return ifLeaseIs(0, lock, Map.of("request_put", Map.of("key", bytes(lock), "lease", lease)));
         }
 
-        @Override public boolean release(String lock) throws Exception {
-            return ifLeaseIs(lease, lock, Map.of("request_delete_range", Map.of("key", bytes(lock)))).isPresent();
+        @Override
+        public boolean release(String lock) throws Exception {
+            return ifLeaseIs(lease, lock, Map.of("request_delete_range", Map.of("key", bytes(lock))))
+                    .isPresent();
         }
 
-        @Override public boolean leads(String election) throws Exception {
+        @Override
+        public boolean leads(String election) throws Exception {
             return tryLock(election).isPresent() || ifLeaseIs(lease, election).isPresent();
         }
 
-        @Override public void join(String group, String member) throws Exception {
+        @Override
+        public void join(String group, String member) throws Exception {
             ask("kv/put", Map.of("key", bytes(group + "/" + member), "value", bytes(member), "lease", lease));
         }
 
-        @Override public Set<String> members(String group) throws Exception {
+        @Override
+        public Set<String> members(String group) throws Exception {
             JsonNode all = ask("kv/range", Map.of("key", bytes(group + "/"), "range_end", bytes(group + "0")));
             return all.findValues("value").stream().map(EtcdLeases::text).collect(Collectors.toSet());
         }
 
-        @Override public void put(String key, String value) throws Exception {
+        @Override
+        public void put(String key, String value) throws Exception {
             ask("kv/put", Map.of("key", bytes(key), "value", bytes(value)));
         }
 
         /** A watch that has lost its connection goes on behind the last revision that it saw. */
-        @Override public void watch(String key, Consumer<String> listener) throws Exception {
+        @Override
+        public void watch(String key, Consumer<String> listener) throws Exception {
             var seen = new AtomicLong(revision(ask("kv/range", Map.of("key", bytes(key)))));
             repeat(Duration.ofMillis(200), () -> {
                 var from = Map.of("create_request", Map.of("key", bytes(key), "start_revision", seen.get() + 1));
-                try (var stream = http.send(request("watch", from), BodyHandlers.ofInputStream()).body()) {
+                try (var stream = http.send(request("watch", from), BodyHandlers.ofInputStream())
+                        .body()) {
                     for (var batches = JSON.readerFor(JsonNode.class).<JsonNode>readValues(stream); batches.hasNext(); )
                         for (JsonNode change : batches.next().findValues("kv")) {
                             seen.set(change.path("mod_revision").asLong());
@@ -142,11 +189,13 @@ public class EtcdLeases implements CoordinationServer {
             });
         }
 
-        @Override public long nextId(String generator) throws Exception {
+        @Override
+        public long nextId(String generator) throws Exception {
             return revision(ask("kv/put", Map.of("key", bytes(generator))));
         }
 
-        @Override public void close() throws Exception {
+        @Override
+        public void close() throws Exception {
             background.shutdownNow();
             try {
                 ask("lease/revoke", Map.of("ID", lease));

@@ -40,38 +40,67 @@ public class MongoReplicaSet implements KeyValueServer {
     private final Map<Integer, String> hosts = new ConcurrentHashMap<>();
 
     /** Members find each other where clients find them. */
-    @Override public List<String> peerPorts() { return List.of(); }
+    @Override
+    public List<String> peerPorts() {
+        return List.of();
+    }
 
-    @Override public Set<Feature> features() { return Set.of(Feature.DELETES_TELL); }
+    @Override
+    public Set<Feature> features() {
+        return Set.of(Feature.DELETES_TELL);
+    }
 
     /** For fifteen seconds, a member that ends in good order goes on with what it has begun. */
-    @Override public Duration longestStop() { return Duration.ofSeconds(25); }
+    @Override
+    public Duration longestStop() {
+        return Duration.ofSeconds(25);
+    }
 
-    @Override public List<String> command(Place node, List<Integer> members) {
+    @Override
+    public List<String> command(Place node, List<Integer> members) {
         hosts.put(node.id(), node.at("client"));
-        return List.of(node.program("mongod"), "--replSet", "casebook", "--dbpath", node.folder().toString(),
-            "--bind_ip", "127.0.0.1", "--port", "" + node.portOf("client"), "--nounixsocket", "--oplogSize", "100",
-            "--wiredTigerCacheSizeGB", "0.25", "--setParameter", "diagnosticDataCollectionEnabled=false");
+        return List.of(
+                node.program("mongod"),
+                "--replSet",
+                "casebook",
+                "--dbpath",
+                node.folder().toString(),
+                "--bind_ip",
+                "127.0.0.1",
+                "--port",
+                "" + node.portOf("client"),
+                "--nounixsocket",
+                "--oplogSize",
+                "100",
+                "--wiredTigerCacheSizeGB",
+                "0.25",
+                "--setParameter",
+                "diagnosticDataCollectionEnabled=false");
     }
 
     /** Members are called by their ids in the set's configuration, which all share. */
-    @Override public void afterStart(Place node, List<Integer> members) throws Exception {
+    @Override
+    public void afterStart(Place node, List<Integer> members) throws Exception {
         if (node.id() != members.getFirst()) return;
-        List<Document> all = members.stream().map(id -> new Document("_id", id).append("host", hosts.get(id))).toList();
+        List<Document> all = members.stream()
+                .map(id -> new Document("_id", id).append("host", hosts.get(id)))
+                .toList();
         var set = new Document("_id", "casebook").append("members", all);
         ask(node, new Document("replSetInitiate", set));
     }
 
     /** Only the primary is sure of its term: another member may have heard of it, and not yet of the term. */
-    @Override public Told tell(Place node) throws Exception {
+    @Override
+    public Told tell(Place node) throws Exception {
         Document status = ask(node, new Document("replSetGetStatus", 1));
         var applied = status.getEmbedded(List.of("optimes", "appliedOpTime", "ts"), BsonTimestamp.class);
         Optional<Document> primary = status.getList("members", Document.class).stream()
-            .filter(member -> member.getInteger("state") == PRIMARY)
-            .max(Comparator.comparing(member -> member.get("electionTime", BsonTimestamp.class)));
+                .filter(member -> member.getInteger("state") == PRIMARY)
+                .max(Comparator.comparing(member -> member.get("electionTime", BsonTimestamp.class)));
         boolean leads = status.getInteger("myState") == PRIMARY;
-        Told told = leads ? Told.leader(node.id()).inTerm(status.getLong("term").intValue())
-            : primary.map(member -> Told.leader(member.getInteger("_id"))).orElse(Told.noLeader());
+        Told told = leads
+                ? Told.leader(node.id()).inTerm(status.getLong("term").intValue())
+                : primary.map(member -> Told.leader(member.getInteger("_id"))).orElse(Told.noLeader());
         return told.applied(applied.getValue());
     }
 
@@ -84,14 +113,18 @@ public class MongoReplicaSet implements KeyValueServer {
     private static MongoClient open(Place node, String way) {
         String writes = WRITES.map(w -> "&w=" + w).orElse("");
         var address = new ConnectionString("mongodb://" + node.at("client") + "/?" + way + writes);
-        var settings = MongoClientSettings.builder().applyConnectionString(address)
-            .applyToClusterSettings(c -> c.serverSelectionTimeout(SECONDS, TimeUnit.SECONDS));
+        var settings = MongoClientSettings.builder()
+                .applyConnectionString(address)
+                .applyToClusterSettings(c -> c.serverSelectionTimeout(SECONDS, TimeUnit.SECONDS));
         READS.ifPresent(level -> settings.readConcern(new ReadConcern(ReadConcernLevel.fromString(level))));
         return MongoClients.create(settings.build());
     }
 
     /** As programs do it: the library learns from this member who the primary is, and follows it. */
-    @Override public Client connect(Place node) { return new Session(open(node, "replicaSet=casebook")); }
+    @Override
+    public Client connect(Place node) {
+        return new Session(open(node, "replicaSet=casebook"));
+    }
 
     private record Session(MongoClient client) implements Client {
         private <T> T ask(Function<MongoCollection<Document>, T> question) throws NotTaken {
@@ -104,20 +137,26 @@ public class MongoReplicaSet implements KeyValueServer {
             }
         }
 
-        @Override public void set(String key, String value) throws Exception {
+        @Override
+        public void set(String key, String value) throws Exception {
             var anew = new ReplaceOptions().upsert(true);
             ask(pairs -> pairs.replaceOne(Filters.eq(key), new Document("value", value), anew));
         }
 
-        @Override public Optional<String> get(String key) throws Exception {
+        @Override
+        public Optional<String> get(String key) throws Exception {
             Document found = ask(pairs -> pairs.find(Filters.eq(key)).first());
             return Optional.ofNullable(found).map(pair -> pair.getString("value"));
         }
 
-        @Override public boolean delete(String key) throws Exception {
+        @Override
+        public boolean delete(String key) throws Exception {
             return ask(pairs -> pairs.deleteOne(Filters.eq(key))).getDeletedCount() > 0;
         }
 
-        @Override public void close() { client.close(); }
+        @Override
+        public void close() {
+            client.close();
+        }
     }
 }

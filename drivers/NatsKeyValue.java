@@ -32,13 +32,21 @@ public class NatsKeyValue implements KeyValueServer {
     private static final Duration LIMIT = Duration.ofSeconds(5);
     private volatile int replicas = 3;
 
-    @Override public List<String> ports() { return List.of("client", "monitor", "nowhere"); }
+    @Override
+    public List<String> ports() {
+        return List.of("client", "monitor", "nowhere");
+    }
 
     /** Nodes would tell each other where they were seen, and go round the links: they are told an address at which nobody listens. */
-    @Override public List<String> command(Place node, List<Integer> members) throws Exception {
+    @Override
+    public List<String> command(Place node, List<Integer> members) throws Exception {
         replicas = members.size();
-        // of two nodes one dials: where both do, each may close the other's connection as a double, and never hear of the leader; to have none at all is refused
-        String routes = members.stream().filter(id -> id <= node.id()).map(id -> "\"nats://" + node.peer(id, "peer") + "\"").collect(Collectors.joining(", "));
+        // of two nodes one dials: where both do, each may close the other's connection as a double, and never hear of
+        // the leader; to have none at all is refused
+        String routes = members.stream()
+                .filter(id -> id <= node.id())
+                .map(id -> "\"nats://" + node.peer(id, "peer") + "\"")
+                .collect(Collectors.joining(", "));
         Path config = Files.writeString(node.folder().resolve("nats.conf"), """
             server_name: n%d
             listen: "%s"
@@ -47,62 +55,122 @@ public class NatsKeyValue implements KeyValueServer {
             max_control_line: 64KB
             jetstream { store_dir: "%s", sync_interval: %s }
             cluster { name: casebook, listen: "%s", advertise: "%s", no_advertise: true, pool_size: -1, routes: [%s] }
-            """.formatted(node.id(), node.at("client"), node.at("monitor"), node.folder(), System.getenv().getOrDefault("NATS_SYNC", "2m"), node.peer(node.id(), "peer"), node.at("nowhere"), routes));
+            """.formatted(
+                        node.id(),
+                        node.at("client"),
+                        node.at("monitor"),
+                        node.folder(),
+                        System.getenv().getOrDefault("NATS_SYNC", "2m"),
+                        node.peer(node.id(), "peer"),
+                        node.at("nowhere"),
+                        routes));
         return List.of(node.program("nats-server"), "-c", config.toString());
     }
 
     /** Who leads the group that keeps the bucket, which is made as soon as the cluster has a leader. */
-    @Override public Told tell(Place node) throws Exception {
-        JsonNode all = new ObjectMapper().readTree(URI.create("http://" + node.at("monitor") + "/raftz?acc=$G").toURL());
-        for (var group : all.path("$G").properties()) if (group.getKey().startsWith("S-")) {
-            JsonNode raft = group.getValue();
-            String leader = raft.path("leader").asText();
-            boolean isFormer = raft.path("pterm").asInt() < raft.path("term").asInt(); // a node that has just voted names the leader of the term before, until the new one sends an entry
-            if (leader.isEmpty() || isFormer) return Told.noLeader();
-            int id = leader.equals(raft.path("id").asText()) ? node.id() : Integer.parseInt(raft.path("peers").path(leader).path("name").asText().substring(1));
-            return Told.leader(id).inTerm(raft.path("term").asInt()).applied(raft.path("applied").asLong());
-        }
-        try (var connection = open(node)) { // as any client makes a bucket, but for direct reads: any replica would answer them, with what it has
-            connection.jetStreamManagement().addStream(StreamConfiguration.builder().name("KV_" + BUCKET).subjects("$KV." + BUCKET + ".>").maxMessagesPerSubject(1).replicas(replicas)
-                .discardPolicy(DiscardPolicy.New).allowRollup(true).denyDelete(true).allowDirect(false).build());
+    @Override
+    public Told tell(Place node) throws Exception {
+        JsonNode all = new ObjectMapper()
+                .readTree(URI.create("http://" + node.at("monitor") + "/raftz?acc=$G")
+                        .toURL());
+        for (var group : all.path("$G").properties())
+            if (group.getKey().startsWith("S-")) {
+                JsonNode raft = group.getValue();
+                String leader = raft.path("leader").asText();
+                boolean isFormer = raft.path("pterm").asInt()
+                        < raft.path("term")
+                                .asInt(); // a node that has just voted names the leader of the term before, until the
+                // new one sends an entry
+                if (leader.isEmpty() || isFormer) return Told.noLeader();
+                int id = leader.equals(raft.path("id").asText())
+                        ? node.id()
+                        : Integer.parseInt(raft.path("peers")
+                                .path(leader)
+                                .path("name")
+                                .asText()
+                                .substring(1));
+                return Told.leader(id)
+                        .inTerm(raft.path("term").asInt())
+                        .applied(raft.path("applied").asLong());
+            }
+        try (var connection = open(
+                node)) { // as any client makes a bucket, but for direct reads: any replica would answer them, with what
+            // it has
+            connection
+                    .jetStreamManagement()
+                    .addStream(StreamConfiguration.builder()
+                            .name("KV_" + BUCKET)
+                            .subjects("$KV." + BUCKET + ".>")
+                            .maxMessagesPerSubject(1)
+                            .replicas(replicas)
+                            .discardPolicy(DiscardPolicy.New)
+                            .allowRollup(true)
+                            .denyDelete(true)
+                            .allowDirect(false)
+                            .build());
         }
         throw new IllegalStateException("its bucket was just made");
     }
 
     private static Connection open(Place node) throws Exception {
-        return Nats.connect(Options.builder().server("nats://" + node.at("client")).connectionTimeout(LIMIT).maxControlLine(65_536).noReconnect().ignoreDiscoveredServers().build());
+        return Nats.connect(Options.builder()
+                .server("nats://" + node.at("client"))
+                .connectionTimeout(LIMIT)
+                .maxControlLine(65_536)
+                .noReconnect()
+                .ignoreDiscoveredServers()
+                .build());
     }
 
-    @Override public Client connect(Place node) throws Exception {
+    @Override
+    public Client connect(Place node) throws Exception {
         var connection = open(node);
         return new Session(connection, connection.keyValue(BUCKET));
     }
 
     private record Session(Connection connection, KeyValue bucket) implements Client {
         /** Keys have few letters there; any other one is written as {@code =20}. */
-        private static String named(String key) { return "k" + URLEncoder.encode(key, StandardCharsets.UTF_8).replace("+", "=20").replace("*", "=2A").replace(".", "=2E").replace("%", "="); }
+        private static String named(String key) {
+            return "k"
+                    + URLEncoder.encode(key, StandardCharsets.UTF_8)
+                            .replace("+", "=20")
+                            .replace("*", "=2A")
+                            .replace(".", "=2E")
+                            .replace("%", "=");
+        }
 
-        @Override public boolean isConnected() { return connection.getStatus() == Connection.Status.CONNECTED; }
+        @Override
+        public boolean isConnected() {
+            return connection.getStatus() == Connection.Status.CONNECTED;
+        }
 
-        @Override public void set(String key, String value) throws Exception {
+        @Override
+        public void set(String key, String value) throws Exception {
             try {
                 bucket.put(named(key), value.getBytes(StandardCharsets.UTF_8));
             } catch (IOException e) {
-                if (("" + e.getMessage()).contains("503 ")) throw new NotTaken(e.getMessage()); // nobody leads the bucket
+                if (("" + e.getMessage()).contains("503 "))
+                    throw new NotTaken(e.getMessage()); // nobody leads the bucket
                 throw e;
             }
         }
 
-        @Override public Optional<String> get(String key) throws Exception {
+        @Override
+        public Optional<String> get(String key) throws Exception {
             KeyValueEntry found = bucket.get(named(key));
-            return Optional.ofNullable(found).map(entry -> entry.getValue() == null ? "" : new String(entry.getValue(), StandardCharsets.UTF_8));
+            return Optional.ofNullable(found)
+                    .map(entry -> entry.getValue() == null ? "" : new String(entry.getValue(), StandardCharsets.UTF_8));
         }
 
-        @Override public boolean delete(String key) throws Exception {
+        @Override
+        public boolean delete(String key) throws Exception {
             bucket.delete(named(key));
             return true;
         }
 
-        @Override public void close() throws Exception { connection.close(); }
+        @Override
+        public void close() throws Exception {
+            connection.close();
+        }
     }
 }

@@ -31,15 +31,25 @@ public class NatsWorkQueues implements QueueServer {
     private static final int NAME_IN_USE = 10058;
     private volatile int replicas;
 
-    @Override public List<String> ports() { return List.of("client", "nowhere"); }
+    @Override
+    public List<String> ports() {
+        return List.of("client", "nowhere");
+    }
 
-    @Override public Set<Feature> features() {
-        return Set.of(Feature.SYNCS, Feature.MARKS_REDELIVERY, Feature.HEARTBEATS, Feature.TIME_TO_LIVE,
-            Feature.LENGTH_LIMIT, Feature.LIVE_SETTINGS);
+    @Override
+    public Set<Feature> features() {
+        return Set.of(
+                Feature.SYNCS,
+                Feature.MARKS_REDELIVERY,
+                Feature.HEARTBEATS,
+                Feature.TIME_TO_LIVE,
+                Feature.LENGTH_LIMIT,
+                Feature.LIVE_SETTINGS);
     }
 
     /** Of two nodes one dials. Each advertises a dead address, or they would find each other past the links. */
-    @Override public List<String> command(Place node, List<Integer> members) throws Exception {
+    @Override
+    public List<String> command(Place node, List<Integer> members) throws Exception {
         replicas = Math.min(5, members.size());
         var routes = members.stream().filter(id -> id <= node.id()).map(id -> "'nats://" + node.peer(id, "peer") + "'");
         Path config = Files.writeString(node.folder().resolve("nats.conf"), """
@@ -47,14 +57,25 @@ public class NatsWorkQueues implements QueueServer {
             listen: "%s"
             jetstream { store_dir: "%s", sync_interval: always }
             cluster { name: casebook, listen: "%s", advertise: "%s", no_advertise: true, pool_size: -1, routes: %s }
-            """.formatted(node.id(), node.at("client"), node.folder(), node.peer(node.id(), "peer"),
-            node.at("nowhere"), routes.toList()));
+            """.formatted(
+                        node.id(),
+                        node.at("client"),
+                        node.folder(),
+                        node.peer(node.id(), "peer"),
+                        node.at("nowhere"),
+                        routes.toList()));
         return List.of(node.program("nats-server"), "-c", "" + config);
     }
 
-    @Override public Client connect(Place node) throws Exception {
-        return new Worker(Nats.connect(Options.builder().server("nats://" + node.at("client")).connectionTimeout(LIMIT)
-            .noReconnect().ignoreDiscoveredServers().errorListener(new ErrorListener() {}).build()));
+    @Override
+    public Client connect(Place node) throws Exception {
+        return new Worker(Nats.connect(Options.builder()
+                .server("nats://" + node.at("client"))
+                .connectionTimeout(LIMIT)
+                .noReconnect()
+                .ignoreDiscoveredServers()
+                .errorListener(new ErrorListener() {})
+                .build()));
     }
 
     private final class Worker implements Client {
@@ -67,21 +88,32 @@ public class NatsWorkQueues implements QueueServer {
             inbox = nats.subscribe(nats.createInbox());
         }
 
-        @Override public void declare(String queue, Settings settings) throws Exception {
-            var stream = StreamConfiguration.builder().name(queue).subjects(queue).replicas(replicas)
-                .retentionPolicy(RetentionPolicy.WorkQueue).discardPolicy(DiscardPolicy.New)
-                .maxMessages(settings.maxLength() == 0 ? -1 : settings.maxLength()).maxAge(settings.ttlMs()).build();
+        @Override
+        public void declare(String queue, Settings settings) throws Exception {
+            var stream = StreamConfiguration.builder()
+                    .name(queue)
+                    .subjects(queue)
+                    .replicas(replicas)
+                    .retentionPolicy(RetentionPolicy.WorkQueue)
+                    .discardPolicy(DiscardPolicy.New)
+                    .maxMessages(settings.maxLength() == 0 ? -1 : settings.maxLength())
+                    .maxAge(settings.ttlMs())
+                    .build();
             try {
                 nats.jetStreamManagement().addStream(stream);
             } catch (JetStreamApiException e) {
                 if (e.getApiErrorCode() != NAME_IN_USE) throw e;
                 nats.jetStreamManagement().updateStream(stream);
             }
-            var consumer = ConsumerConfiguration.builder().durable("workers").ackWait(HOLD).build();
+            var consumer = ConsumerConfiguration.builder()
+                    .durable("workers")
+                    .ackWait(HOLD)
+                    .build();
             nats.jetStreamManagement().addOrUpdateConsumer(queue, consumer);
         }
 
-        @Override public void send(String queue, byte[] body) throws Exception {
+        @Override
+        public void send(String queue, byte[] body) throws Exception {
             try {
                 nats.jetStream().publish(queue, body);
             } catch (JetStreamApiException e) {
@@ -90,7 +122,8 @@ public class NatsWorkQueues implements QueueServer {
         }
 
         /** A pull that is sent by hand tells an empty queue from a server that does not answer. */
-        @Override public Optional<Delivery> receive(String queue) throws Exception {
+        @Override
+        public Optional<Delivery> receive(String queue) throws Exception {
             byte[] pull = "{\"batch\": 1, \"expires\": 200000000}".getBytes(UTF_8);
             nats.publish("$JS.API.CONSUMER.MSG.NEXT." + queue + ".workers", inbox.getSubject(), pull);
             Message got = inbox.nextMessage(LIMIT);
@@ -101,10 +134,19 @@ public class NatsWorkQueues implements QueueServer {
             return Optional.of(new Delivery(got.getData(), got.metaData().deliveredCount() > 1));
         }
 
-        @Override public void ack() throws Exception { held.ackSync(LIMIT); }
+        @Override
+        public void ack() throws Exception {
+            held.ackSync(LIMIT);
+        }
 
-        @Override public void giveBack() { held.nak(); }
+        @Override
+        public void giveBack() {
+            held.nak();
+        }
 
-        @Override public void close() throws Exception { nats.close(); }
+        @Override
+        public void close() throws Exception {
+            nats.close();
+        }
     }
 }

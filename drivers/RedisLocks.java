@@ -16,14 +16,20 @@ import redis.clients.jedis.exceptions.JedisException;
 /** A lock is SET NX PX with the owner as its value, and a counter gives the fencing token. */
 public class RedisLocks extends RedisNode implements CoordinationServer {
     private static final String TAKE =
-        "return redis.call('set', KEYS[1], ARGV[1], 'NX', 'PX', ARGV[2]) and redis.call('incr', KEYS[2]) or 0";
+            "return redis.call('set', KEYS[1], ARGV[1], 'NX', 'PX', ARGV[2]) and redis.call('incr', KEYS[2]) or 0";
     private static final String IF_OWNER = "return redis.call('get', KEYS[1]) == ARGV[1] and ";
     private static final String RENEW = IF_OWNER + "redis.call('pexpire', KEYS[1], ARGV[2]) or 0";
     private static final String RELEASE = IF_OWNER + "redis.call('del', KEYS[1]) or 0";
 
-    @Override public Set<Feature> features() { return Set.of(Feature.SYNCS, Feature.FENCING_TOKENS, Feature.IDS); }
+    @Override
+    public Set<Feature> features() {
+        return Set.of(Feature.SYNCS, Feature.FENCING_TOKENS, Feature.IDS);
+    }
 
-    @Override public Client connect(Place node, Duration lease) { return new Owner(node, lease); }
+    @Override
+    public Client connect(Place node, Duration lease) {
+        return new Owner(node, lease);
+    }
 
     private static final class Owner implements Client {
         private final String name = "" + UUID.randomUUID();
@@ -55,21 +61,27 @@ public class RedisLocks extends RedisNode implements CoordinationServer {
             }
         }
 
-        @Override public OptionalLong tryLock(String lock) {
+        @Override
+        public OptionalLong tryLock(String lock) {
             long token = run(TAKE, lock);
             if (token == 0) return OptionalLong.empty();
             held.add(lock);
             return OptionalLong.of(token);
         }
 
-        @Override public boolean release(String lock) {
+        @Override
+        public boolean release(String lock) {
             held.remove(lock);
             return run(RELEASE, lock) == 1;
         }
 
-        @Override public long nextId(String generator) { return run("return redis.call('incr', KEYS[1])", generator); }
+        @Override
+        public long nextId(String generator) {
+            return run("return redis.call('incr', KEYS[1])", generator);
+        }
 
-        @Override public void close() {
+        @Override
+        public void close() {
             renewals.interrupt();
             held.forEach(this::release);
         }

@@ -21,11 +21,15 @@ import redis.clients.jedis.resps.StreamEntry;
 public class RedisStreams extends RedisNode implements QueueServer {
     private static final String GROUP = "workers";
 
-    @Override public Set<Feature> features() {
+    @Override
+    public Set<Feature> features() {
         return Set.of(Feature.SYNCS, Feature.MARKS_REDELIVERY, Feature.HEARTBEATS);
     }
 
-    @Override public Client connect(Place node) { return new Connection(open(node)); }
+    @Override
+    public Client connect(Place node) {
+        return new Connection(open(node));
+    }
 
     private static final class Connection implements Client {
         private final String name = "" + UUID.randomUUID();
@@ -33,9 +37,12 @@ public class RedisStreams extends RedisNode implements QueueServer {
         private String heldOf;
         private StreamEntryID held;
 
-        Connection(Jedis redis) { this.redis = redis; }
+        Connection(Jedis redis) {
+            this.redis = redis;
+        }
 
-        @Override public void declare(String queue, Settings settings) {
+        @Override
+        public void declare(String queue, Settings settings) {
             try {
                 redis.xgroupCreate(queue, GROUP, new StreamEntryID(), true);
             } catch (JedisDataException e) {
@@ -43,17 +50,25 @@ public class RedisStreams extends RedisNode implements QueueServer {
             }
         }
 
-        @Override public void send(String queue, byte[] body) {
+        @Override
+        public void send(String queue, byte[] body) {
             redis.xadd(queue, StreamEntryID.NEW_ENTRY, Map.of("body", new String(body, ISO_8859_1)));
         }
 
-        @Override public Optional<Delivery> receive(String queue) {
+        @Override
+        public Optional<Delivery> receive(String queue) {
             var claim = new XAutoClaimParams().count(1);
             var abandoned = redis.xautoclaim(queue, GROUP, name, HOLD.toMillis(), new StreamEntryID(), claim);
-            if (!abandoned.getValue().isEmpty()) return hold(queue, abandoned.getValue().getFirst(), true);
-            var fresh = redis.xreadGroup(GROUP, name, new XReadGroupParams().count(1),
-                Map.of(queue, StreamEntryID.XREADGROUP_UNDELIVERED_ENTRY));
-            return fresh == null ? Optional.empty() : hold(queue, fresh.getFirst().getValue().getFirst(), false);
+            if (!abandoned.getValue().isEmpty())
+                return hold(queue, abandoned.getValue().getFirst(), true);
+            var fresh = redis.xreadGroup(
+                    GROUP,
+                    name,
+                    new XReadGroupParams().count(1),
+                    Map.of(queue, StreamEntryID.XREADGROUP_UNDELIVERED_ENTRY));
+            return fresh == null
+                    ? Optional.empty()
+                    : hold(queue, fresh.getFirst().getValue().getFirst(), false);
         }
 
         private Optional<Delivery> hold(String queue, StreamEntry entry, boolean again) {
@@ -62,12 +77,19 @@ public class RedisStreams extends RedisNode implements QueueServer {
             return Optional.of(new Delivery(entry.getFields().get("body").getBytes(ISO_8859_1), again));
         }
 
-        @Override public void ack() { redis.xack(heldOf, GROUP, held); }
+        @Override
+        public void ack() {
+            redis.xack(heldOf, GROUP, held);
+        }
 
-        @Override public void giveBack() {
+        @Override
+        public void giveBack() {
             redis.xclaim(heldOf, GROUP, name, 0, new XClaimParams().idle(HOLD.toMillis()), held);
         }
 
-        @Override public void close() { redis.close(); }
+        @Override
+        public void close() {
+            redis.close();
+        }
     }
 }

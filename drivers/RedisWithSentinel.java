@@ -30,22 +30,35 @@ public class RedisWithSentinel implements KeyValueServer {
     private static final int REPLICAS = Integer.parseInt(System.getenv().getOrDefault("REDIS_WAIT", "0"));
     /** By its address: a Sentinel knows nodes by nothing else. */
     private final Map<String, Integer> ids = new ConcurrentHashMap<>();
+
     private Place first;
     private volatile int others;
 
-    @Override public List<String> ports() { return List.of("client", "sentinel"); }
+    @Override
+    public List<String> ports() {
+        return List.of("client", "sentinel");
+    }
 
     /** Replicas tell Sentinels one address for all, so that no link can stand between two nodes. */
-    @Override public List<String> peerPorts() { return List.of(); }
+    @Override
+    public List<String> peerPorts() {
+        return List.of();
+    }
 
-    @Override public Set<Feature> features() {
+    @Override
+    public Set<Feature> features() {
         return Set.of(Feature.BATCHES, Feature.LOCAL_READS, Feature.DELETES_TELL, Feature.BACKUPS);
     }
 
-    @Override public List<String> command(Place node, List<Integer> members) throws Exception {
+    @Override
+    public List<String> command(Place node, List<Integer> members) throws Exception {
         if (node.id() == members.getFirst()) first = node;
         others = members.size() - 1;
-        String program = node.program("").isEmpty() ? ExecutableProvider.newJarResourceProvider(node.folder().toFile()).get().toString() : node.program("");
+        String program = node.program("").isEmpty()
+                ? ExecutableProvider.newJarResourceProvider(node.folder().toFile())
+                        .get()
+                        .toString()
+                : node.program("");
         Path redis = Files.writeString(node.folder().resolve("redis.conf"), """
             bind 127.0.0.1
             port %d
@@ -54,7 +67,11 @@ public class RedisWithSentinel implements KeyValueServer {
             set-proc-title no
             %s
             %s
-            """.formatted(node.portOf("client"), node.folder(), node == first ? "" : "replicaof 127.0.0.1 " + first.portOf("client"), System.getenv().getOrDefault("REDIS_SETTINGS", "").replace(";", "\n")));
+            """.formatted(
+                        node.portOf("client"),
+                        node.folder(),
+                        node == first ? "" : "replicaof 127.0.0.1 " + first.portOf("client"),
+                        System.getenv().getOrDefault("REDIS_SETTINGS", "").replace(";", "\n")));
         Path sentinel = Files.writeString(node.folder().resolve("sentinel.conf"), """
             bind 127.0.0.1
             port %d
@@ -63,45 +80,77 @@ public class RedisWithSentinel implements KeyValueServer {
             sentinel monitor %s 127.0.0.1 %d %d
             sentinel down-after-milliseconds %s 2000
             sentinel failover-timeout %s 10000
-            """.formatted(node.portOf("sentinel"), node.folder(), GROUP, first.portOf("client"), members.size() / 2 + 1, GROUP, GROUP));
-        return List.of("sh", "-c", "\"$0\" \"$1\" & redis=$!; \"$0\" \"$2\" --sentinel & wait $redis; ended=$?; kill $!; wait; exit $ended", program, redis.toString(), sentinel.toString());
+            """.formatted(
+                        node.portOf("sentinel"),
+                        node.folder(),
+                        GROUP,
+                        first.portOf("client"),
+                        members.size() / 2 + 1,
+                        GROUP,
+                        GROUP));
+        return List.of(
+                "sh",
+                "-c",
+                "\"$0\" \"$1\" & redis=$!; \"$0\" \"$2\" --sentinel & wait $redis; ended=$?; kill $!; wait; exit"
+                        + " $ended",
+                program,
+                redis.toString(),
+                sentinel.toString());
     }
 
-    private static Jedis at(Place node, String port) { return new Jedis(HostAndPort.from(node.at(port)), client()); }
+    private static Jedis at(Place node, String port) {
+        return new Jedis(HostAndPort.from(node.at(port)), client());
+    }
 
-    private static redis.clients.jedis.JedisClientConfig client() { return redis.clients.jedis.DefaultJedisClientConfig.builder().timeoutMillis(LIMIT_MS).build(); }
+    private static redis.clients.jedis.JedisClientConfig client() {
+        return redis.clients.jedis.DefaultJedisClientConfig.builder()
+                .timeoutMillis(LIMIT_MS)
+                .build();
+    }
 
     /** A Sentinel that has not found the others yet replaces nobody. */
-    @Override public Told tell(Place node) {
+    @Override
+    public Told tell(Place node) {
         ids.put("" + node.portOf("client"), node.id());
-        try (var redis = at(node, "client"); var sentinel = at(node, "sentinel")) {
+        try (var redis = at(node, "client");
+                var sentinel = at(node, "sentinel")) {
             redis.ping();
             Map<String, String> master = sentinel.sentinelMaster(GROUP);
-            for (String known : List.of("num-slaves", "num-other-sentinels")) if (Integer.parseInt(master.get(known)) < others) throw new IllegalStateException(known + " is " + master.get(known));
+            for (String known : List.of("num-slaves", "num-other-sentinels"))
+                if (Integer.parseInt(master.get(known)) < others)
+                    throw new IllegalStateException(known + " is " + master.get(known));
             Integer id = ids.get(master.get("port"));
             return id == null ? Told.noLeader() : Told.leader(id);
         }
     }
 
-    @Override public void backup(Place node, Path file) throws IOException {
-        try (var redis = at(node, "client")) { redis.save(); }
+    @Override
+    public void backup(Place node, Path file) throws IOException {
+        try (var redis = at(node, "client")) {
+            redis.save();
+        }
         Files.copy(node.folder().resolve("dump.rdb"), file);
     }
 
     /** With appendonly, Redis does not read dump.rdb; but its log may begin with a dump. */
-    @Override public void restore(Place node, Path file) throws IOException {
+    @Override
+    public void restore(Place node, Path file) throws IOException {
         Files.copy(file, node.folder().resolve("appendonly.aof"));
     }
 
-    @Override public Client connect(Place node) {
+    @Override
+    public Client connect(Place node) {
         try (var sentinel = at(node, "sentinel")) {
             List<String> master = sentinel.sentinelGetMasterAddrByName(GROUP);
-            return new Session(new Jedis(new HostAndPort(master.get(0), Integer.parseInt(master.get(1))), client()), node);
+            return new Session(
+                    new Jedis(new HostAndPort(master.get(0), Integer.parseInt(master.get(1))), client()), node);
         }
     }
 
     private record Session(Jedis master, Place node) implements Client {
-        private interface Write { long of(Jedis master); }
+        private interface Write {
+            long of(Jedis master);
+        }
 
         private long write(Write write) throws Exception {
             long said;
@@ -111,22 +160,44 @@ public class RedisWithSentinel implements KeyValueServer {
                 if (refused.getMessage().startsWith("ERR ")) throw new Refused(refused.getMessage());
                 throw new NotTaken(refused.getMessage()); // such as READONLY and NOREPLICAS
             }
-            if (REPLICAS > 0 && master.waitReplicas(REPLICAS, LIMIT_MS) < REPLICAS) throw new IOException("fewer than " + REPLICAS + " replicas have it");
+            if (REPLICAS > 0 && master.waitReplicas(REPLICAS, LIMIT_MS) < REPLICAS)
+                throw new IOException("fewer than " + REPLICAS + " replicas have it");
             return said;
         }
 
-        @Override public void set(String key, String value) throws Exception { write(to -> to.set(key, value).length()); }
-
-        @Override public void setAll(Map<String, String> pairs) throws Exception { write(to -> to.mset(pairs.entrySet().stream().flatMap(e -> java.util.stream.Stream.of(e.getKey(), e.getValue())).toArray(String[]::new)).length()); }
-
-        @Override public Optional<String> get(String key) { return Optional.ofNullable(master.get(key)); }
-
-        @Override public Optional<String> getLocally(String key) {
-            try (var own = at(node, "client")) { return Optional.ofNullable(own.get(key)); }
+        @Override
+        public void set(String key, String value) throws Exception {
+            write(to -> to.set(key, value).length());
         }
 
-        @Override public boolean delete(String key) throws Exception { return write(to -> to.del(key)) > 0; }
+        @Override
+        public void setAll(Map<String, String> pairs) throws Exception {
+            write(to -> to.mset(pairs.entrySet().stream()
+                            .flatMap(e -> java.util.stream.Stream.of(e.getKey(), e.getValue()))
+                            .toArray(String[]::new))
+                    .length());
+        }
 
-        @Override public void close() { master.close(); }
+        @Override
+        public Optional<String> get(String key) {
+            return Optional.ofNullable(master.get(key));
+        }
+
+        @Override
+        public Optional<String> getLocally(String key) {
+            try (var own = at(node, "client")) {
+                return Optional.ofNullable(own.get(key));
+            }
+        }
+
+        @Override
+        public boolean delete(String key) throws Exception {
+            return write(to -> to.del(key)) > 0;
+        }
+
+        @Override
+        public void close() {
+            master.close();
+        }
     }
 }

@@ -33,7 +33,8 @@ class LossyDisk {
           strict NAME       from now on a name is kept only by an fsync of its file or folder; else by any fsync, as on ext4
           moments NAME      each fsync, rename, delete and truncate so far, by kind and pattern of names, and how often it came
           cut NAME MOMENT   the power goes by itself there, as after:rename:/data/#.log:2 or before:fsync:/a:1; no program is answered until "lose"
-          dark NAME         whether it went""";
+          dark NAME         whether it went\
+        """;
 
     static void main(String[] args) throws Exception {
         if (args.length < 2) {
@@ -51,7 +52,8 @@ class LossyDisk {
         }
         System.out.println("mounted");
         var commands = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
-        for (String line = commands.readLine(); line != null; line = commands.readLine()) System.out.println(answer(disks, line.strip().split(" +")));
+        for (String line = commands.readLine(); line != null; line = commands.readLine())
+            System.out.println(answer(disks, line.strip().split(" +")));
         System.exit(0);
     }
 

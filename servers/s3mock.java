@@ -7,5 +7,7 @@
 
 /** A script of its own, so that its libraries are on nobody else's class path. */
 class S3MockServer {
-    static void main(String[] args) { com.adobe.testing.s3mock.S3MockApplication.main(args); }
+    static void main(String[] args) {
+        com.adobe.testing.s3mock.S3MockApplication.main(args);
+    }
 }

@@ -6,5 +6,7 @@
 
 /** A script of its own, so that only a case that replays a trace fetches TLC. */
 class Tlc {
-    static void main(String[] args) throws Exception { tlc2.TLC.main(args); }
+    static void main(String[] args) throws Exception {
+        tlc2.TLC.main(args);
+    }
 }

@@ -37,23 +37,29 @@ abstract class RabbitNodes implements Server {
         until [ -z "$1" ] || [ -d data ] || (: < "/dev/tcp/127.0.0.1/$1") 2> /dev/null; do sleep 0.2; done
         exec "$0"
         """;
+
     private final String cookie = "c" + UUID.randomUUID();
 
-    @Override public List<String> ports() { return List.of("client", "management", "nowhere"); }
+    @Override
+    public List<String> ports() {
+        return List.of("client", "management", "nowhere");
+    }
 
-    @Override public List<String> command(Place node, List<Integer> members) throws Exception {
+    @Override
+    public List<String> command(Place node, List<Integer> members) throws Exception {
         var peers = new StringBuilder(PEERS);
-        var config = new StringBuilder("""
-            listeners.tcp.1 = %s
-            management.tcp.ip = 127.0.0.1
-            management.tcp.port = %s
-            distribution.listener.interface = %s
-            log.console = true
-            log.console.use_colors = off
-            log.file = false
-            net_ticktime = 10
-            cluster_formation.peer_discovery_backend = classic_config
-            """.formatted(node.at("client"), node.portOf("management"), host(node, node.id())));
+        var config =
+                new StringBuilder("""
+                    listeners.tcp.1 = %s
+                    management.tcp.ip = 127.0.0.1
+                    management.tcp.port = %s
+                    distribution.listener.interface = %s
+                    log.console = true
+                    log.console.use_colors = off
+                    log.file = false
+                    net_ticktime = 10
+                    cluster_formation.peer_discovery_backend = classic_config
+                    """.formatted(node.at("client"), node.portOf("management"), host(node, node.id())));
         for (int id : members) {
             peers.append("at(\"n%s\") -> {ok, %s, %s, 6};\n".formatted(id, ip(node, id), node.peerPortOf(id, "peer")));
             if (id == 1 || id == node.id())
@@ -66,22 +72,41 @@ abstract class RabbitNodes implements Server {
         return List.of("bash", "-c", START, node.program("rabbitmq-server"), first);
     }
 
-    private static String host(Place node, int id) { return node.peer(id, "peer").replaceFirst(":.*", ""); }
+    private static String host(Place node, int id) {
+        return node.peer(id, "peer").replaceFirst(":.*", "");
+    }
 
-    private static String ip(Place node, int id) { return "{" + host(node, id).replace('.', ',') + "}"; }
+    private static String ip(Place node, int id) {
+        return "{" + host(node, id).replace('.', ',') + "}";
+    }
 
     /** With -sname the node has its name from the start, and RabbitMQ neither starts a port mapper nor tries ports. */
-    @Override public Map<String, String> environment(Place node) {
+    @Override
+    public Map<String, String> environment(Place node) {
         String home = "" + node.folder(), name = "n" + node.id() + "@localhost";
-        return Map.of("HOME", home, "RABBITMQ_NODENAME", name, "RABBITMQ_MNESIA_BASE", home + "/data",
-            "RABBITMQ_LOG_BASE", home, "RABBITMQ_CONFIG_FILE", home + "/rabbitmq.conf",
-            "RABBITMQ_ENABLED_PLUGINS_FILE", home + "/plugins", "RABBITMQ_CONF_ENV_FILE", home + "/none",
-            "RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS",
-            "-sname " + name + " -setcookie " + cookie + " -erl_epmd_port " + node.peerPortOf(node.id(), "peer"),
-            "ERL_EPMD_PORT", "" + node.portOf("nowhere"),
-            "ERL_FLAGS", "+S 1 +sbwt none -pa \"" + home + "\" -start_epmd false -epmd_module peers"
-                + " -syslog protocol {rfc3164,udp,[{ip,loopback}]}"
-                + " -kernel inet_dist_use_interface " + ip(node, node.id()));
+        return Map.of(
+                "HOME",
+                home,
+                "RABBITMQ_NODENAME",
+                name,
+                "RABBITMQ_MNESIA_BASE",
+                home + "/data",
+                "RABBITMQ_LOG_BASE",
+                home,
+                "RABBITMQ_CONFIG_FILE",
+                home + "/rabbitmq.conf",
+                "RABBITMQ_ENABLED_PLUGINS_FILE",
+                home + "/plugins",
+                "RABBITMQ_CONF_ENV_FILE",
+                home + "/none",
+                "RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS",
+                "-sname " + name + " -setcookie " + cookie + " -erl_epmd_port " + node.peerPortOf(node.id(), "peer"),
+                "ERL_EPMD_PORT",
+                "" + node.portOf("nowhere"),
+                "ERL_FLAGS",
+                "+S 1 +sbwt none -pa \"" + home + "\" -start_epmd false -epmd_module peers"
+                        + " -syslog protocol {rfc3164,udp,[{ip,loopback}]}"
+                        + " -kernel inet_dist_use_interface " + ip(node, node.id()));
     }
 
     static Connection open(Place node) throws Exception {
@@ -108,7 +133,8 @@ abstract class RabbitNodes implements Server {
     }
 
     /** A queue that is declared before all nodes have joined would have fewer replicas. */
-    @Override public void afterStart(Place node, List<Integer> members) throws Exception {
+    @Override
+    public void afterStart(Place node, List<Integer> members) throws Exception {
         int known = manage(node, "nodes", Map.of()).size();
         if (known < members.size()) throw new IOException("it knows " + known + " of " + members.size() + " nodes");
     }

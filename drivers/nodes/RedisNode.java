@@ -9,16 +9,38 @@ import redis.embedded.core.ExecutableProvider;
 
 /** One Redis that fsyncs each write: the one of --binary, else that of Maven Central. */
 abstract class RedisNode implements SessionServer {
-    @Override public int nodes() { return 1; }
+    @Override
+    public int nodes() {
+        return 1;
+    }
 
-    @Override public List<String> peerPorts() { return List.of(); }
+    @Override
+    public List<String> peerPorts() {
+        return List.of();
+    }
 
-    @Override public List<String> command(Place node, List<Integer> members) throws Exception {
+    @Override
+    public List<String> command(Place node, List<Integer> members) throws Exception {
         if (members.size() > 1) throw new IOException("this driver starts a single Redis, without replicas");
         String program = node.program("");
-        if (program.isEmpty()) program = "" + ExecutableProvider.newJarResourceProvider(node.folder().toFile()).get();
-        return List.of(program, "--bind", "127.0.0.1", "--port", "" + node.portOf("client"),
-            "--dir", "" + node.folder(), "--set-proc-title", "no", "--appendonly", "yes", "--appendfsync", "always");
+        if (program.isEmpty())
+            program = ""
+                    + ExecutableProvider.newJarResourceProvider(node.folder().toFile())
+                            .get();
+        return List.of(
+                program,
+                "--bind",
+                "127.0.0.1",
+                "--port",
+                "" + node.portOf("client"),
+                "--dir",
+                "" + node.folder(),
+                "--set-proc-title",
+                "no",
+                "--appendonly",
+                "yes",
+                "--appendfsync",
+                "always");
     }
 
     static Jedis open(Place node) {

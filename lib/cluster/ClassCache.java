@@ -27,8 +27,12 @@ public record ClassCache(Path file) {
     /** The options of a JVM that starts from it. Moving it to a random address would cost a tenth of a bare start. */
     public List<String> options() {
         if (!Files.exists(file)) return List.of();
-        return List.of("-XX:+IgnoreUnrecognizedVMOptions", "-XX:+UnlockDiagnosticVMOptions",
-            "-XX:ArchiveRelocationMode=0", "-XX:SharedArchiveFile=" + file, "-Xlog:disable");
+        return List.of(
+                "-XX:+IgnoreUnrecognizedVMOptions",
+                "-XX:+UnlockDiagnosticVMOptions",
+                "-XX:ArchiveRelocationMode=0",
+                "-XX:SharedArchiveFile=" + file,
+                "-Xlog:disable");
     }
 
     /** The options by which a JVM lists its classes for it; none once it is made, or could not be. */
@@ -38,7 +42,9 @@ public record ClassCache(Path file) {
     }
 
     /** Counts a use, and returns how many there were. */
-    public long used() throws IOException { return Files.size(Files.writeString(uses(), ".", CREATE, APPEND)); }
+    public long used() throws IOException {
+        return Files.size(Files.writeString(uses(), ".", CREATE, APPEND));
+    }
 
     /**
      * Called before each use of a server: returns the options by which it lists its classes, until the archive is made.
@@ -68,24 +74,35 @@ public record ClassCache(Path file) {
     /** A writer that a time-out or the next command ends is no attempt. @param before such as nice */
     private void write(List<String> before, List<String> command, Path list) throws IOException {
         Path fresh = Path.of(file + ".fresh");
-        var dump = List.of("-Xshare:dump", "-XX:+AOTClassLinking", "-XX:SharedClassListFile=" + list,
-            "-XX:SharedArchiveFile=" + fresh);
+        var dump = List.of(
+                "-Xshare:dump",
+                "-XX:+AOTClassLinking",
+                "-XX:SharedClassListFile=" + list,
+                "-XX:SharedArchiveFile=" + fresh);
         List<String> line = new Program(before).with(command);
         line.addAll(before.size() + 1, dump);
-        Process writer = Lifeline.get().start(ChildProcess.of(line).redirectErrorStream(true).redirectOutput(log()));
+        Process writer = Lifeline.get()
+                .start(ChildProcess.of(line).redirectErrorStream(true).redirectOutput(log()));
         SharedProcesses.add(writer.toHandle(), fresh, () -> {
             if (writer.isAlive()) log().delete();
             writer.destroyForcibly();
         });
         Unchecked.await(() -> {
-            if (Patience.ends(writer, LIMIT) && writer.exitValue() == 0) fresh.toFile().renameTo(file.toFile());
+            if (Patience.ends(writer, LIMIT) && writer.exitValue() == 0)
+                fresh.toFile().renameTo(file.toFile());
         });
         SharedProcesses.end(writer.toHandle());
     }
 
-    private File log() { return file.resolveSibling("archive.log").toFile(); }
+    private File log() {
+        return file.resolveSibling("archive.log").toFile();
+    }
 
-    private Path uses() { return file.resolveSibling("uses"); }
+    private Path uses() {
+        return file.resolveSibling("uses");
+    }
 
-    private ClassLists lists() { return new ClassLists(file.getParent()); }
+    private ClassLists lists() {
+        return new ClassLists(file.getParent());
+    }
 }

@@ -19,7 +19,9 @@ record ClassLists(Path folder) {
     private static final long QUIET_MS = 10_000;
 
     /** The option by which a JVM writes one. */
-    String option() { return "-XX:DumpLoadedClassList=" + folder.resolve("%p.classes"); }
+    String option() {
+        return "-XX:DumpLoadedClassList=" + folder.resolve("%p.classes");
+    }
 
     private Stream<Path> files() {
         return Leftovers.entries(folder).stream().filter(file -> file.toString().endsWith(".classes"));
@@ -27,9 +29,12 @@ record ClassLists(Path folder) {
 
     /** Whether the process of the longest has ended, or loads no more classes: a shared server stays. */
     boolean areComplete() {
-        return files().map(Path::toFile).max(Comparator.comparingLong(File::length))
-            .filter(list -> list.lastModified() < System.currentTimeMillis() - QUIET_MS
-                || ProcessHandle.of(Long.parseLong(list.getName().replaceAll("\\D", ""))).isEmpty()).isPresent();
+        return files().map(Path::toFile)
+                .max(Comparator.comparingLong(File::length))
+                .filter(list -> list.lastModified() < System.currentTimeMillis() - QUIET_MS
+                        || ProcessHandle.of(Long.parseLong(list.getName().replaceAll("\\D", "")))
+                                .isEmpty())
+                .isPresent();
     }
 
     /** All as one list. Each numbers its classes, which only those of custom loaders need: these are left out. */
@@ -37,11 +42,13 @@ record ClassLists(Path folder) {
         Set<String> lines = new LinkedHashSet<>();
         for (Path file : files().toList())
             for (String line : TextFile.lines(file)) if (!line.contains(" source: ")) lines.add(line.split(" id: ")[0]);
-        var callers = lines.stream().filter(line -> line.startsWith("@lambda-proxy ")).map(line -> line.split(" ")[1]);
+        var callers =
+                lines.stream().filter(line -> line.startsWith("@lambda-proxy ")).map(line -> line.split(" ")[1]);
         try (var loader = ClassPath.loader(classPath, ClassLoader.getPlatformClassLoader())) {
-            for (String name : callers.distinct().toList()) try (var in = loader.getResourceAsStream(name + ".class")) {
-                if (in != null) lines.add("@cp " + name + lambdas(in.readAllBytes()));
-            }
+            for (String name : callers.distinct().toList())
+                try (var in = loader.getResourceAsStream(name + ".class")) {
+                    if (in != null) lines.add("@cp " + name + lambdas(in.readAllBytes()));
+                }
         }
         return lines;
     }

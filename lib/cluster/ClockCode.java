@@ -23,13 +23,15 @@ final class ClockCode {
     ClockCode() throws IOException {
         if (!System.getProperty("os.name").equals("Linux") || !(ARM || PROCESSOR.equals("amd64")))
             throw new Skipped("a node has a clock of its own on Linux on x86-64 and 64-bit Arm only, and this is "
-                + System.getProperty("os.name") + " on " + PROCESSOR);
+                    + System.getProperty("os.name") + " on " + PROCESSOR);
         bytes = assembled();
         var own = new Vdso(ProcessHandle.current().pid());
         ByteBuffer image = own.image();
         place = image.capacity() - bytes.length & -Long.BYTES;
         if (place < Vdso.used(image)) throw new Skipped("the vDSO of this kernel has no room for another clock");
-        for (String name : Stream.of("clock_gettime", "gettimeofday", "time").filter(labels::containsKey).toList()) {
+        for (String name : Stream.of("clock_gettime", "gettimeofday", "time")
+                .filter(labels::containsKey)
+                .toList()) {
             int at = Vdso.function(image, (ARM ? "__kernel_" : "__vdso_") + name);
             byte[] jump = jump(at(name) - at);
             entries.put(at, new byte[][] {own.read(at, jump.length), jump});
@@ -38,13 +40,18 @@ final class ClockCode {
 
     /** x86-64: jmp. Arm: "bti c", where a guarded page lets calls land, and b, which counts words. */
     private static byte[] jump(int bytes) {
-        if (!ARM) return Vdso.little(new byte[5]).put((byte) 0xe9).putInt(bytes - 5).array();
-        return Vdso.little(new byte[8]).putInt(0xd503245f).putInt(0x14000000 | (bytes - 4) / 4).array();
+        if (!ARM)
+            return Vdso.little(new byte[5]).put((byte) 0xe9).putInt(bytes - 5).array();
+        return Vdso.little(new byte[8])
+                .putInt(0xd503245f)
+                .putInt(0x14000000 | (bytes - 4) / 4)
+                .array();
     }
 
     private byte[] assembled() {
         var code = new StringBuilder();
-        for (String line : TextFile.beside(ClockCode.class, "clock-" + PROCESSOR + ".txt").split("\n")) {
+        for (String line :
+                TextFile.beside(ClockCode.class, "clock-" + PROCESSOR + ".txt").split("\n")) {
             if (line.startsWith("#")) continue;
             String[] columns = line.split("\\| ", 2);
             if (columns[1].matches("[a-z_]+:.*")) labels.put(columns[1].replaceAll(":.*", ""), code.length() / 2);
@@ -54,5 +61,7 @@ final class ClockCode {
     }
 
     /** Where a part of it lies in the vDSO. */
-    int at(String label) { return place + labels.get(label); }
+    int at(String label) {
+        return place + labels.get(label);
+    }
 }

@@ -22,5 +22,7 @@ public record ClockSetting(long since, long ahead, long gain) {
     }
 
     /** What it shows at a time of the machine. */
-    long shows(long machine) { return machine + ahead + ((machine - since) * gain >> GAIN_BITS); }
+    long shows(long machine) {
+        return machine + ahead + ((machine - since) * gain >> GAIN_BITS);
+    }
 }

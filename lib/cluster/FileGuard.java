@@ -20,11 +20,14 @@ import kit.Unchecked;
 public final class FileGuard implements AutoCloseable {
     /** A file lock is no lock between threads. */
     private static final Map<Path, FileGuard> HOLDERS = new ConcurrentHashMap<>();
+
     private static final Duration UNTOLD = Duration.ofSeconds(3);
     private final Path file;
     private FileChannel channel;
 
-    private FileGuard(Path file) { this.file = file.toAbsolutePath().normalize(); }
+    private FileGuard(Path file) {
+        this.file = file.toAbsolutePath().normalize();
+    }
 
     /** @param limit after which a {@link SetupError} names the file; @param work that its holder does, to tell */
     public static FileGuard hold(Path file, Duration limit, String work) throws IOException {
@@ -40,7 +43,9 @@ public final class FileGuard implements AutoCloseable {
         }
     }
 
-    private boolean locksWithin(Duration time) { return Patience.lastWhile(held -> !held, time, this::tryLock); }
+    private boolean locksWithin(Duration time) {
+        return Patience.lastWhile(held -> !held, time, this::tryLock);
+    }
 
     private boolean tryLock() {
         if (HOLDERS.putIfAbsent(file, this) == null)
@@ -48,7 +53,8 @@ public final class FileGuard implements AutoCloseable {
         return channel != null && Unchecked.get(channel::tryLock) != null;
     }
 
-    @Override public void close() throws IOException {
+    @Override
+    public void close() throws IOException {
         if (channel != null) channel.close();
         HOLDERS.remove(file, this);
     }

@@ -24,19 +24,37 @@ public final class Leaks {
     private static final List<Integer> TURNS = List.of(10, 20, 40, 80, 160);
     /** More than the pools of the known servers hold, and than the 32 spare redo logs of MySQL. */
     private static final int PILE = 50;
+
     private static final Duration TIDYING = Duration.ofSeconds(10);
     /** A trash folder is emptied later on purpose. */
-    private static final Predicate<String> TEMPORARY =
-        Pattern.compile("(?i)(?!.*trash)(.*[./_-])?(tmp|temp|temporary|partial)([./_-].*)?").asMatchPredicate();
+    private static final Predicate<String> TEMPORARY = Pattern.compile(
+                    "(?i)(?!.*trash)(.*[./_-])?(tmp|temp|temporary|partial)([./_-].*)?")
+            .asMatchPredicate();
 
     /** A leak adds {@code least} in each turn, and a {@code share} of the first size: collected heaps may double. */
     private record Kind(String name, String unit, double least, double share, ToLongBiFunction<Case, Node> size) {}
 
     private static final List<Kind> KINDS = List.of(
-        new Kind("open-files", "", 0.25, 0, (_, node) -> sum(node, pid -> OperatingSystem.here().openFiles(pid))),
-        new Kind("threads", "", 0.25, 0, (_, node) -> sum(node, pid -> OperatingSystem.here().threads(pid).size())),
-        new Kind("memory", " MiB", 0.1, 0.005, (_, node) -> sum(node, Leaks::residentMib)),
-        new Kind("temporary-files", "", 0.25, 0, (c, node) -> temporary(c, node).count()));
+            new Kind(
+                    "open-files",
+                    "",
+                    0.25,
+                    0,
+                    (_, node) -> sum(node, pid -> OperatingSystem.here().openFiles(pid))),
+            new Kind(
+                    "threads",
+                    "",
+                    0.25,
+                    0,
+                    (_, node) ->
+                            sum(node, pid -> OperatingSystem.here().threads(pid).size())),
+            new Kind("memory", " MiB", 0.1, 0.005, (_, node) -> sum(node, Leaks::residentMib)),
+            new Kind(
+                    "temporary-files",
+                    "",
+                    0.25,
+                    0,
+                    (c, node) -> temporary(c, node).count()));
 
     /** One figure of one node: after the warm-up, and after each round. */
     private record Series(Kind kind, Node node, List<Long> sizes) {
@@ -45,9 +63,10 @@ public final class Leaks {
             return sizes.get(round + 1) - sizes.get(round) >= least * TURNS.get(round);
         }
 
-        @Override public String toString() {
+        @Override
+        public String toString() {
             return "%s of %s: %s%s after a warm-up and %s more turns"
-                .formatted(kind.name, node, sizes, kind.unit, TURNS.subList(0, sizes.size() - 1));
+                    .formatted(kind.name, node, sizes, kind.unit, TURNS.subList(0, sizes.size() - 1));
         }
     }
 
@@ -55,8 +74,10 @@ public final class Leaks {
 
     /** Repeats the turn, and checks that no node grows with it. Skipped for nodes that run elsewhere. */
     public static void afterEqualWork(Case c, List<Node> nodes, Case.Work turn) throws Exception {
-        List<Series> all = nodes.stream().filter(node -> !node.processes().isEmpty())
-            .flatMap(node -> KINDS.stream().map(kind -> new Series(kind, node, new ArrayList<>()))).toList();
+        List<Series> all = nodes.stream()
+                .filter(node -> !node.processes().isEmpty())
+                .flatMap(node -> KINDS.stream().map(kind -> new Series(kind, node, new ArrayList<>())))
+                .toList();
         if (all.isEmpty()) throw new Skipped("a look for leaks needs local processes");
         int round = -1; // the warm-up
         for (; round < 2 || round < TURNS.size() && !growing(all, round - 1).isEmpty(); round++) {
@@ -65,8 +86,11 @@ public final class Leaks {
         }
         all.forEach(series -> c.trail().note(series.toString()));
         List<Series> leaking = growing(growing(all, round - 1), round - 2);
-        for (Kind kind : KINDS) c.check("equal-work.leaves-no-" + kind.name,
-            leaking.stream().filter(series -> series.kind.equals(kind)).toList(), empty());
+        for (Kind kind : KINDS)
+            c.check(
+                    "equal-work.leaves-no-" + kind.name,
+                    leaking.stream().filter(series -> series.kind.equals(kind)).toList(),
+                    empty());
     }
 
     private static List<Series> growing(List<Series> all, int round) {
@@ -75,36 +99,49 @@ public final class Leaks {
 
     /** A process that has just ended counts as nothing. */
     private static long sum(Node node, FailableToLongFunction<Long, IOException> size) {
-        return node.processes().stream().mapToLong(p -> Unchecked.orElse(0L, () -> size.applyAsLong(p.pid()))).sum();
+        return node.processes().stream()
+                .mapToLong(p -> Unchecked.orElse(0L, () -> size.applyAsLong(p.pid())))
+                .sum();
     }
 
     /** The heap of a Java program grows until it is full, whatever it is asked. */
     private static long residentMib(long pid) throws IOException {
-        boolean java = ProcessHandle.of(pid).flatMap(p -> p.info().command()).orElse("").endsWith("java");
+        boolean java = ProcessHandle.of(pid)
+                .flatMap(p -> p.info().command())
+                .orElse("")
+                .endsWith("java");
         return java ? 0 : OperatingSystem.here().residentMib(pid);
     }
 
     /** Checks for piles that no work explains. A node that is paused cannot tidy up, and is left out. */
     public static void atEnd(Case c, List<Node> nodes) {
         List<Node> running = nodes.stream().filter(Node::isJudgedAndAwake).toList();
-        if (!running.isEmpty()) c.checkWithin(TIDYING, "cluster.nothing-piles-up",
-            () -> running.stream().flatMap(node -> piles(c, node)).toList(), empty());
+        if (!running.isEmpty())
+            c.checkWithin(
+                    TIDYING,
+                    "cluster.nothing-piles-up",
+                    () -> running.stream().flatMap(node -> piles(c, node)).toList(),
+                    empty());
     }
 
     private static Stream<String> piles(Case c, Node node) {
         var counts = new TreeMap<String, Long>();
         var system = OperatingSystem.here();
         if (sum(node, system::openFiles) >= PILE) counts.putAll(system.descriptors(node.pid())); // the costly look
-        List<String> files = temporary(c, node).filter(f -> TEMPORARY.test(f.replaceFirst(".*/", ""))).toList();
+        List<String> files = temporary(c, node)
+                .filter(f -> TEMPORARY.test(f.replaceFirst(".*/", "")))
+                .toList();
         if (!files.isEmpty()) counts.put("temporary files, such as " + files.getFirst(), (long) files.size());
-        return counts.entrySet().stream().filter(count -> count.getValue() >= PILE)
-            .map(count -> node + " has " + count.getValue() + " " + count.getKey());
+        return counts.entrySet().stream()
+                .filter(count -> count.getValue() >= PILE)
+                .map(count -> node + " has " + count.getValue() + " " + count.getKey());
     }
 
     /** The folders of a node are named after it: n1, n1-tmp. */
     private static Stream<String> temporary(Case c, Node node) {
         return Leftovers.entries(c.workspace().dataFolder()).stream()
-            .filter(top -> (top.getFileName() + "-").startsWith(node.id() + "-"))
-            .flatMap(top -> Leftovers.below(top).stream().map(f -> top.getFileName() + "/" + f)).filter(TEMPORARY);
+                .filter(top -> (top.getFileName() + "-").startsWith(node.id() + "-"))
+                .flatMap(top -> Leftovers.below(top).stream().map(f -> top.getFileName() + "/" + f))
+                .filter(TEMPORARY);
     }
 }

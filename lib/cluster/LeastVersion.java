@@ -15,12 +15,16 @@ public final class LeastVersion {
     private static final Pattern NUMBER = Pattern.compile("\\d+(\\.\\d+)+");
     private static final Map<String, String> SAID = new ConcurrentHashMap<>();
 
-    static { CommandEnd.thenForget(SAID::clear); }
+    static {
+        CommandEnd.thenForget(SAID::clear);
+    }
 
     private LeastVersion() {}
 
     /** @param ask the option by which it tells its version; @param why this much is needed. Throws {@link SetupError} when it is older, or is not there */
-    public static void of(String program, String least, String ask, String why) { require(program, SAID.computeIfAbsent(program, p -> said(p, ask)), least, why); }
+    public static void of(String program, String least, String ask, String why) {
+        require(program, SAID.computeIfAbsent(program, p -> said(p, ask)), least, why);
+    }
 
     static void require(String program, String said, String least, String why) {
         Matcher version = NUMBER.matcher(said);
@@ -30,6 +34,8 @@ public final class LeastVersion {
     }
 
     private static String said(String program, String ask) {
-        return Unchecked.get("cannot run " + program, () -> ChildProcess.run(ChildProcess.of(program, ask)).text());
+        return Unchecked.get(
+                "cannot run " + program,
+                () -> ChildProcess.run(ChildProcess.of(program, ask)).text());
     }
 }

@@ -26,9 +26,11 @@ import kit.Unchecked;
 /** Disks for the nodes of a cluster, shown by one process (servers/lossydisk.java): each is the folder where a driver keeps the data of its node. */
 public final class LossyDisks implements AutoCloseable {
     private static final Path DEVICE = Path.of("/dev/fuse");
-    private static final String INSTALL = "simulated power loss needs FUSE: install the package fuse3 (apt-get install fuse3)";
+    private static final String INSTALL =
+            "simulated power loss needs FUSE: install the package fuse3 (apt-get install fuse3)";
     /** Of nodes that were never started, by their names. */
     private static final Map<String, LossyDisk> PREPARED = new ConcurrentHashMap<>();
+
     private final Path kept;
     private final Map<String, LossyDisk> disks = new TreeMap<>();
     private final Process process;
@@ -46,10 +48,13 @@ public final class LossyDisks implements AutoCloseable {
 
     /** @param names of the folders of nodes in the data of the case. The case is skipped where the machine cannot show them. */
     public static LossyDisks under(Case c, Collection<String> names) {
-        if (c.options().on().filter(on -> !on.way().equals("compose")).isPresent() || !c.options().at().isEmpty())
+        if (c.options().on().filter(on -> !on.way().equals("compose")).isPresent()
+                || !c.options().at().isEmpty())
             throw new Skipped("a disk that loses power needs local processes, or a new Compose project");
-        if (!Files.exists(DEVICE) || OperatingSystem.onPath(Leftovers.FUSERMOUNT).isEmpty()) throw new Skipped(INSTALL);
-        if (!Files.isWritable(DEVICE)) throw new Skipped("simulated power loss needs write access: sudo chmod 666 " + DEVICE);
+        if (!Files.exists(DEVICE)
+                || OperatingSystem.onPath(Leftovers.FUSERMOUNT).isEmpty()) throw new Skipped(INSTALL);
+        if (!Files.isWritable(DEVICE))
+            throw new Skipped("simulated power loss needs write access: sudo chmod 666 " + DEVICE);
         Path kept = c.workspace().freshDataFolder("disks");
         List<Path> folders = names.stream().map(c.workspace()::newDataFolder).toList();
         folders.forEach(Lifeline.get()::mounted);
@@ -61,20 +66,27 @@ public final class LossyDisks implements AutoCloseable {
         return Unchecked.get("cannot start the FUSE disk", () -> {
             Process process = Lifeline.get().start(ChildProcess.of(line).redirectError(log.toFile()));
             var all = c.closeAtEnd(new LossyDisks(kept, folders, process));
-            if (all.answers.readLine() == null) throw new Skipped("cannot mount the FUSE disk: " + TextFile.of(log).lines().findFirst().orElse("its log is empty"));
+            if (all.answers.readLine() == null)
+                throw new Skipped("cannot mount the FUSE disk: "
+                        + TextFile.of(log).lines().findFirst().orElse("its log is empty"));
             PREPARED.putAll(all.disks);
-            if (c.open(PowerCut.class).stream().anyMatch(cut -> !cut.ext4())) all.disks.keySet().forEach(name -> all.ask("strict " + name));
+            if (c.open(PowerCut.class).stream().anyMatch(cut -> !cut.ext4()))
+                all.disks.keySet().forEach(name -> all.ask("strict " + name));
             return all;
         });
     }
 
     /** By their names. */
-    public List<LossyDisk> all() { return List.copyOf(disks.values()); }
+    public List<LossyDisk> all() {
+        return List.copyOf(disks.values());
+    }
 
     /** That of a node. */
     public static LossyDisk of(Case c, String node) {
-        return c.open(LossyDisks.class).stream().flatMap(all -> Stream.ofNullable(all.disks.get(node))).findFirst()
-            .orElseThrow(() -> new SetupError(node + " cannot lose power: start it with onLossyDisks()"));
+        return c.open(LossyDisks.class).stream()
+                .flatMap(all -> Stream.ofNullable(all.disks.get(node)))
+                .findFirst()
+                .orElseThrow(() -> new SetupError(node + " cannot lose power: start it with onLossyDisks()"));
     }
 
     /** What was laid there for a node before its first start, such as its configuration, is kept. */
@@ -84,19 +96,24 @@ public final class LossyDisks implements AutoCloseable {
     }
 
     /** What servers wrote at their start is kept from now on, as it would be after half a minute. Nothing happens in a case without such disks, or with a {@link PowerCut}. */
-    public static void settle(Case c) { if (c.open(PowerCut.class).isEmpty()) c.open(LossyDisks.class).forEach(all -> all.disks.values().forEach(LossyDisk::settle)); }
+    public static void settle(Case c) {
+        if (c.open(PowerCut.class).isEmpty())
+            c.open(LossyDisks.class).forEach(all -> all.disks.values().forEach(LossyDisk::settle));
+    }
 
     synchronized String ask(String command) {
         return Unchecked.get("the FUSE disk failed to " + command, () -> {
             commands.println(command);
             String answer = answers.readLine();
-            if (answer == null || answer.startsWith("refused")) throw new SetupError("the FUSE disk failed to " + command + ": " + answer);
+            if (answer == null || answer.startsWith("refused"))
+                throw new SetupError("the FUSE disk failed to " + command + ": " + answer);
             return answer;
         });
     }
 
     /** What was on them lies in the same folders from then on. */
-    @Override public synchronized void close() throws IOException {
+    @Override
+    public synchronized void close() throws IOException {
         if (closed) return;
         closed = true;
         disks.forEach(PREPARED::remove);
@@ -107,7 +124,8 @@ public final class LossyDisks implements AutoCloseable {
             disks.values().forEach(disk -> Lifeline.get().unmounted(disk.folder()));
             process.destroyForcibly();
         }
-        for (LossyDisk disk : disks.values()) if (Files.deleteIfExists(disk.folder())) Files.move(kept.resolve(disk.name()), disk.folder());
+        for (LossyDisk disk : disks.values())
+            if (Files.deleteIfExists(disk.folder())) Files.move(kept.resolve(disk.name()), disk.folder());
         Leftovers.deleteTree(kept);
     }
 }

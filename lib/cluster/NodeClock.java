@@ -20,6 +20,7 @@ import org.apache.commons.lang3.function.FailableConsumer;
 public final class NodeClock {
     /** Begins what {@link #reading} says of a process that reads the clock as it was set. */
     public static final String AS_SET = "pid ";
+
     private static final long SOONEST_NS = TimeUnit.MILLISECONDS.toNanos(5);
     private static final long LATEST_NS = TimeUnit.MILLISECONDS.toNanos(500);
     private static final int LOOKS = 100;
@@ -29,7 +30,9 @@ public final class NodeClock {
     private Thread keeper;
     private volatile long lastStart;
 
-    NodeClock(Supplier<List<ProcessHandle>> processes) { this.processes = processes; }
+    NodeClock(Supplier<List<ProcessHandle>> processes) {
+        this.processes = processes;
+    }
 
     /**
      * Sets it, for what runs and for what will. Returns the setting until now.
@@ -45,7 +48,9 @@ public final class NodeClock {
     }
 
     /** Once it is right, processes read that of the machine as if there had been no other. */
-    public synchronized void restore() { if (setting.equals(ClockSetting.RIGHT)) each(ProcessClock::restore); }
+    public synchronized void restore() {
+        if (setting.equals(ClockSetting.RIGHT)) each(ProcessClock::restore);
+    }
 
     /** Twice: a process that another one was just starting has the clock that this one had. */
     private void each(FailableConsumer<ProcessClock, IOException> change) {
@@ -77,7 +82,9 @@ public final class NodeClock {
             return false;
         }
         try {
-            each(clock -> { if (!clock.isOurs()) clock.set(setting); });
+            each(clock -> {
+                if (!clock.isOurs()) clock.set(setting);
+            });
         } catch (Skipped e) {
             return true; // it is just becoming another program, and the next look finds that one
         }
@@ -118,5 +125,7 @@ public final class NodeClock {
         return shown == setting.shows(machine) ? told : "not as it was set: " + told;
     }
 
-    private static Instant time(long nanos) { return Instant.EPOCH.plusNanos(nanos).truncatedTo(ChronoUnit.MILLIS); }
+    private static Instant time(long nanos) {
+        return Instant.EPOCH.plusNanos(nanos).truncatedTo(ChronoUnit.MILLIS);
+    }
 }

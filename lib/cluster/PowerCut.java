@@ -14,6 +14,7 @@ import kit.UsageError;
 public record PowerCut(int node, boolean ext4, String moment) implements AutoCloseable {
     /** Once the clients have done all their work. */
     public static final String END = "end";
+
     private static final String EXT4 = "ext4:";
 
     /** As {@link #toString} tells it. */
@@ -25,9 +26,17 @@ public record PowerCut(int node, boolean ext4, String moment) implements AutoClo
     }
 
     /** The same moment on a disk that keeps names as ext4 does. */
-    public PowerCut onExt4() { return new PowerCut(node, true, moment); }
+    public PowerCut onExt4() {
+        return new PowerCut(node, true, moment);
+    }
 
-    @Override public void close() { /* it ends with its case or rehearsal */ }
+    @Override
+    public void close() {
+        /* it ends with its case or rehearsal */
+    }
 
-    @Override public String toString() { return (ext4 ? EXT4 : "") + node + ":" + moment; }
+    @Override
+    public String toString() {
+        return (ext4 ? EXT4 : "") + node + ":" + moment;
+    }
 }

@@ -28,7 +28,9 @@ record ProcessClock(ProcessHandle process, ClockCode code, Vdso library) {
     }
 
     /** Whether it is told the time by our code. */
-    boolean isOurs() throws IOException { return begins(1); }
+    boolean isOurs() throws IOException {
+        return begins(1);
+    }
 
     private boolean begins(int how) throws IOException {
         for (var entry : code.entries.entrySet()) {
@@ -53,7 +55,9 @@ record ProcessClock(ProcessHandle process, ClockCode code, Vdso library) {
     }
 
     /** From now on it reads that of the machine, as if nothing had been. */
-    void restore() throws IOException { if (isOurs()) enter(0); }
+    void restore() throws IOException {
+        if (isOurs()) enter(0);
+    }
 
     /** Exchanges how the functions begin, while the process stands still and no thread of it is within these bytes. */
     private void enter(int how) throws IOException {
@@ -73,15 +77,16 @@ record ProcessClock(ProcessHandle process, ClockCode code, Vdso library) {
     }
 
     private boolean standsStill() {
-        for (int look = 0; look < MOST_LOOKS && !ProcessTable.state(process.pid()).equals("T"); look++)
-            Unchecked.run(() -> Thread.sleep(LOOK_MS));
+        for (int look = 0;
+                look < MOST_LOOKS && !ProcessTable.state(process.pid()).equals("T");
+                look++) Unchecked.run(() -> Thread.sleep(LOOK_MS));
         return tasks().stream().noneMatch(task -> task.length == 1);
     }
 
     private boolean isWithinEntry(String... task) {
         long at = Long.decode(task[task.length - 1]) - library.start;
         return code.entries.entrySet().stream()
-            .anyMatch(e -> at > e.getKey() && at < e.getKey() + e.getValue()[0].length);
+                .anyMatch(e -> at > e.getKey() && at < e.getKey() + e.getValue()[0].length);
     }
 
     /**
@@ -92,7 +97,8 @@ record ProcessClock(ProcessHandle process, ClockCode code, Vdso library) {
         List<String[]> all = new ArrayList<>();
         Path folder = OperatingSystem.here().folder(process.pid()).resolve("task");
         try (DirectoryStream<Path> tasks = Files.newDirectoryStream(folder)) {
-            for (Path task : tasks) all.add(TextFile.of(task.resolve("syscall")).strip().split(" "));
+            for (Path task : tasks)
+                all.add(TextFile.of(task.resolve("syscall")).strip().split(" "));
         } catch (IOException e) {
             if (process.isAlive() && all.isEmpty())
                 throw new Skipped("the kernel does not tell where a process stands: " + e.getMessage());
@@ -111,9 +117,14 @@ record ProcessClock(ProcessHandle process, ClockCode code, Vdso library) {
      */
     Optional<long[]> reading() {
         String nap = "0x" + Long.toHexString(library.start + code.at("nap"));
-        return tasks().stream().filter(t -> t.length > 4 && t[1].equals(nap)).findFirst()
-            .map(t -> new long[] {Long.decode(t[3]), Long.decode(t[4])});
+        return tasks().stream()
+                .filter(t -> t.length > 4 && t[1].equals(nap))
+                .findFirst()
+                .map(t -> new long[] {Long.decode(t[3]), Long.decode(t[4])});
     }
 
-    @Override public String toString() { return "pid " + process.pid(); }
+    @Override
+    public String toString() {
+        return "pid " + process.pid();
+    }
 }

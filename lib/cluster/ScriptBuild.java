@@ -37,26 +37,37 @@ record ScriptBuild(Path file, Repository repository, Map<String, String> propert
         if (isPlain(script)) return command(script, folder.resolve("server.jar"), compile(script));
         jbang("build"); // only a built script tells its main class
         script = tools();
-        return command(script, Path.of(script.path("applicationJar").asText()), script.path("mainClass").asText());
+        return command(
+                script,
+                Path.of(script.path("applicationJar").asText()),
+                script.path("mainClass").asText());
     }
 
-    private JsonNode tools() throws IOException { return Json.MAPPER.readTree(jbang("info", "tools")); }
+    private JsonNode tools() throws IOException {
+        return Json.MAPPER.readTree(jbang("info", "tools"));
+    }
 
     private static boolean isPlain(JsonNode script) {
-        return script.path("files").isEmpty() && !script.path("sources").isEmpty() && texts(script, "compileOptions").allMatch(OWN_COMPILE_OPTIONS::contains)
-            && texts(script, "resolvedDependencies").allMatch(jar -> Files.exists(Path.of(jar)));
+        return script.path("files").isEmpty()
+                && !script.path("sources").isEmpty()
+                && texts(script, "compileOptions").allMatch(OWN_COMPILE_OPTIONS::contains)
+                && texts(script, "resolvedDependencies").allMatch(jar -> Files.exists(Path.of(jar)));
     }
 
     private static Stream<String> texts(JsonNode script, String field) {
         return script.path(field).valueStream().map(JsonNode::asText);
     }
 
-    private static List<String> libraries(JsonNode script) { return texts(script, "resolvedDependencies").toList(); }
+    private static List<String> libraries(JsonNode script) {
+        return texts(script, "resolvedDependencies").toList();
+    }
 
     /** Returns the main class. */
     private String compile(JsonNode script) throws IOException {
-        List<Path> sources = script.path("sources").valueStream()
-            .map(source -> Path.of(source.path("backingResource").asText())).toList();
+        List<Path> sources = script.path("sources")
+                .valueStream()
+                .map(source -> Path.of(source.path("backingResource").asText()))
+                .toList();
         Case.prepares("compiling " + file.getFileName());
         Path classes = Files.createDirectories(folder.resolve("classes"));
         try {
@@ -74,7 +85,9 @@ record ScriptBuild(Path file, Repository repository, Map<String, String> propert
     }
 
     private static List<String> command(JsonNode script, Path jar, String mainClass) {
-        List<String> words = new ArrayList<>(List.of(Path.of(script.path("availableJdkPath").asText(System.getProperty("java.home")), "bin", "java").toString()));
+        List<String> words = new ArrayList<>(
+                List.of(Path.of(script.path("availableJdkPath").asText(System.getProperty("java.home")), "bin", "java")
+                        .toString()));
         texts(script, "runtimeOptions").forEach(words::add);
         words.addAll(List.of("-cp", ClassPath.of(jar, libraries(script)), mainClass));
         return words;

@@ -19,23 +19,32 @@ record ServerLog(Path file) {
     /** Of a line; who needs more has the whole log beside the report. */
     private static final int LINE_CHARS = 300;
 
-    String text() throws IOException { return TextFile.plain(TextFile.of(file)); }
+    String text() throws IOException {
+        return TextFile.plain(TextFile.of(file));
+    }
 
     /** The last lines; long ones are cut. Where they are the end of a long list of options, what the program did not understand stands before the list, and comes first. */
-    String tail() { return tail(TAIL_LINES); }
+    String tail() {
+        return tail(TAIL_LINES);
+    }
 
     String tail(int most) {
         if (!Files.isReadable(file)) return "    | (no log: " + file + ")";
-        String[] lines = TextFile.plain(String.join("\n", TextFile.tail(file, TAIL_BYTES))).stripTrailing().split("\n");
+        String[] lines = TextFile.plain(String.join("\n", TextFile.tail(file, TAIL_BYTES)))
+                .stripTrailing()
+                .split("\n");
         int last = Math.max(0, lines.length - most);
         return Stream.concat(beforeUsage(lines, last), Arrays.stream(lines).skip(last))
-            .map(l -> "    | " + StringUtils.abbreviate(l, "…", LINE_CHARS + 1)).collect(Collectors.joining("\n"));
+                .map(l -> "    | " + StringUtils.abbreviate(l, "…", LINE_CHARS + 1))
+                .collect(Collectors.joining("\n"));
     }
 
     /** @param last from which on the lines are told anyway */
     private static Stream<String> beforeUsage(String[] lines, int last) {
         int usage = last - 1;
         while (usage >= 0 && !USAGE.matcher(lines[usage]).lookingAt()) usage--;
-        return usage < 0 ? Stream.empty() : Stream.concat(Arrays.stream(lines, Math.max(0, usage - LINES_BEFORE_USAGE), usage), Stream.of("…"));
+        return usage < 0
+                ? Stream.empty()
+                : Stream.concat(Arrays.stream(lines, Math.max(0, usage - LINES_BEFORE_USAGE), usage), Stream.of("…"));
     }
 }

@@ -29,11 +29,13 @@ final class ServerProcess {
     private static final Duration LAST_WORDS = Duration.ofMillis(300);
     /** The one that was started itself. */
     final Process first;
+
     private final String mark;
     private final List<Port> ports;
     private ProcessHandle listening;
     /** Whom the last signal could have been for. */
     private volatile List<ProcessHandle> known = List.of();
+
     private volatile boolean over;
     private volatile boolean killed;
 
@@ -62,13 +64,20 @@ final class ServerProcess {
         return found.isEmpty() ? marked() : found;
     }
 
-    private List<ProcessHandle> marked() { return ProcessTable.startedWith(mark).stream().filter(p -> !ProcessTable.isGone(p)).toList(); }
+    private List<ProcessHandle> marked() {
+        return ProcessTable.startedWith(mark).stream()
+                .filter(p -> !ProcessTable.isGone(p))
+                .toList();
+    }
 
-    private List<ProcessHandle> all() { return known = family(); }
+    private List<ProcessHandle> all() {
+        return known = family();
+    }
 
     /** With what it started, also what it left in the background. */
     List<ProcessHandle> family() {
-        Stream<ProcessHandle> family = first.isAlive() ? ProcessTable.withDescendants(first.toHandle()).stream() : Stream.empty();
+        Stream<ProcessHandle> family =
+                first.isAlive() ? ProcessTable.withDescendants(first.toHandle()).stream() : Stream.empty();
         return Stream.concat(family, marked().stream()).distinct().toList();
     }
 
@@ -92,10 +101,16 @@ final class ServerProcess {
     /** By its name as {@code kill} knows it. Who listens gets it, or the supervisor of several that do; while nobody does, all: then no server is there yet whose exit code would count. */
     void signal(String name) {
         List<ProcessHandle> all = all();
-        List<ProcessHandle> listeners = all.size() == 1 ? all : all.stream().filter(this::listens).toList();
-        List<ProcessHandle> servers = listeners.stream().filter(p -> p.parent().filter(listeners::contains).isEmpty())
-            .toList();
-        if (servers.size() > 1) servers = servers.stream().map(p -> supervisor(p, all).orElse(p)).distinct().toList();
+        List<ProcessHandle> listeners =
+                all.size() == 1 ? all : all.stream().filter(this::listens).toList();
+        List<ProcessHandle> servers = listeners.stream()
+                .filter(p -> p.parent().filter(listeners::contains).isEmpty())
+                .toList();
+        if (servers.size() > 1)
+            servers = servers.stream()
+                    .map(p -> supervisor(p, all).orElse(p))
+                    .distinct()
+                    .toList();
         send(name, servers.isEmpty() ? all : servers);
         if (!servers.isEmpty() && !servers.contains(first.toHandle()))
             Thread.startVirtualThread(() -> Unchecked.await(() -> signalAgainIfReplaced(name, all)));
@@ -103,8 +118,9 @@ final class ServerProcess {
 
     /** The parent of a worker, unless it is a shell: that would end without passing the signal on. */
     private static Optional<ProcessHandle> supervisor(ProcessHandle worker, List<ProcessHandle> family) {
-        return worker.parent().filter(family::contains)
-            .filter(parent -> !parent.info().command().orElse("").matches(".*/(ba|da|z|k|a)?sh|.*/busybox"));
+        return worker.parent()
+                .filter(family::contains)
+                .filter(parent -> !parent.info().command().orElse("").matches(".*/(ba|da|z|k|a)?sh|.*/busybox"));
     }
 
     /** A supervisor of one worker looks like a start script, until it replaces the worker that got the signal. */
@@ -123,22 +139,31 @@ final class ServerProcess {
     boolean isServedByForeignProcess() {
         if (ports.isEmpty()) return false;
         Port port = ports.getFirst();
-        BooleanSupplier ours = () -> Stream.concat(family().stream(), Stream.of(ProcessHandle.current())).anyMatch(p ->
-            Unchecked.orElse(true, Skipped.class, () -> Sockets.listening(p.pid()).contains(port.number())));
+        BooleanSupplier ours = () -> Stream.concat(family().stream(), Stream.of(ProcessHandle.current()))
+                .anyMatch(p -> Unchecked.orElse(
+                        true, Skipped.class, () -> Sockets.listening(p.pid()).contains(port.number())));
         // asked twice, as a server that is starting may open its port in between
         return !ours.getAsBoolean() && Port.answers(port.address(), Duration.ofSeconds(1)) && !ours.getAsBoolean();
     }
 
     /** As {@link #signal}, to all: a pause stops whatever works. */
-    void signalAll(String name) { send(name, all()); }
+    void signalAll(String name) {
+        send(name, all());
+    }
 
     static void send(String name, List<ProcessHandle> to) {
         if (name.equals("TERM")) to.forEach(ProcessHandle::destroy);
-        else Unchecked.run("no shell sends SIG" + name, () -> { // the shell's own kill: a small container has no other
-            String pids = to.stream().map(p -> " " + p.pid()).reduce("", String::concat);
-            int exit = ChildProcess.of("sh", "-c", "kill -" + name + pids).inheritIO().start().waitFor();
-            if (exit != 0) throw new SetupError("kill -" + name + pids + " answered " + exit);
-        });
+        else
+            Unchecked.run(
+                    "no shell sends SIG" + name,
+                    () -> { // the shell's own kill: a small container has no other
+                        String pids = to.stream().map(p -> " " + p.pid()).reduce("", String::concat);
+                        int exit = ChildProcess.of("sh", "-c", "kill -" + name + pids)
+                                .inheritIO()
+                                .start()
+                                .waitFor();
+                        if (exit != 0) throw new SetupError("kill -" + name + pids + " answered " + exit);
+                    });
     }
 
     /** SIGKILL to all, the first one first, so that none is started again. Returns at once. */
@@ -176,5 +201,7 @@ final class ServerProcess {
     }
 
     /** Of the first process; one in the background tells none, but for a kill. */
-    int exitCode() { return killed ? KILLED : first.exitValue(); }
+    int exitCode() {
+        return killed ? KILLED : first.exitValue();
+    }
 }

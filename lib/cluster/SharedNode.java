@@ -34,7 +34,10 @@ public final class SharedNode {
      */
     public static SharedNode start(Node node, Path folder, Runnable close, Runnable serves) {
         node.start();
-        var started = new SharedNode(node, ProcessHandle.of(node.pid()).orElseThrow(() -> new SetupError(node.id() + " ended at once: " + node.logTail())));
+        var started = new SharedNode(
+                node,
+                ProcessHandle.of(node.pid())
+                        .orElseThrow(() -> new SetupError(node.id() + " ended at once: " + node.logTail())));
         SharedProcesses.add(started.process, folder, () -> {
             close.run();
             if (Leftovers.deleteTree(folder)) Lifeline.get().deleted(folder);
@@ -48,10 +51,14 @@ public final class SharedNode {
         }
     }
 
-    public Node node() { return node; }
+    public Node node() {
+        return node;
+    }
 
     /** Whether another case can have it. */
-    public boolean isFree() { return !kept && node.isAlive(); }
+    public boolean isFree() {
+        return !kept && node.isAlive();
+    }
 
     /** From now on this case hears what becomes of it. */
     public void lentTo(Case c) {
@@ -68,7 +75,8 @@ public final class SharedNode {
     /** What it said meanwhile stays with the results of the case. Returns whether the next one can have it. */
     public boolean giveBack(Case c) {
         Path shown = c.workspace().file("nodes").resolve(node.id() + ".log");
-        try (var all = FileChannel.open(node.log()); var own = FileChannel.open(shown, StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
+        try (var all = FileChannel.open(node.log());
+                var own = FileChannel.open(shown, StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
             all.transferTo(logged, all.size() - logged, own);
         } catch (IOException e) {
             c.trail().note("the log of " + node + " cannot be kept: " + e);

@@ -22,6 +22,7 @@ public final class ShortLivedPrograms {
     private static final long MAX_PAUSE_NANOS = 100_000_000;
     /** Sampling takes about a twentieth of a core. */
     private static final int PAUSE_FACTOR = 20;
+
     private final Optional<ProcessHandle> server;
     private final Map<ProcessHandle, Stat> atStart = new HashMap<>();
     private final Map<ProcessHandle, Stat> started = new HashMap<>();
@@ -39,7 +40,7 @@ public final class ShortLivedPrograms {
         server = ProcessHandle.of(node.pid());
         family().forEach(process -> stat(process).ifPresent(stat -> atStart.put(process, stat)));
         forks = atStart.entrySet().stream()
-            .anyMatch(entry -> entry.getValue().forkedOnly && !server.equals(Optional.of(entry.getKey())));
+                .anyMatch(entry -> entry.getValue().forkedOnly && !server.equals(Optional.of(entry.getKey())));
         sampler = Thread.ofPlatform().daemon().name("programs-of-" + node).start(this::run);
     }
 
@@ -64,18 +65,22 @@ public final class ShortLivedPrograms {
     private void sample() {
         List<ProcessHandle> family = family();
         if (family.isEmpty()) return;
-        for (ProcessHandle process : family) stat(process).ifPresent(now -> {
-            Stat before = atStart.containsKey(process) ? atStart.get(process) : started.put(process, now);
-            if (before == null) return;
-            childEnded |= now.faultsOfEndedChildren > before.faultsOfEndedChildren;
-            forks |= now.forkedOnly && started.containsKey(process); // seen twice: one look may come just before exec
-        });
+        for (ProcessHandle process : family)
+            stat(process).ifPresent(now -> {
+                Stat before = atStart.containsKey(process) ? atStart.get(process) : started.put(process, now);
+                if (before == null) return;
+                childEnded |= now.faultsOfEndedChildren > before.faultsOfEndedChildren;
+                forks |= now.forkedOnly
+                        && started.containsKey(process); // seen twice: one look may come just before exec
+            });
         started.forEach((process, last) -> programEnded |= !last.forkedOnly && !family.contains(process));
         started.keySet().retainAll(family);
     }
 
     private List<ProcessHandle> family() {
-        return server.filter(p -> !ProcessTable.isGone(p)).map(ProcessTable::withDescendants).orElse(List.of());
+        return server.filter(p -> !ProcessTable.isGone(p))
+                .map(ProcessTable::withDescendants)
+                .orElse(List.of());
     }
 
     /** Reads the fields "flags" and "cminflt" of proc_pid_stat(5). */

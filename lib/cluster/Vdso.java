@@ -33,7 +33,9 @@ final class Vdso {
         start = words.getLong();
     }
 
-    static ByteBuffer little(byte[] bytes) { return ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN); }
+    static ByteBuffer little(byte[] bytes) {
+        return ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
+    }
 
     byte[] read(int at, int length) throws IOException {
         try (var file = new RandomAccessFile(memory.toFile(), "r")) {
@@ -57,7 +59,9 @@ final class Vdso {
     }
 
     /** How many bytes a program uses. Behind them stand zeros, or tables that only a debugger reads. */
-    static int used(ByteBuffer image) { return (int) image.getLong(header(image, LOADED) + 40); }
+    static int used(ByteBuffer image) {
+        return (int) image.getLong(header(image, LOADED) + 40);
+    }
 
     private static int header(ByteBuffer image, int type) {
         int at = (int) image.getLong(32);

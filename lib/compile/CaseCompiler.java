@@ -23,14 +23,22 @@ import kit.Unchecked;
 public record CaseCompiler(Repository repository, String classPath) {
     private static final int KEPT = 500;
 
-    public CaseCompiler(Repository repository) { this(repository, ClassPath.OWN); }
+    public CaseCompiler(Repository repository) {
+        this(repository, ClassPath.OWN);
+    }
 
     /** Folders and jars to load the case from, beyond this JVM's own class path. */
     public List<Path> compile(Header header) {
-        return Unchecked.orThrow(() -> {
-            List<Path> jars = new Jbang(repository).jars(header.file(), header.deps());
-            return compile(List.of(header.file()), jars.stream().filter(j -> !classPath.contains("" + j)).toList());
-        }, e -> new CompileError("cannot compile " + header.file().getFileName() + ": " + e.getMessage()));
+        return Unchecked.orThrow(
+                () -> {
+                    List<Path> jars = new Jbang(repository).jars(header.file(), header.deps());
+                    return compile(
+                            List.of(header.file()),
+                            jars.stream()
+                                    .filter(j -> !classPath.contains("" + j))
+                                    .toList());
+                },
+                e -> new CompileError("cannot compile " + header.file().getFileName() + ": " + e.getMessage()));
     }
 
     /** The folder with the classes of these files, and after it the jars that they need beside the class path. */
@@ -38,8 +46,8 @@ public record CaseCompiler(Repository repository, String classPath) {
         List<Source> sources = Source.all(files);
         String path = ClassPath.of(classPath, jars);
         String all = sources.stream().map(source -> source.text).toList() + path + Runtime.version();
-        Path folder = cache().resolve(files.getFirst().getFileName().toString().replaceFirst("\\.java$", "")
-            + "-" + Digests.sha256(all.getBytes(StandardCharsets.UTF_8)).substring(0, 16));
+        Path folder = cache().resolve(files.getFirst().getFileName().toString().replaceFirst("\\.java$", "") + "-"
+                + Digests.sha256(all.getBytes(StandardCharsets.UTF_8)).substring(0, 16));
         if (Files.isDirectory(folder)) folder.toFile().setLastModified(System.currentTimeMillis());
         else if (cache().toFile().mkdirs() || Files.isWritable(cache())) build(sources, path, folder);
         else folder = Javac.SHARED.compile(sources, path, Lifeline.get().newFolder("casebook-classes-"));
@@ -49,12 +57,16 @@ public record CaseCompiler(Repository repository, String classPath) {
     /** Compiles it for nothing, so that the compiler is hot for an edit. The next command reports a mistake. */
     public void rehearse(Path file) throws IOException {
         Path folder = Files.createTempDirectory(cache(), ".building-");
-        Unchecked.orElse(folder, RuntimeException.class,
-            () -> Javac.SHARED.compile(Source.all(List.of(file)), classPath, folder));
+        Unchecked.orElse(
+                folder,
+                RuntimeException.class,
+                () -> Javac.SHARED.compile(Source.all(List.of(file)), classPath, folder));
         Leftovers.deleteTree(folder);
     }
 
-    private Path cache() { return repository.cache().resolve("cases"); }
+    private Path cache() {
+        return repository.cache().resolve("cases");
+    }
 
     /** Built aside and moved, so that a run beside this one sees all of it or nothing. The longest unused go. */
     private void build(List<Source> sources, String path, Path folder) throws IOException {
@@ -67,7 +79,10 @@ public record CaseCompiler(Repository repository, String classPath) {
             Leftovers.deleteTree(aside);
         }
         List<Path> all = Leftovers.entries(cache());
-        if (all.size() > KEPT) all.stream().sorted(Comparator.comparingLong(f -> -f.toFile().lastModified()))
-            .skip(KEPT * 9 / 10).forEach(Leftovers::deleteTree);
+        if (all.size() > KEPT)
+            all.stream()
+                    .sorted(Comparator.comparingLong(f -> -f.toFile().lastModified()))
+                    .skip(KEPT * 9 / 10)
+                    .forEach(Leftovers::deleteTree);
     }
 }

@@ -6,7 +6,9 @@ import java.util.function.Supplier;
 public final class CompileError extends RuntimeException {
     private final transient Supplier<String> whole;
 
-    public CompileError(String message) { this(message, () -> message); }
+    public CompileError(String message) {
+        this(message, () -> message);
+    }
 
     CompileError(String message, Supplier<String> whole) {
         super(message);
@@ -14,5 +16,7 @@ public final class CompileError extends RuntimeException {
     }
 
     /** All that the compiler said, as it says it on a command line: path and line, the line itself, and where in it. */
-    public String whole() { return whole.get(); }
+    public String whole() {
+        return whole.get();
+    }
 }

@@ -29,19 +29,29 @@ public final class Javac {
         var said = new DiagnosticCollector<JavaFileObject>();
         var open = classPath.endsWith(ClassPath.OWN) ? files : null; // a user's library may be built anew
         if (compiler.getTask(null, open, said, options, null, sources).call()) return into;
-        throw new CompileError("does not compile: " + said.getDiagnostics().stream().filter(d -> d.getKind() == Diagnostic.Kind.ERROR)
-            .limit(ERRORS_SHOWN).map(Javac::shown).collect(Collectors.joining("\n")), () -> asOnACommandLine(sources, options));
+        throw new CompileError(
+                "does not compile: "
+                        + said.getDiagnostics().stream()
+                                .filter(d -> d.getKind() == Diagnostic.Kind.ERROR)
+                                .limit(ERRORS_SHOWN)
+                                .map(Javac::shown)
+                                .collect(Collectors.joining("\n")),
+                () -> asOnACommandLine(sources, options));
     }
 
     /** What the compiler prints where nobody collects its messages; in these it shortens no names. */
     private static String asOnACommandLine(List<Source> sources, List<String> options) {
         var text = new StringWriter();
-        ToolProvider.getSystemJavaCompiler().getTask(text, null, null, options, null, sources).call();
+        ToolProvider.getSystemJavaCompiler()
+                .getTask(text, null, null, options, null, sources)
+                .call();
         return text.toString().stripTrailing();
     }
 
     private static String shown(Diagnostic<? extends JavaFileObject> d) {
-        String where = d.getSource() == null ? "" : Path.of(d.getSource().getName()).getFileName() + ":" + d.getLineNumber() + ": ";
+        String where = d.getSource() == null
+                ? ""
+                : Path.of(d.getSource().getName()).getFileName() + ":" + d.getLineNumber() + ": ";
         return where + d.getMessage(Locale.ROOT);
     }
 }

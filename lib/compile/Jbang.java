@@ -24,15 +24,20 @@ public record Jbang(Repository repository) {
 
     /** The jars of the {@code //DEPS} of a file, also those that the kit has. Kept in {@code .cache/classpath/}. */
     public List<Path> jars(Path file, List<String> deps) throws IOException {
-        List<String> extra = deps.stream().filter(d -> !Header.isKit(d)).sorted().toList();
+        List<String> extra =
+                deps.stream().filter(d -> !Header.isKit(d)).sorted().toList();
         if (extra.isEmpty()) return List.of();
-        String key = Digests.sha256((ClassPath.OWN + extra).getBytes(StandardCharsets.UTF_8)).substring(0, 16);
+        String key = Digests.sha256((ClassPath.OWN + extra).getBytes(StandardCharsets.UTF_8))
+                .substring(0, 16);
         Path remembered = repository.cache().resolve("classpath").resolve(key);
         List<Path> known = Files.exists(remembered) ? ClassPath.paths(TextFile.of(remembered)) : List.of();
         if (!known.isEmpty() && known.stream().allMatch(Files::exists)) return known;
-        String said = Unchecked.orThrow(() -> ask(List.of("info", "classpath"), file),
-            e -> new CompileError("the //DEPS do not resolve: " + e.getMessage()));
-        var jars = ClassPath.paths(said).stream().filter(p -> ("" + p).endsWith(".jar") && Files.exists(p)).toList();
+        String said = Unchecked.orThrow(
+                () -> ask(List.of("info", "classpath"), file),
+                e -> new CompileError("the //DEPS do not resolve: " + e.getMessage()));
+        var jars = ClassPath.paths(said).stream()
+                .filter(p -> ("" + p).endsWith(".jar") && Files.exists(p))
+                .toList();
         ResultFile.replace(remembered, ClassPath.of(jars).getBytes(StandardCharsets.UTF_8));
         return jars;
     }
@@ -42,12 +47,15 @@ public record Jbang(Repository repository) {
         Path folder = Files.createDirectories(repository.cache().resolve("classpath"));
         Path out = folder.resolve("jbang.out"), log = folder.resolve("jbang.log");
         var line = Stream.of(List.of(repository.jbang().toString()), words, List.of(file.toString()));
-        var jbang = ChildProcess.of(line.flatMap(List::stream).toList()).directory(repository.root().toFile());
+        var jbang = ChildProcess.of(line.flatMap(List::stream).toList())
+                .directory(repository.root().toFile());
         try (var _ = FileGuard.hold(folder.resolve("lock"), LIMIT, "fetches libraries")) {
             Case.prepares("fetching the libraries of " + file.getFileName());
-            if (BoundedRun.of(jbang.redirectOutput(out.toFile()).redirectError(log.toFile()), LIMIT).orElse(-1) == 0)
-                return TextFile.of(out).strip();
-            throw new IOException("jbang " + String.join(" ", words) + " failed: " + TextFile.of(log).strip());
+            if (BoundedRun.of(jbang.redirectOutput(out.toFile()).redirectError(log.toFile()), LIMIT)
+                            .orElse(-1)
+                    == 0) return TextFile.of(out).strip();
+            throw new IOException("jbang " + String.join(" ", words) + " failed: "
+                    + TextFile.of(log).strip());
         }
     }
 }

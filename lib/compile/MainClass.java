@@ -17,15 +17,23 @@ public final class MainClass {
 
     /** The one that {@code //MAIN} names; else the one named like the file, or the only one with a main method. @param classes where the script is compiled */
     public static String of(Path file, Path classes) throws IOException {
-        var named = TextFile.lines(file).stream().filter(l -> l.startsWith(LINE)).findFirst();
+        var named =
+                TextFile.lines(file).stream().filter(l -> l.startsWith(LINE)).findFirst();
         String script = file.getFileName().toString().replaceFirst("\\.java$", "");
         if (named.isPresent()) return named.get().substring(LINE.length()).strip();
         if (Files.exists(classes.resolve(script + ".class"))) return script;
-        List<String> found = Leftovers.entries(classes).stream().filter(Files::isRegularFile)
-            .map(type -> Unchecked.get(() -> ClassFile.of().parse(type)))
-            .filter(type -> type.methods().stream().anyMatch(m -> m.methodName().equalsString("main")))
-            .map(type -> type.thisClass().asInternalName()).toList();
-        if (found.size() != 1) throw new CompileError(file.getFileName() + " has " + (found.isEmpty() ? "no class with a main method" : "several, " + found + ": //MAIN must name one"));
+        List<String> found = Leftovers.entries(classes).stream()
+                .filter(Files::isRegularFile)
+                .map(type -> Unchecked.get(() -> ClassFile.of().parse(type)))
+                .filter(type ->
+                        type.methods().stream().anyMatch(m -> m.methodName().equalsString("main")))
+                .map(type -> type.thisClass().asInternalName())
+                .toList();
+        if (found.size() != 1)
+            throw new CompileError(file.getFileName() + " has "
+                    + (found.isEmpty()
+                            ? "no class with a main method"
+                            : "several, " + found + ": //MAIN must name one"));
         return found.getFirst();
     }
 }

@@ -13,11 +13,17 @@ public final class Source extends SimpleJavaFileObject {
 
     private Source(Path file) {
         super(file.toUri(), Kind.SOURCE);
-        text = Unchecked.orThrow(() -> TextFile.typed(file),
-            e -> new CompileError("does not compile: " + file.getFileName() + ": " + e.getMessage()));
+        text = Unchecked.orThrow(
+                () -> TextFile.typed(file),
+                e -> new CompileError("does not compile: " + file.getFileName() + ": " + e.getMessage()));
     }
 
-    public static List<Source> all(Collection<Path> files) { return files.stream().map(Source::new).toList(); }
+    public static List<Source> all(Collection<Path> files) {
+        return files.stream().map(Source::new).toList();
+    }
 
-    @Override public String getCharContent(boolean ignoreEncodingErrors) { return text; }
+    @Override
+    public String getCharContent(boolean ignoreEncodingErrors) {
+        return text;
+    }
 }

@@ -6,7 +6,10 @@ package driver;
  */
 public interface AnyClient extends AutoCloseable {
     /** Whether it can be asked now; one that connects by itself may take a while. */
-    default boolean isConnected() { return true; }
+    default boolean isConnected() {
+        return true;
+    }
 
-    @Override default void close() throws Exception {}
+    @Override
+    default void close() throws Exception {}
 }

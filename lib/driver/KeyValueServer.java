@@ -28,15 +28,22 @@ public interface KeyValueServer extends Server {
         BACKUPS
     }
 
-    @Override Client connect(Place node) throws Exception;
+    @Override
+    Client connect(Place node) throws Exception;
 
-    default Set<Feature> features() { return Set.of(); }
+    default Set<Feature> features() {
+        return Set.of();
+    }
 
     /** Writes a backup of the running cluster to a new file, by way of this node, which leads. */
-    default void backup(Place node, Path file) throws Exception { throw new UnsupportedOperationException("backup"); }
+    default void backup(Place node, Path file) throws Exception {
+        throw new UnsupportedOperationException("backup");
+    }
 
     /** Fills the folder of a node of a new cluster from a backup: after {@code command()}, before its first start. */
-    default void restore(Place node, Path file) throws Exception { throw new UnsupportedOperationException("restore"); }
+    default void restore(Place node, Path file) throws Exception {
+        throw new UnsupportedOperationException("restore");
+    }
 
     /** One client at one node. */
     interface Client extends AnyClient {
@@ -48,8 +55,12 @@ public interface KeyValueServer extends Server {
         /** Returns whether there was a value, where the server tells. */
         boolean delete(String key) throws Exception;
 
-        default void setAll(Map<String, String> pairs) throws Exception { throw new UnsupportedOperationException("no batches"); }
+        default void setAll(Map<String, String> pairs) throws Exception {
+            throw new UnsupportedOperationException("no batches");
+        }
 
-        default Optional<String> getLocally(String key) throws Exception { throw new UnsupportedOperationException("no local reads"); }
+        default Optional<String> getLocally(String key) throws Exception {
+            throw new UnsupportedOperationException("no local reads");
+        }
     }
 }

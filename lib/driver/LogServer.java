@@ -22,12 +22,17 @@ public interface LogServer extends Server {
         LOCAL_READS
     }
 
-    @Override Client connect(Place node) throws Exception;
+    @Override
+    Client connect(Place node) throws Exception;
 
-    default Set<Feature> features() { return Set.of(); }
+    default Set<Feature> features() {
+        return Set.of();
+    }
 
     /** The id of the node that leads this log, as this node tells; for servers in which each log has a leader of its own. */
-    default OptionalInt leader(Place node, String log) throws Exception { return tell(node).leader(); }
+    default OptionalInt leader(Place node, String log) throws Exception {
+        return tell(node).leader();
+    }
 
     /** One client at one node. */
     interface Client extends AnyClient {
@@ -44,6 +49,8 @@ public interface LogServer extends Server {
         List<byte[]> read(String log, long from) throws Exception;
 
         /** As {@link #read}, of what this node itself stores, be it less. */
-        default List<byte[]> readLocally(String log, long from) throws Exception { throw new UnsupportedOperationException("no local reads"); }
+        default List<byte[]> readLocally(String log, long from) throws Exception {
+            throw new UnsupportedOperationException("no local reads");
+        }
     }
 }

@@ -9,7 +9,9 @@ public interface Place {
     int id();
 
     /** The place of another node that the case starts. No link leads to its ports, so no fault cuts them. */
-    default Place member(int id) { throw new UnsupportedOperationException("member() of a node that runs already"); }
+    default Place member(int id) {
+        throw new UnsupportedOperationException("member() of a node that runs already");
+    }
 
     /** Empty at first, and the node's alone; it is there as long as the cluster is. */
     Path folder();
@@ -39,11 +41,19 @@ public interface Place {
     String secret(String variable);
 
     /** The address on which the node has to listen at this port: loopback, unless it runs on another host. */
-    default String hostOf(String port) { return at(port).substring(0, at(port).lastIndexOf(':')); }
+    default String hostOf(String port) {
+        return at(port).substring(0, at(port).lastIndexOf(':'));
+    }
 
-    default int portOf(String port) { return number(at(port)); }
+    default int portOf(String port) {
+        return number(at(port));
+    }
 
-    default int peerPortOf(int id, String port) { return number(peer(id, port)); }
+    default int peerPortOf(int id, String port) {
+        return number(peer(id, port));
+    }
 
-    private static int number(String address) { return Integer.parseInt(address.substring(address.lastIndexOf(':') + 1)); }
+    private static int number(String address) {
+        return Integer.parseInt(address.substring(address.lastIndexOf(':') + 1));
+    }
 }

@@ -11,8 +11,16 @@ public interface QueueServer extends SessionServer {
 
     /** Optional promises; docs/contracts/queue.md has the clauses of each. */
     enum Feature {
-        SYNCS, MARKS_REDELIVERY, HEARTBEATS, DEAD_LETTERS, TIME_TO_LIVE, LENGTH_LIMIT, BLOCKS_WHEN_FULL, PRIORITIES,
-        TRANSACTIONS, LIVE_SETTINGS
+        SYNCS,
+        MARKS_REDELIVERY,
+        HEARTBEATS,
+        DEAD_LETTERS,
+        TIME_TO_LIVE,
+        LENGTH_LIMIT,
+        BLOCKS_WHEN_FULL,
+        PRIORITIES,
+        TRANSACTIONS,
+        LIVE_SETTINGS
     }
 
     /** The settings of one queue; 0 and the empty name mean none. Dead letters go to a queue that is declared first. */
@@ -21,17 +29,27 @@ public interface QueueServer extends SessionServer {
     }
 
     /** The reason for which a message became a dead letter. */
-    enum Reason { NONE, EXPIRED, TOO_MANY_DELIVERIES }
+    enum Reason {
+        NONE,
+        EXPIRED,
+        TOO_MANY_DELIVERIES
+    }
 
     /** A message as a consumer gets it. */
     @SuppressWarnings("ArrayRecordComponent") // client libraries hand out arrays, and no case compares two deliveries
     record Delivery(byte[] body, boolean redelivered, Reason reason) {
-        public Delivery(byte[] body, boolean redelivered) { this(body, redelivered, Reason.NONE); }
+        public Delivery(byte[] body, boolean redelivered) {
+            this(body, redelivered, Reason.NONE);
+        }
     }
 
-    @Override Client connect(Place node) throws Exception;
+    @Override
+    Client connect(Place node) throws Exception;
 
-    @Override default Set<Feature> features() { return Set.of(); }
+    @Override
+    default Set<Feature> features() {
+        return Set.of();
+    }
 
     /** One connection. It holds at most one message at a time, and sends nothing twice by itself. */
     interface Client extends AnyClient {
@@ -56,10 +74,16 @@ public interface QueueServer extends SessionServer {
         }
 
         /** From now on, this client's sends and acknowledgements take effect only when they are committed. */
-        default void begin() throws Exception { throw new UnsupportedOperationException("begin()"); }
+        default void begin() throws Exception {
+            throw new UnsupportedOperationException("begin()");
+        }
 
-        default void commit() throws Exception { throw new UnsupportedOperationException("commit()"); }
+        default void commit() throws Exception {
+            throw new UnsupportedOperationException("commit()");
+        }
 
-        default void rollback() throws Exception { throw new UnsupportedOperationException("rollback()"); }
+        default void rollback() throws Exception {
+            throw new UnsupportedOperationException("rollback()");
+        }
     }
 }

@@ -7,22 +7,31 @@ import java.util.Map;
 /** What servers of your own have in common, whatever their kind: see {@link KeyValueServer}. */
 public interface Server {
     /** Names of your choice for the ports on which a node serves clients and operators; the first one is for clients. */
-    default List<String> ports() { return List.of("client"); }
+    default List<String> ports() {
+        return List.of("client");
+    }
 
     /** The same for the ports on which nodes find each other. */
-    default List<String> peerPorts() { return List.of("peer"); }
+    default List<String> peerPorts() {
+        return List.of("peer");
+    }
 
     /**
      * Writes what the node needs into its folder, and returns its command line. Called once for each node; every start uses what it returned. Servers that
      * run already, named by {@code --at}, need none.
      */
-    default List<String> command(Place node, List<Integer> members) throws Exception { throw new UnsupportedOperationException("it says by no command() how a node is started, and no --at names one that runs"); }
+    default List<String> command(Place node, List<Integer> members) throws Exception {
+        throw new UnsupportedOperationException(
+                "it says by no command() how a node is started, and no --at names one that runs");
+    }
 
     /**
      * How long a node may take to end in good order after SIGTERM, such as its own grace period and a few seconds more. It counts where it is longer than what
      * the contract allows: 15 s for a key-value store, 30 s for a log.
      */
-    default Duration longestStop() { return Duration.ZERO; }
+    default Duration longestStop() {
+        return Duration.ZERO;
+    }
 
     /**
      * Once for each node in turn, when all have been started for the first time: what makes a cluster of them, such as to join node 1. Until nodes can be asked, it
@@ -31,13 +40,17 @@ public interface Server {
     default void afterStart(Place node, List<Integer> members) throws Exception {}
 
     /** Variables of the process beside those that it inherits. */
-    default Map<String, String> environment(Place node) throws Exception { return Map.of(); }
+    default Map<String, String> environment(Place node) throws Exception {
+        return Map.of();
+    }
 
     /**
      * The command line that does this to a node of {@code --at}, such as {@code docker compose kill n1}; run in the folder of the driver's file. Empty where
      * there is none: cases that need it are skipped.
      */
-    default List<String> order(Order order, Place node) throws Exception { return List.of(); }
+    default List<String> order(Order order, Place node) throws Exception {
+        return List.of();
+    }
 
     /** What the node says of itself now; an exception when it does not serve. */
     Told tell(Place node) throws Exception;
@@ -47,6 +60,8 @@ public interface Server {
 
     /** As {@link driver.NotTaken}, at hand without an import. */
     final class NotTaken extends driver.NotTaken {
-        public NotTaken(String why) { super(why); }
+        public NotTaken(String why) {
+            super(why);
+        }
     }
 }

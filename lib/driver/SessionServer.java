@@ -11,10 +11,13 @@ import java.util.Set;
  */
 public interface SessionServer extends Server {
     /** The size of a cluster. Two nodes must outlive one that is killed, three also one that is paused or cut off. */
-    default int nodes() { return 3; }
+    default int nodes() {
+        return 3;
+    }
 
     /** By default a node serves when its first port takes a connection. No case asks which node leads. */
-    @Override default Told tell(Place node) throws Exception {
+    @Override
+    default Told tell(Place node) throws Exception {
         new Socket(InetAddress.getLoopbackAddress(), node.portOf(ports().getFirst())).close();
         return Told.noLeader();
     }

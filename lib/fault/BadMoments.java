@@ -24,17 +24,22 @@ public final class BadMoments {
     private static final int LOOK_MS = 10;
     /** Of all times that something came: the first and the last one say most. */
     private static final double[] PARTS = {0, 1, 0.5, 0.25, 0.75, 0.125, 0.375, 0.625, 0.875};
+
     private final Case c;
     private final List<Moment> learned = new ArrayList<>();
     private final List<String> unsynced = new ArrayList<>();
     private int tries;
 
     /** What a case does on a cluster of its own {@code onLossyDisks()}, and how it judges what is left. */
-    public interface Steps { void take(Trial trial) throws Exception; }
+    public interface Steps {
+        void take(Trial trial) throws Exception;
+    }
 
     private record Moment(PowerCut cut, int round, long count) {}
 
-    public BadMoments(Case c) { this.c = c; }
+    public BadMoments(Case c) {
+        this.c = c;
+    }
 
     /**
      * Returns the first moment at which a safety check fails, or another check twice, with these checks; nothing where
@@ -51,7 +56,8 @@ public final class BadMoments {
         if (learned.isEmpty())
             throw new SetupError("no moment was learned: " + found.orElse("the steps have no during()"));
         learned.sort(Comparator.comparingInt(Moment::round).thenComparingLong(Moment::count));
-        long deadline = System.nanoTime() + Duration.ofMinutes(c.options().log().minutes()).toNanos();
+        long deadline = System.nanoTime()
+                + Duration.ofMinutes(c.options().log().minutes()).toNanos();
         int tried = 0;
         while (found.isEmpty() && tried < learned.size() && System.nanoTime() < deadline) {
             PowerCut next = learned.get(tried++).cut();
@@ -66,7 +72,9 @@ public final class BadMoments {
      * What hurts only where a name is lost whose folder was not synced. From the first such moment on, the search goes
      * on as on ext4.
      */
-    public List<String> unsynced() { return List.copyOf(unsynced); }
+    public List<String> unsynced() {
+        return List.copyOf(unsynced);
+    }
 
     private Optional<String> hurts(PowerCut cut, Steps steps) {
         Optional<String> failed = once(cut, steps);
@@ -96,7 +104,7 @@ public final class BadMoments {
         if (broken.get() instanceof Skipped skipped) throw skipped;
         if (!failed.isEmpty()) return Optional.of(String.join(", ", failed));
         return Optional.ofNullable(broken.get())
-            .map(e -> "as " + e.getMessage().replaceFirst("(?s)(; its last log lines:)?\n.*", ""));
+                .map(e -> "as " + e.getMessage().replaceFirst("(?s)(; its last log lines:)?\n.*", ""));
     }
 
     /** One time that the steps are taken. */
@@ -111,7 +119,9 @@ public final class BadMoments {
         }
 
         /** For {@code named()} of the cluster. */
-        public String name() { return name; }
+        public String name() {
+            return name;
+        }
 
         /**
          * Lets clients work until the power goes, at the latest at their end. They get no answer from then on.
@@ -136,14 +146,18 @@ public final class BadMoments {
 
         private void learn(List<LossyDisk> disks) {
             learned.clear();
-            for (int i = 0; i < disks.size(); i++) for (String moment : disks.get(i).moments()) learn(i + 1, moment);
+            for (int i = 0; i < disks.size(); i++)
+                for (String moment : disks.get(i).moments()) learn(i + 1, moment);
         }
 
         /** @param moment and how often it came */
         private void learn(int node, String moment) {
             int colon = moment.lastIndexOf(':') + 1;
             long count = Long.parseLong(moment.substring(colon));
-            long[] which = DoubleStream.of(PARTS).mapToLong(p -> 1 + Math.round(p * (count - 1))).distinct().toArray();
+            long[] which = DoubleStream.of(PARTS)
+                    .mapToLong(p -> 1 + Math.round(p * (count - 1)))
+                    .distinct()
+                    .toArray();
             for (int round = 0; round < which.length; round++)
                 for (String when : List.of("after:", "before:")) {
                     var cut = new PowerCut(node, false, when + moment.substring(0, colon) + which[round]);

@@ -7,15 +7,21 @@ import java.util.Optional;
 public record FullDisk(LossyDisk disk, int room) implements Fault {
     private static final String WRITTEN = "written";
 
-    @Override public String target() { return disk.name(); }
-
-    @Override public Impact watch() {
-        long before = disk.activity().shortages();
-        return () -> disk.activity().shortages() > before ? Optional.empty()
-            : Optional.of("it never ran out of space. " + DiskFile.REMEDY + " more than it preallocates");
+    @Override
+    public String target() {
+        return disk.name();
     }
 
-    @Override public Witness inject() {
+    @Override
+    public Impact watch() {
+        long before = disk.activity().shortages();
+        return () -> disk.activity().shortages() > before
+                ? Optional.empty()
+                : Optional.of("it never ran out of space. " + DiskFile.REMEDY + " more than it preallocates");
+    }
+
+    @Override
+    public Witness inject() {
         disk.fill(room);
         String file = "a file of " + (room == 0 ? "one byte" : room + 1 + " bytes") + ": ";
         String refusal = Witness.of("it does not fit", DiskFile.LIMIT, this::tried, said -> !said.equals(WRITTEN));
@@ -26,6 +32,8 @@ public record FullDisk(LossyDisk disk, int room) implements Fault {
     }
 
     private String tried() {
-        return DiskFile.triedIn(disk.folder(), room + 1).map(Throwable::getMessage).orElse(WRITTEN);
+        return DiskFile.triedIn(disk.folder(), room + 1)
+                .map(Throwable::getMessage)
+                .orElse(WRITTEN);
     }
 }

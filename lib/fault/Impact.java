@@ -12,5 +12,7 @@ public interface Impact {
     Optional<String> missed();
 
     /** Whether a miss leaves the server in a state that no real fault causes, so that the case must stop. */
-    default boolean missStopsCase() { return false; }
+    default boolean missStopsCase() {
+        return false;
+    }
 }

@@ -6,7 +6,13 @@ import cluster.Node;
 interface NodeEnd extends Fault {
     Node node();
 
-    @Override default String target() { return node().id(); }
+    @Override
+    default String target() {
+        return node().id();
+    }
 
-    @Override default boolean mendedAtEnd() { return false; }
+    @Override
+    default boolean mendedAtEnd() {
+        return false;
+    }
 }

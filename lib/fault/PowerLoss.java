@@ -17,19 +17,25 @@ import kit.NoWitness;
  * @param answers whether the node answers a request; asked after a start
  */
 public record PowerLoss(Node node, LossyDisk disk, BooleanSupplier answers) implements NodeEnd {
-    @Override public String name() { return "power loss"; }
+    @Override
+    public String name() {
+        return "power loss";
+    }
 
     /** A server that never calls fsync here may keep only a log on this disk, and its data elsewhere. */
-    @Override public Impact watch() {
+    @Override
+    public Impact watch() {
         LossyDisk.Activity activity = disk.activity();
         if (activity.fsyncs() > 0) return Impact.CERTAIN;
         List<Path> open = node.filesOpenForWriting();
         boolean sharesStorage = disk.all().all().stream()
-            .anyMatch(other -> !other.equals(disk) && open.stream().anyMatch(other::holds));
+                .anyMatch(other -> !other.equals(disk) && open.stream().anyMatch(other::holds));
         if (sharesStorage) return Impact.CERTAIN; // a standby on the files of another node has none of its own
-        Optional<String> missed = open.stream().filter(this::isElsewhere).findFirst()
-            .map(file -> "it called no fsync on its disk, and writes to " + file)
-            .or(() -> Optional.of("it wrote nothing to its disk").filter(_ -> activity.writes() == 0));
+        Optional<String> missed = open.stream()
+                .filter(this::isElsewhere)
+                .findFirst()
+                .map(file -> "it called no fsync on its disk, and writes to " + file)
+                .or(() -> Optional.of("it wrote nothing to its disk").filter(_ -> activity.writes() == 0));
         return () -> missed.map(reason -> reason + ". " + DiskFile.REMEDY);
     }
 
@@ -38,7 +44,8 @@ public record PowerLoss(Node node, LossyDisk disk, BooleanSupplier answers) impl
         return !disk.holds(file) && !file.toString().contains("/hsperfdata_") && Files.isRegularFile(file);
     }
 
-    @Override public Witness inject() {
+    @Override
+    public Witness inject() {
         long pid = node.pid();
         if (disk.isDark()) return atItsMoment(pid);
         node.kill();

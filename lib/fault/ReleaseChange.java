@@ -14,20 +14,28 @@ import java.util.function.Supplier;
  * @param runs asks the node what it runs
  * @param answers whether it answers a request; asked after its start
  */
-public record ReleaseChange(Node node, List<String> line, Duration limit, Supplier<String> runs,
-                            BooleanSupplier answers) implements NodeEnd {
+public record ReleaseChange(
+        Node node, List<String> line, Duration limit, Supplier<String> runs, BooleanSupplier answers)
+        implements NodeEnd {
     /** A server may tell it later than it answers. */
     private static final Duration LIMIT = Duration.ofSeconds(20);
 
-    @Override public String name() { return "another release"; }
+    @Override
+    public String name() {
+        return "another release";
+    }
 
-    @Override public Witness inject() {
+    @Override
+    public Witness inject() {
         String before = runs.get();
         Witness ended = new Stop(node, limit, answers).inject();
         node.becomes(line);
         return new Witness("it ran " + before + "; " + ended.effect(), () -> {
             String back = ended.undoing().get();
-            return "it runs " + Witness.of(node.id() + " runs another release than " + before, LIMIT, runs, now -> !now.equals(before)) + "; " + back;
+            return "it runs "
+                    + Witness.of(
+                            node.id() + " runs another release than " + before, LIMIT, runs, now -> !now.equals(before))
+                    + "; " + back;
         });
     }
 }

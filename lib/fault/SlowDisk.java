@@ -6,20 +6,40 @@ import java.util.Optional;
 
 /** Each fsync on the disk of a node takes so much longer. Witnesses: how long one of our own took, before and after. */
 public record SlowDisk(LossyDisk disk, Duration longer) implements Fault {
-    @Override public String target() { return disk.name(); }
-
-    @Override public Impact watch() {
-        long before = disk.activity().fsyncs();
-        return () -> disk.activity().fsyncs() > before ? Optional.empty()
-            : Optional.of("it called no fsync meanwhile. " + DiskFile.REMEDY + " with fsync turned on");
+    @Override
+    public String target() {
+        return disk.name();
     }
 
-    @Override public Witness inject() {
+    @Override
+    public Impact watch() {
+        long before = disk.activity().fsyncs();
+        return () -> disk.activity().fsyncs() > before
+                ? Optional.empty()
+                : Optional.of("it called no fsync meanwhile. " + DiskFile.REMEDY + " with fsync turned on");
+    }
+
+    @Override
+    public Witness inject() {
         disk.slow(longer.toMillis());
-        return new Witness("an fsync took " + Witness.of("an fsync is slow", DiskFile.LIMIT, this::tookMs, ms -> Long.parseLong(ms) >= longer.toMillis()) + " ms", () -> {
-            disk.slow(0);
-            return "an fsync took " + Witness.of("an fsync is fast again", DiskFile.LIMIT, this::tookMs, ms -> Long.parseLong(ms) < longer.toMillis()) + " ms";
-        });
+        return new Witness(
+                "an fsync took "
+                        + Witness.of(
+                                "an fsync is slow",
+                                DiskFile.LIMIT,
+                                this::tookMs,
+                                ms -> Long.parseLong(ms) >= longer.toMillis())
+                        + " ms",
+                () -> {
+                    disk.slow(0);
+                    return "an fsync took "
+                            + Witness.of(
+                                    "an fsync is fast again",
+                                    DiskFile.LIMIT,
+                                    this::tookMs,
+                                    ms -> Long.parseLong(ms) < longer.toMillis())
+                            + " ms";
+                });
     }
 
     private String tookMs() {

@@ -21,24 +21,33 @@ import kit.Skipped;
 public record WrongClock(Node node, Duration ahead, double gain, BooleanSupplier answers) implements Fault {
     private static final Duration LIMIT = Duration.ofSeconds(10);
 
-    @Override public String target() { return node.id(); }
+    @Override
+    public String target() {
+        return node.id();
+    }
 
-    @Override public Impact watch() {
+    @Override
+    public Impact watch() {
         if (node.pid() <= 0) return Impact.CERTAIN; // inject() skips the case
         var programs = new ShortLivedPrograms(node);
         return new Impact() {
-            @Override public Optional<String> missed() {
+            @Override
+            public Optional<String> missed() {
                 if (!programs.stop()) return ProcessState.outOfReach(node);
                 return Optional.of("it started short-lived programs, which read the machine's clock before theirs can"
-                    + " be set. Run them as long-lived workers");
+                        + " be set. Run them as long-lived workers");
             }
 
             /** No real machine has two clocks. */
-            @Override public boolean missStopsCase() { return true; }
+            @Override
+            public boolean missStopsCase() {
+                return true;
+            }
         };
     }
 
-    @Override public Witness inject() {
+    @Override
+    public Witness inject() {
         if (node.pid() <= 0)
             throw new Skipped("no process of this case runs " + node.id() + ", whose clock it would set");
         if (ahead.isZero() && gain == 0) throw new NoWitness("a clock that is not wrong in any way is right");
@@ -54,7 +63,10 @@ public record WrongClock(Node node, Duration ahead, double gain, BooleanSupplier
     /** Requests are what makes many a server ask for the time. */
     @SuppressWarnings("ReturnValueIgnored") // that the node was asked is enough
     private String read() {
-        return Witness.of(node.id() + " reads the clock that it was given", LIMIT,
-            () -> node.clock().reading(answers::getAsBoolean), told -> told.startsWith(NodeClock.AS_SET));
+        return Witness.of(
+                node.id() + " reads the clock that it was given",
+                LIMIT,
+                () -> node.clock().reading(answers::getAsBoolean),
+                told -> told.startsWith(NodeClock.AS_SET));
     }
 }

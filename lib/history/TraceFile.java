@@ -24,13 +24,16 @@ import kit.Unchecked;
 /** A trace in JSON, an array with an event on each line, and in TLA+. */
 final class TraceFile {
     private static final JsonMapper JSON = JsonMapper.builder()
-        .propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
-        .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
-        .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS).build();
+            .propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
+            .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+            .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+            .build();
 
     private TraceFile() {}
 
-    private static ObjectNode json(TraceEvent event) { return JSON.valueToTree(event); }
+    private static ObjectNode json(TraceEvent event) {
+        return JSON.valueToTree(event);
+    }
 
     static void write(Path file, List<TraceEvent> events) {
         String lines = events.stream().map(e -> json(e).toString()).collect(Collectors.joining(",\n ", "[", "]\n"));
@@ -44,8 +47,9 @@ final class TraceFile {
     }
 
     private static String record(TraceEvent event) {
-        return json(event).properties().stream().map(key -> key.getKey() + " |-> " + tla(key.getValue()))
-            .collect(Collectors.joining(", ", "[", "]"));
+        return json(event).properties().stream()
+                .map(key -> key.getKey() + " |-> " + tla(key.getValue()))
+                .collect(Collectors.joining(", ", "[", "]"));
     }
 
     /** TLC's numbers end at 2^31-1. No generation of a legal trace is greater, so such a one is cut and stays wrong. */
@@ -81,11 +85,17 @@ final class TraceFile {
     private static TraceEvent event(JsonNode e) {
         if (!e.isObject()) throw new IllegalArgumentException("expected an object, found " + e.getNodeType());
         String number = "a whole number from 0 to ";
-        return new TraceEvent(Kind.of(text(e, "kind")), text(e, "path"), text(e, "write_id"), text(e, "etag"),
-            value(e, "generation", n -> n.isInt() || n.isLong(), number + Long.MAX_VALUE).longValue(),
-            value(e, "committed_replicas", JsonNode::isInt, number + Integer.MAX_VALUE).intValue(),
-            value(e, "quorum_reached", JsonNode::isBoolean, "true or false").booleanValue(),
-            value(e, "from_cache", JsonNode::isBoolean, "true or false").booleanValue());
+        return new TraceEvent(
+                Kind.of(text(e, "kind")),
+                text(e, "path"),
+                text(e, "write_id"),
+                text(e, "etag"),
+                value(e, "generation", n -> n.isInt() || n.isLong(), number + Long.MAX_VALUE)
+                        .longValue(),
+                value(e, "committed_replicas", JsonNode::isInt, number + Integer.MAX_VALUE)
+                        .intValue(),
+                value(e, "quorum_reached", JsonNode::isBoolean, "true or false").booleanValue(),
+                value(e, "from_cache", JsonNode::isBoolean, "true or false").booleanValue());
     }
 
     private static String text(JsonNode event, String key) {

@@ -19,7 +19,8 @@ record Answer(int status, HttpHeaders headers, byte[] body) {
         Map<String, List<String>> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         for (int i = 0; i < lines.size(); i += 2) {
             if (lines.get(i).isBlank()) throw new ProtocolException("no HTTP header: " + lines.get(i + 1));
-            headers.computeIfAbsent(lines.get(i).strip(), name -> new ArrayList<>()).add(lines.get(i + 1));
+            headers.computeIfAbsent(lines.get(i).strip(), name -> new ArrayList<>())
+                    .add(lines.get(i + 1));
         }
         return HttpHeaders.of(headers, (name, value) -> true);
     }

@@ -18,10 +18,17 @@ public final class Bystander implements AutoCloseable {
     }
 
     /** {@code host:port} where it listens. */
-    public String address() { return server.url().replace("http://", ""); }
+    public String address() {
+        return server.url().replace("http://", "");
+    }
 
     /** The requests so far, as "METHOD path". */
-    public List<String> asked() { return List.copyOf(asked); }
+    public List<String> asked() {
+        return List.copyOf(asked);
+    }
 
-    @Override public void close() { server.close(); }
+    @Override
+    public void close() {
+        server.close();
+    }
 }

@@ -27,6 +27,7 @@ final class ClientSocket extends Socket {
     private final ClientTls tls;
     /** What is read and written: TLS, or the channel itself. */
     private Socket plain = channel.socket();
+
     private volatile String missing = NO_CONNECTION;
     private boolean heard;
     private volatile boolean gone;
@@ -37,7 +38,8 @@ final class ClientSocket extends Socket {
     }
 
     /** @param usualMs for the connection, and for each answer in the handshake of TLS; longer on a starved machine */
-    @Override public void connect(SocketAddress to, int usualMs) throws IOException {
+    @Override
+    public void connect(SocketAddress to, int usualMs) throws IOException {
         int limitMs = (int) Processors.stretched(Duration.ofMillis(usualMs)).toMillis();
         try {
             plain.connect(to, limitMs);
@@ -55,15 +57,22 @@ final class ClientSocket extends Socket {
     }
 
     /** The thing that did not come about, when its time is over. */
-    String missing() { return missing; }
+    String missing() {
+        return missing;
+    }
 
     /** Whether the server has said anything since it was asked last. */
-    boolean hasHeard() { return heard; }
+    boolean hasHeard() {
+        return heard;
+    }
 
-    boolean isGone() { return gone; }
+    boolean isGone() {
+        return gone;
+    }
 
     /** Also when the server closed it or spoke out of turn: okhttp looks here before it uses a connection again. */
-    @Override public boolean isClosed() {
+    @Override
+    public boolean isClosed() {
         try {
             channel.configureBlocking(false);
             boolean quiet = channel.read(ByteBuffer.allocate(1)) == 0;
@@ -74,9 +83,11 @@ final class ClientSocket extends Socket {
         }
     }
 
-    @Override public InputStream getInputStream() throws IOException {
+    @Override
+    public InputStream getInputStream() throws IOException {
         return new FilterInputStream(plain.getInputStream()) {
-            @Override public int read(byte[] into, int from, int length) throws IOException {
+            @Override
+            public int read(byte[] into, int from, int length) throws IOException {
                 int count = in.read(into, from, length);
                 heard |= count > 0;
                 return count;
@@ -84,9 +95,11 @@ final class ClientSocket extends Socket {
         };
     }
 
-    @Override public OutputStream getOutputStream() throws IOException {
+    @Override
+    public OutputStream getOutputStream() throws IOException {
         return new FilterOutputStream(plain.getOutputStream()) {
-            @Override public void write(byte[] bytes, int from, int length) throws IOException {
+            @Override
+            public void write(byte[] bytes, int from, int length) throws IOException {
                 heard = false;
                 missing = "the request was not taken";
                 out.write(bytes, from, length);
@@ -95,12 +108,19 @@ final class ClientSocket extends Socket {
         };
     }
 
-    @Override public int getSoTimeout() throws SocketException { return plain.getSoTimeout(); }
+    @Override
+    public int getSoTimeout() throws SocketException {
+        return plain.getSoTimeout();
+    }
 
-    @Override public void setSoTimeout(int limitMs) throws SocketException { plain.setSoTimeout(limitMs); }
+    @Override
+    public void setSoTimeout(int limitMs) throws SocketException {
+        plain.setSoTimeout(limitMs);
+    }
 
     /** At once, without a farewell of TLS, for which a stuck peer could make it wait. */
-    @Override public void close() {
+    @Override
+    public void close() {
         gone = true;
         Unchecked.quietly(channel::close);
     }

@@ -45,12 +45,19 @@ final class OkHttpRequest {
 
     /** TLS is the socket's own affair: for okhttp, all is plain text. */
     static OkHttpClient client(Connections sockets) {
-        return new OkHttpClient.Builder().socketFactory(sockets).proxy(Proxy.NO_PROXY).fastFallback(false)
-            .retryOnConnectionFailure(false).connectionSpecs(List.of(ConnectionSpec.CLEARTEXT))
-            .connectionPool(new ConnectionPool(KEPT_CONNECTIONS, 1, TimeUnit.MINUTES))
-            .connectTimeout(Duration.ofMillis(ClientSocket.CONNECT_LIMIT_MS))
-            .readTimeout(Duration.ZERO).writeTimeout(Duration.ZERO)
-            .addNetworkInterceptor(chain -> chain.call().request().tag(OkHttpRequest.class).hear(chain)).build();
+        return new OkHttpClient.Builder()
+                .socketFactory(sockets)
+                .proxy(Proxy.NO_PROXY)
+                .fastFallback(false)
+                .retryOnConnectionFailure(false)
+                .connectionSpecs(List.of(ConnectionSpec.CLEARTEXT))
+                .connectionPool(new ConnectionPool(KEPT_CONNECTIONS, 1, TimeUnit.MINUTES))
+                .connectTimeout(Duration.ofMillis(ClientSocket.CONNECT_LIMIT_MS))
+                .readTimeout(Duration.ZERO)
+                .writeTimeout(Duration.ZERO)
+                .addNetworkInterceptor(
+                        chain -> chain.call().request().tag(OkHttpRequest.class).hear(chain))
+                .build();
     }
 
     /** The same request; empty where okhttp would refuse it, change it or act upon it. */
@@ -64,10 +71,15 @@ final class OkHttpRequest {
             for (int i = 0; i < given.size(); i += 2) headers.addUnsafeNonAscii(given.get(i), given.get(i + 1));
             RequestBody body = raw.body() == null ? null : RequestBody.create(raw.body());
             var like = new OkHttpRequest();
-            like.request = new Request.Builder().url(url).method(raw.method(), body).headers(headers.build())
-                .tag(OkHttpRequest.class, like).build();
+            like.request = new Request.Builder()
+                    .url(url)
+                    .method(raw.method(), body)
+                    .headers(headers.build())
+                    .tag(OkHttpRequest.class, like)
+                    .build();
             String path = url.encodedPath() + (url.encodedQuery() == null ? "" : "?" + url.encodedQuery());
-            boolean same = path.equals(raw.path()) && lines(like.request.headers()).equals(given);
+            boolean same =
+                    path.equals(raw.path()) && lines(like.request.headers()).equals(given);
             boolean plain = ACTED_UPON.stream().allMatch(name -> like.request.header(name) == null);
             return same && plain ? Optional.of(like) : Optional.empty();
         } catch (IllegalArgumentException e) {
@@ -118,10 +130,17 @@ final class OkHttpRequest {
             long length = response.body().contentLength();
             boolean bare = status == 304; // okhttp would wait for a body if it names a length, and none comes
             if (bare && length != 0) socket.close();
-            List<String> headers = lines(response.headers()).stream().map(OkHttpRequest::bytewise).toList();
+            List<String> headers = lines(response.headers()).stream()
+                    .map(OkHttpRequest::bytewise)
+                    .toList();
             byte[] body = bare ? new byte[0] : Answer.body(response.body().source(), length);
             answer = new Answer(status, Answer.headers(headers), body);
-            return new Response.Builder().request(request).protocol(response.protocol()).code(200).message("").build();
+            return new Response.Builder()
+                    .request(request)
+                    .protocol(response.protocol())
+                    .code(200)
+                    .message("")
+                    .build();
         } finally {
             unheard &= !socket.hasHeard();
         }

@@ -62,7 +62,9 @@ record RawRequest(String method, String path, List<String> headers, byte[] body)
         List<String> lines = new ArrayList<>();
         for (String line = line(in); !line.isEmpty(); line = line(in)) {
             int colon = line.indexOf(':');
-            lines.addAll(List.of(line.substring(0, Math.max(0, colon)), line.substring(colon + 1).strip()));
+            lines.addAll(List.of(
+                    line.substring(0, Math.max(0, colon)),
+                    line.substring(colon + 1).strip()));
         }
         return Answer.headers(lines);
     }

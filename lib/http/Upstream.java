@@ -12,15 +12,25 @@ public interface Upstream {
     /** @param path as it is sent; @param query likewise, empty without one */
     record Request(String method, String path, String query, Headers headers, byte[] body) {
         /** Another one with the same headers, without query and body. */
-        public Request instead(String otherMethod, String otherPath) { return new Request(otherMethod, otherPath, "", headers, new byte[0]); }
+        public Request instead(String otherMethod, String otherPath) {
+            return new Request(otherMethod, otherPath, "", headers, new byte[0]);
+        }
 
-        public Request at(String otherPath) { return new Request(method, otherPath, query, headers, body); }
+        public Request at(String otherPath) {
+            return new Request(method, otherPath, query, headers, body);
+        }
 
-        String target() { return query.isEmpty() ? path : path + "?" + query; }
+        String target() {
+            return query.isEmpty() ? path : path + "?" + query;
+        }
 
-        public Request asking(String otherQuery) { return new Request(method, path, otherQuery, headers, body); }
+        public Request asking(String otherQuery) {
+            return new Request(method, path, otherQuery, headers, body);
+        }
 
-        public Request with(byte[] otherBody) { return new Request(method, path, query, headers, otherBody); }
+        public Request with(byte[] otherBody) {
+            return new Request(method, path, query, headers, otherBody);
+        }
 
         /** The same without headers whose names begin so. */
         public Request without(String begin) {
@@ -32,8 +42,12 @@ public interface Upstream {
 
     /** @param headers such as {@code ETag: "a"} */
     record Answer(int status, List<String> headers, byte[] body) {
-        public static Answer bare(int status) { return new Answer(status, List.of(), new byte[0]); }
+        public static Answer bare(int status) {
+            return new Answer(status, List.of(), new byte[0]);
+        }
 
-        public Answer with(byte[] otherBody) { return new Answer(status, headers, otherBody); }
+        public Answer with(byte[] otherBody) {
+            return new Answer(status, headers, otherBody);
+        }
     }
 }

@@ -11,14 +11,33 @@ import kit.Leftovers;
 
 /** The files of a checkout that somebody needs who only uses it: no tests, no runs, nothing that can be made again. */
 record Collection(Path root) {
-    private static final List<String> NEEDED = List.of("jbang", "jbang.cmd", "jbang.properties", "jbang-catalog.json", "LICENSE", "README.md", "casebook.java", "install.java", "run_all.java",
-        "new_case.java", "new_driver.java", "load.java", "cases", "docs", "drivers", "expected", "lib", "reference", "servers");
+    private static final List<String> NEEDED = List.of(
+            "jbang",
+            "jbang.cmd",
+            "jbang.properties",
+            "jbang-catalog.json",
+            "LICENSE",
+            "README.md",
+            "casebook.java",
+            "install.java",
+            "run_all.java",
+            "new_case.java",
+            "new_driver.java",
+            "load.java",
+            "cases",
+            "docs",
+            "drivers",
+            "expected",
+            "lib",
+            "reference",
+            "servers");
     /** What is hidden, and what a build made, with all that is in it. */
     private static final Pattern LEFT_OUT = Pattern.compile("(^|[/\\\\])(\\.|target([/\\\\]|$))");
 
     void copyTo(Path folder) throws IOException {
         Files.createDirectories(folder);
-        for (Path file : NEEDED.stream().map(root::resolve).flatMap(Leftovers::tree).toList()) {
+        for (Path file :
+                NEEDED.stream().map(root::resolve).flatMap(Leftovers::tree).toList()) {
             String name = root.relativize(file).toString();
             if (LEFT_OUT.matcher(name).find() || Files.isSymbolicLink(file) && !Files.isRegularFile(file)) continue;
             Path copy = Files.copy(file, folder.resolve(name)); // of a folder, an empty one

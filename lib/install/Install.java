@@ -16,14 +16,34 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** The command behind install.java. */
-@Command(name = "./jbang install.java", sortOptions = false, description = "Puts the command casebook on the PATH, and the kit into the local Maven repository, for cases of your own.",
-    footer = {"", "To install elsewhere: ${COMMAND-NAME} --package casebook.tar.gz, and there: tar xzf casebook.tar.gz && casebook-*/jbang casebook-*/install.java"})
+@Command(
+        name = "./jbang install.java",
+        sortOptions = false,
+        description =
+                "Puts the command casebook on the PATH, and the kit into the local Maven repository, for cases of your"
+                        + " own.",
+        footer = {
+            "",
+            "To install elsewhere: ${COMMAND-NAME} --package casebook.tar.gz, and there: tar xzf casebook.tar.gz &&"
+                    + " casebook-*/jbang casebook-*/install.java"
+        })
 public final class Install {
-    @Option(names = "--prefix", paramLabel = "FOLDER", description = "the command goes to FOLDER/bin, the collection to FOLDER/share/casebook (default: ~/.local)")
+    @Option(
+            names = "--prefix",
+            paramLabel = "FOLDER",
+            description = "the command goes to FOLDER/bin, the collection to FOLDER/share/casebook (default: ~/.local)")
     Path prefix;
-    @Option(names = "--package", paramLabel = "FILE.tar.gz", description = "install nothing, but write all that an installation needs into this file")
+
+    @Option(
+            names = "--package",
+            paramLabel = "FILE.tar.gz",
+            description = "install nothing, but write all that an installation needs into this file")
     Path packaged;
-    @Option(names = "--uninstall", description = "take away what an installation put there; runs, ledgers and the caches of JBang and Maven stay")
+
+    @Option(
+            names = "--uninstall",
+            description =
+                    "take away what an installation put there; runs, ledgers and the caches of JBang and Maven stay")
     boolean uninstall;
 
     /** Runs and ends the JVM. */
@@ -40,32 +60,44 @@ public final class Install {
     private void execute(Repository repository, PrintStream out) throws IOException {
         if (packaged != null) {
             new Collection(repository.root()).pack(packaged.toAbsolutePath(), "casebook-" + repository.version());
-            out.println(packaged + " is written. Where it shall be installed: tar xzf " + packaged.getFileName() + " && casebook-" + repository.version() + "/jbang casebook-" + repository.version() + "/install.java");
+            out.println(packaged + " is written. Where it shall be installed: tar xzf " + packaged.getFileName()
+                    + " && casebook-" + repository.version() + "/jbang casebook-" + repository.version()
+                    + "/install.java");
             return;
         }
         var place = new Place(prefix(repository));
         if (uninstall) {
             List<Path> gone = place.remove();
             gone.addAll(MavenKit.remove());
-            if (gone.isEmpty()) throw new UsageError("nothing is installed below " + place.prefix() + "; --prefix names another folder");
-            out.println("gone: " + String.join(", ", gone.stream().map(Path::toString).toList()));
+            if (gone.isEmpty())
+                throw new UsageError(
+                        "nothing is installed below " + place.prefix() + "; --prefix names another folder");
+            out.println("gone: "
+                    + String.join(", ", gone.stream().map(Path::toString).toList()));
             return;
         }
         boolean isUpdate = place.isInstalled();
         place.install(repository.root());
         Path kit = MavenKit.install(place.collection(), MavenKit.repository());
         String version = place.tried();
-        out.println(version + (isUpdate ? " takes the place of what was there: " : " is installed: ") + place.command());
-        out.println("A case of your own names the kit by //DEPS " + Repository.COORDINATES + repository.version() + "  (" + kit + ")");
+        out.println(
+                version + (isUpdate ? " takes the place of what was there: " : " is installed: ") + place.command());
+        out.println("A case of your own names the kit by //DEPS " + Repository.COORDINATES + repository.version()
+                + "  (" + kit + ")");
         if (place.isOnPath(Optional.ofNullable(System.getenv("PATH")).orElse(""))) out.println("Try: casebook 013");
-        else out.println(place.command().getParent() + " is not on your PATH yet: export PATH=" + Typed.quoted(place.command().getParent().toString()) + ":\"$PATH\"");
+        else
+            out.println(place.command().getParent() + " is not on your PATH yet: export PATH="
+                    + Typed.quoted(place.command().getParent().toString()) + ":\"$PATH\"");
     }
 
     /** The one that is given, else that of the installed collection, else the usual one. */
     private Path prefix(Repository repository) {
         if (prefix != null) return prefix.toAbsolutePath().normalize();
-        if (uninstall && repository.root().endsWith("share/casebook")) return repository.root().getParent().getParent();
+        if (uninstall && repository.root().endsWith("share/casebook"))
+            return repository.root().getParent().getParent();
         String home = System.getenv("HOME");
-        return Path.of(home == null || home.isBlank() ? System.getProperty("user.home") : home).toAbsolutePath().resolve(".local");
+        return Path.of(home == null || home.isBlank() ? System.getProperty("user.home") : home)
+                .toAbsolutePath()
+                .resolve(".local");
     }
 }

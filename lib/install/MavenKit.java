@@ -23,10 +23,19 @@ final class MavenKit {
     /** Has JBang write jar and POM. Returns the jar. */
     static Path install(Path collection, Path maven) throws IOException {
         var repository = new Repository(collection);
-        var export = ChildProcess.run(ChildProcess.of(repository.jbang().toString(), "export", "mavenrepo", "--force", "-O", Files.createDirectories(maven).toString(), "lib/Casebook.java")
-            .directory(collection.toFile()));
+        var export = ChildProcess.run(ChildProcess.of(
+                        repository.jbang().toString(),
+                        "export",
+                        "mavenrepo",
+                        "--force",
+                        "-O",
+                        Files.createDirectories(maven).toString(),
+                        "lib/Casebook.java")
+                .directory(collection.toFile()));
         Path jar = folder(maven).resolve(repository.version()).resolve("casebook-" + repository.version() + ".jar");
-        if (export.exitCode() != 0 || !Files.exists(jar)) throw new SetupError("JBang could not put the kit into " + maven + ":\n" + export.text().strip());
+        if (export.exitCode() != 0 || !Files.exists(jar))
+            throw new SetupError("JBang could not put the kit into " + maven + ":\n"
+                    + export.text().strip());
         try (FileSystem inside = FileSystems.newFileSystem(jar)) {
             Files.writeString(inside.getPath(Repository.HOME), collection.toString());
         }
@@ -38,14 +47,21 @@ final class MavenKit {
         return Files.exists(ours) && Leftovers.deleteTree(ours.getParent()) ? List.of(ours.getParent()) : List.of();
     }
 
-    private static Path folder(Path maven) { return maven.resolve("casebook/casebook"); }
+    private static Path folder(Path maven) {
+        return maven.resolve("casebook/casebook");
+    }
 
     /** Where JBang and Maven look. */
     static Path repository() throws IOException {
         Path home = Path.of(System.getProperty("user.home"), ".m2");
         Path settings = home.resolve("settings.xml");
-        Optional<String> given = Optional.ofNullable(System.getenv("JBANG_REPO")).filter(folder -> !folder.isBlank());
-        if (given.isEmpty() && Files.exists(settings)) given = LOCAL.matcher(TextFile.of(settings)).results().map(m -> m.group(1).replace("${user.home}", System.getProperty("user.home"))).findFirst();
+        Optional<String> given =
+                Optional.ofNullable(System.getenv("JBANG_REPO")).filter(folder -> !folder.isBlank());
+        if (given.isEmpty() && Files.exists(settings))
+            given = LOCAL.matcher(TextFile.of(settings))
+                    .results()
+                    .map(m -> m.group(1).replace("${user.home}", System.getProperty("user.home")))
+                    .findFirst();
         return given.map(Path::of).orElse(home.resolve("repository")).toAbsolutePath();
     }
 }

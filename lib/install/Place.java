@@ -14,38 +14,70 @@ import kit.UsageError;
 
 /** Where Casebook is installed, or would be. */
 record Place(Path prefix) {
-    private static final String MARK = "# The command of Casebook, written by its install.java; casebook uninstall takes it away.";
+    private static final String MARK =
+            "# The command of Casebook, written by its install.java; casebook uninstall takes it away.";
 
-    Path command() { return prefix.resolve("bin/casebook"); }
+    Path command() {
+        return prefix.resolve("bin/casebook");
+    }
 
-    Path collection() { return prefix.resolve("share/casebook"); }
+    Path collection() {
+        return prefix.resolve("share/casebook");
+    }
 
-    boolean isInstalled() { return Files.exists(collection()); }
+    boolean isInstalled() {
+        return Files.exists(collection());
+    }
 
-    boolean isOnPath(String path) { return Arrays.stream(path.split(File.pathSeparator)).anyMatch(folder -> !folder.isEmpty() && Path.of(folder).toAbsolutePath().normalize().equals(command().getParent())); }
+    boolean isOnPath(String path) {
+        return Arrays.stream(path.split(File.pathSeparator))
+                .anyMatch(folder -> !folder.isEmpty()
+                        && Path.of(folder)
+                                .toAbsolutePath()
+                                .normalize()
+                                .equals(command().getParent()));
+    }
 
     /** Copies the collection and writes the command. */
     void install(Path from) throws IOException {
-        if (System.getProperty("os.name").startsWith("Windows")) throw new UsageError("the command is a shell script, which Windows does not run; there, start jbang.cmd with run_all.java of this folder from anywhere");
-        if (from.equals(collection())) throw new UsageError(collection() + " is the installed collection itself: install from a checkout or a package");
+        if (System.getProperty("os.name").startsWith("Windows"))
+            throw new UsageError(
+                    "the command is a shell script, which Windows does not run; there, start jbang.cmd with"
+                            + " run_all.java of this folder from anywhere");
+        if (from.equals(collection()))
+            throw new UsageError(
+                    collection() + " is the installed collection itself: install from a checkout or a package");
         requireOurs();
         try {
-            for (Path folder : List.of(command().getParent(), collection().getParent())) Files.delete(Files.createTempFile(Files.createDirectories(folder), ".casebook-", ".try"));
+            for (Path folder : List.of(command().getParent(), collection().getParent()))
+                Files.delete(Files.createTempFile(Files.createDirectories(folder), ".casebook-", ".try"));
         } catch (IOException e) {
-            throw new UsageError("cannot write below " + prefix + " (" + e + "): name a folder that is yours by --prefix FOLDER, and put FOLDER/bin on the PATH");
+            throw new UsageError("cannot write below " + prefix + " (" + e
+                    + "): name a folder that is yours by --prefix FOLDER, and put FOLDER/bin on the PATH");
         }
         new Collection(from).replace(collection());
-        Path fresh = Files.writeString(command().resolveSibling(".casebook-" + ProcessHandle.current().pid()), script());
+        Path fresh = Files.writeString(
+                command().resolveSibling(".casebook-" + ProcessHandle.current().pid()), script());
         fresh.toFile().setExecutable(true, false);
-        Files.move(fresh, command(), java.nio.file.StandardCopyOption.ATOMIC_MOVE, java.nio.file.StandardCopyOption.REPLACE_EXISTING);
+        Files.move(
+                fresh,
+                command(),
+                java.nio.file.StandardCopyOption.ATOMIC_MOVE,
+                java.nio.file.StandardCopyOption.REPLACE_EXISTING);
     }
 
     private void requireOurs() throws IOException {
-        if (Files.exists(command()) && !isOurs()) throw new UsageError(command() + " is there, and is another program: remove it, or give --prefix FOLDER");
-        if (isInstalled() && !Files.exists(collection().resolve("jbang-catalog.json"))) throw new UsageError(collection() + " is there, and is no Casebook: remove it, or give --prefix FOLDER");
+        if (Files.exists(command()) && !isOurs())
+            throw new UsageError(command() + " is there, and is another program: remove it, or give --prefix FOLDER");
+        if (isInstalled() && !Files.exists(collection().resolve("jbang-catalog.json")))
+            throw new UsageError(collection() + " is there, and is no Casebook: remove it, or give --prefix FOLDER");
     }
 
-    private boolean isOurs() throws IOException { return Files.isRegularFile(command()) && Files.size(command()) < 10_000 && new String(Files.readAllBytes(command())).contains(MARK); }
+    private boolean isOurs() throws IOException {
+        return Files.isRegularFile(command())
+                && Files.size(command()) < 10_000
+                && new String(Files.readAllBytes(command())).contains(MARK);
+    }
 
     private String script() {
         return """
@@ -61,14 +93,18 @@ record Place(Path prefix) {
     /** What the new command says of its version; its first start builds what later ones begin with. */
     String tried() throws IOException {
         var said = ChildProcess.run(ChildProcess.of(command().toString(), "--version"));
-        if (said.exitCode() != 0) throw new SetupError(command() + " is written, but does not start: " + said.text().strip());
+        if (said.exitCode() != 0)
+            throw new SetupError(command() + " is written, but does not start: "
+                    + said.text().strip());
         return said.text().strip().lines().reduce((a, b) -> b).orElse("");
     }
 
     /** Returns what is gone. */
     List<Path> remove() throws IOException {
         List<Path> gone = new ArrayList<>();
-        if (isInstalled() && Files.exists(collection().resolve("jbang-catalog.json")) && Leftovers.deleteTree(collection())) gone.add(collection());
+        if (isInstalled()
+                && Files.exists(collection().resolve("jbang-catalog.json"))
+                && Leftovers.deleteTree(collection())) gone.add(collection());
         if (Files.exists(command()) && isOurs()) {
             Files.delete(command());
             gone.add(command());

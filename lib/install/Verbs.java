@@ -24,7 +24,8 @@ public final class Verbs {
             case "load" -> LoadCommand.run(rest, LoadSection::write);
             case "why" -> RunAll.run(ArrayUtils.addFirst(rest, "--why"));
             case "uninstall" -> Install.run(new String[] {"--uninstall"});
-            case "--version", "version" -> System.out.println("casebook " + Repository.find().version());
+            case "--version", "version" ->
+                System.out.println("casebook " + Repository.find().version());
             case "help" -> System.out.print(HELP.replace("$CASEBOOK", Typed.script("run_all.java")));
             default -> RunAll.run(args, new Reports());
         }

@@ -25,30 +25,50 @@ public record At(String scheme, String host, List<Integer> ports, String jdbc) {
     static At parse(String word) {
         if (word.strip().startsWith("jdbc:")) return database(word.strip());
         Matcher url = URL.matcher(word.strip());
-        if (url.matches()) return new At(url.group(1), url.group(2), ports(word, url.group(3) != null ? url.group(3) : url.group(1).equals("http") ? "80" : "443"), "");
+        if (url.matches())
+            return new At(
+                    url.group(1),
+                    url.group(2),
+                    ports(
+                            word,
+                            url.group(3) != null ? url.group(3) : url.group(1).equals("http") ? "80" : "443"),
+                    "");
         Matcher m = FORM.matcher(word.strip());
-        if (!m.matches()) throw new UsageError("--at " + word + ": not of the form HOST:PORT or http://HOST:PORT, such as 127.0.0.1:7001");
+        if (!m.matches())
+            throw new UsageError(
+                    "--at " + word + ": not of the form HOST:PORT or http://HOST:PORT, such as 127.0.0.1:7001");
         return new At("", m.group(1), ports(word, m.group(2)), "");
     }
 
     private static At database(String url) {
-        if (PASSWORD.matcher(url).find()) throw new UsageError("--at names a password, which every list of processes shows: leave it out, and set the variable DATABASE_PASSWORD");
+        if (PASSWORD.matcher(url).find())
+            throw new UsageError(
+                    "--at names a password, which every list of processes shows: leave it out, and set the variable"
+                            + " DATABASE_PASSWORD");
         Matcher m = JDBC.matcher(url);
-        if (!m.matches()) throw new UsageError("--at " + url + ": not of the form jdbc:postgresql://HOST:PORT/DATABASE; several nodes are several URLs with commas between them");
+        if (!m.matches())
+            throw new UsageError("--at " + url
+                    + ": not of the form jdbc:postgresql://HOST:PORT/DATABASE; several nodes are several URLs"
+                    + " with commas between them");
         return new At("", m.group(1), m.group(2) == null ? List.of() : ports(url, m.group(2)), url);
     }
 
     private static List<Integer> ports(String word, String list) {
         List<Integer> ports = Stream.of(list.split("/")).map(Integer::valueOf).toList();
-        if (ports.stream().anyMatch(p -> p < 1 || p > HIGHEST)) throw new UsageError("--at " + word + ": a port is a number from 1 to " + HIGHEST);
+        if (ports.stream().anyMatch(p -> p < 1 || p > HIGHEST))
+            throw new UsageError("--at " + word + ": a port is a number from 1 to " + HIGHEST);
         return ports;
     }
 
     /** By its words alone: no name is looked up. */
-    public boolean isLoopback() { return LOOPBACK.matcher(host).matches(); }
+    public boolean isLoopback() {
+        return LOOPBACK.matcher(host).matches();
+    }
 
     /** {@code HOST:PORT} of the port with this place in the list. */
-    public String address(int port) { return host + ":" + ports.get(port); }
+    public String address(int port) {
+        return host + ":" + ports.get(port);
+    }
 
     /** As clients name it: a port that the scheme implies is left out, since they leave it out of what they sign. */
     public String url() {
@@ -56,5 +76,8 @@ public record At(String scheme, String host, List<Integer> ports, String jdbc) {
         return given + "://" + (ports.getFirst() == (given.equals("http") ? 80 : 443) ? host : address(0));
     }
 
-    @Override public String toString() { return !jdbc.isEmpty() ? jdbc : scheme.isEmpty() ? address(0) : url(); }
+    @Override
+    public String toString() {
+        return !jdbc.isEmpty() ? jdbc : scheme.isEmpty() ? address(0) : url();
+    }
 }

@@ -7,22 +7,37 @@ import picocli.CommandLine.Option;
 
 /** Options for servers that run already, and for those of which there are two releases (docs/your-own-server.md#servers-that-run-already, docs/s3-servers.md). */
 public final class AtOptions {
-    @Option(names = "--at", paramLabel = "ADDRESS", split = ",", description = "judge a server that runs already, by HOST:PORT of its nodes, by URLs of S3, or by JDBC URLs; cases remove what they add")
+    @Option(
+            names = "--at",
+            paramLabel = "ADDRESS",
+            split = ",",
+            description = "judge a server that runs already, by HOST:PORT of its nodes, by URLs of S3, or by JDBC URLs;"
+                    + " cases remove what they add")
     List<String> addresses = new ArrayList<>();
-    @Option(names = "--on", paramLabel = "WAY",
-        description = "where the nodes of --driver run: ssh:HOST,HOST,HOST, compose:FILE or kubernetes:sts/NAME")
+
+    @Option(
+            names = "--on",
+            paramLabel = "WAY",
+            description = "where the nodes of --driver run: ssh:HOST,HOST,HOST, compose:FILE or kubernetes:sts/NAME")
     String on;
+
     @Option(names = "--yes", description = "with --at or --on: cases may write to other machines, and break nodes")
     boolean yes;
-    @Option(names = "--old-binary", paramLabel = "FILE", description = "the release before that of --binary, for cases that upgrade a cluster under load")
+
+    @Option(
+            names = "--old-binary",
+            paramLabel = "FILE",
+            description = "the release before that of --binary, for cases that upgrade a cluster under load")
     Path olderBinary;
 
     /** One for each node; none without the flag. @throws UsageError for one that is no address, or that of another machine without {@code --yes} */
     List<At> nodes() {
         List<At> nodes = addresses.stream().map(At::parse).toList();
-        if (nodes.stream().distinct().count() < nodes.size()) throw new UsageError("--at " + String.join(",", addresses) + ": a node is named twice");
+        if (nodes.stream().distinct().count() < nodes.size())
+            throw new UsageError("--at " + String.join(",", addresses) + ": a node is named twice");
         nodes.stream().filter(node -> !yes && !node.isLoopback()).findFirst().ifPresent(node -> {
-            throw new UsageError("--at " + node + " may be on another machine, and cases write to it: add --yes if they may");
+            throw new UsageError(
+                    "--at " + node + " may be on another machine, and cases write to it: add --yes if they may");
         });
         return nodes;
     }

@@ -54,7 +54,9 @@ public final class Awkward {
         private final UnaryOperator<String> twin;
 
         /** For a kind that no character tells. */
-        Name(UnaryOperator<String> name, UnaryOperator<String> twin) { this("(?!)", name, twin); }
+        Name(UnaryOperator<String> name, UnaryOperator<String> twin) {
+            this("(?!)", name, twin);
+        }
 
         /** @param sign what all names of this kind have in them */
         Name(String sign, UnaryOperator<String> name, UnaryOperator<String> twin) {
@@ -63,14 +65,26 @@ public final class Awkward {
             this.twin = twin;
         }
 
-        @Override public String id() { return name().toLowerCase(Locale.ROOT).replace('_', '-'); }
+        @Override
+        public String id() {
+            return name().toLowerCase(Locale.ROOT).replace('_', '-');
+        }
 
         /** Whether names of the other kind are of this one as well. */
-        boolean isIn(Name other) { return other == this || sign.matcher(other.after("") + other.twinAfter("")).find(); }
+        boolean isIn(Name other) {
+            return other == this
+                    || sign.matcher(other.after("") + other.twinAfter("")).find();
+        }
 
-        @Override public String after(String at) { return name.apply(at); }
+        @Override
+        public String after(String at) {
+            return name.apply(at);
+        }
 
-        @Override public String twinAfter(String at) { return twin.apply(at); }
+        @Override
+        public String twinAfter(String at) {
+            return twin.apply(at);
+        }
     }
 
     /** What S3 allows as the name of a bucket: 3 to 63 of a-z, 0-9, dot and hyphen. */
@@ -91,25 +105,44 @@ public final class Awkward {
             this.twin = twin;
         }
 
-        @Override public String id() { return "bucket-" + name().toLowerCase(Locale.ROOT); }
+        @Override
+        public String id() {
+            return "bucket-" + name().toLowerCase(Locale.ROOT);
+        }
 
-        @Override public String after(String at) { return fitting(at, name); }
+        @Override
+        public String after(String at) {
+            return fitting(at, name);
+        }
 
-        @Override public String twinAfter(String at) { return fitting(at, twin); }
+        @Override
+        public String twinAfter(String at) {
+            return fitting(at, twin);
+        }
 
-        private static String fitting(String at, String name) { return at + name.substring(Math.max(0, at.length() + name.length() - LONGEST_BUCKET)); }
+        private static String fitting(String at, String name) {
+            return at + name.substring(Math.max(0, at.length() + name.length() - LONGEST_BUCKET));
+        }
     }
 
     /** How a value begins or ends that somebody on its way takes for something else: an end of text, of a line or of a chunk, a mark of the order of bytes, gzip, JSON, a number. */
-    static final List<byte[]> ENDS = List.of(new byte[] {0}, new byte[] {'\n'}, "\r\n0\r\n\r\n".getBytes(StandardCharsets.US_ASCII), new byte[] {(byte) 0xef, (byte) 0xbb, (byte) 0xbf},
-        new byte[] {0x1f, (byte) 0x8b, 8, 0}, "{\"".getBytes(StandardCharsets.US_ASCII), " ".getBytes(StandardCharsets.US_ASCII), new byte[] {(byte) 0xff, (byte) 0xff});
+    static final List<byte[]> ENDS = List.of(
+            new byte[] {0},
+            new byte[] {'\n'},
+            "\r\n0\r\n\r\n".getBytes(StandardCharsets.US_ASCII),
+            new byte[] {(byte) 0xef, (byte) 0xbb, (byte) 0xbf},
+            new byte[] {0x1f, (byte) 0x8b, 8, 0},
+            "{\"".getBytes(StandardCharsets.US_ASCII),
+            " ".getBytes(StandardCharsets.US_ASCII),
+            new byte[] {(byte) 0xff, (byte) 0xff});
 
     private Awkward() {}
 
     /** Gives random bytes an awkward beginning or end; which one, they say themselves. */
     static void mark(byte[] random) {
         byte[] end = ENDS.get(Math.floorMod(random[random.length / 2], ENDS.size()));
-        System.arraycopy(end, 0, random, random[random.length / 2 + 1] < 0 ? 0 : random.length - end.length, end.length);
+        System.arraycopy(
+                end, 0, random, random[random.length / 2 + 1] < 0 ? 0 : random.length - end.length, end.length);
     }
 
     private static String longest(String at, String last) {

@@ -12,22 +12,34 @@ record Blame(String check, String expected, String got) {
     private static final String USABLE = "case.can-go-on";
     private static final String ENDED = "case.ends-in-time";
     /** What the system says when it has run out of something, and SQLite of the disk. */
-    private static final List<String> SHORTAGES = List.of("No space left on device", "Disk quota exceeded", "database or disk is full", "Too many open files", "Cannot allocate memory", "Resource temporarily unavailable");
+    private static final List<String> SHORTAGES = List.of(
+            "No space left on device",
+            "Disk quota exceeded",
+            "database or disk is full",
+            "Too many open files",
+            "Cannot allocate memory",
+            "Resource temporarily unavailable");
 
     /** @param served whether a server under test has served before: until then a case can only say that its set-up broke */
     static Optional<Blame> of(Throwable e, boolean served) {
         if (e instanceof NoAnswer) return Optional.of(new Blame(ANSWERED, "a whole HTTP answer", e.getMessage()));
         if (!served) return Optional.empty();
         for (Throwable cause = e; cause != null; cause = cause.getCause()) {
-            if (cause instanceof SetupError s) return Optional.ofNullable(s.owed).map(owed -> new Blame(owed, "a server that goes on serving", s.what));
+            if (cause instanceof SetupError s)
+                return Optional.ofNullable(s.owed)
+                        .map(owed -> new Blame(owed, "a server that goes on serving", s.what));
             if (cause instanceof NoAnswer) return of(cause, true);
             if (isOfMachineOrUser(cause)) return Optional.empty();
         }
-        return isVerdict(e) ? Optional.empty() : Optional.of(new Blame(USABLE, "answers and files that the case can use", e + Ending.at(e)));
+        return isVerdict(e)
+                ? Optional.empty()
+                : Optional.of(new Blame(USABLE, "answers and files that the case can use", e + Ending.at(e)));
     }
 
     /** A deadline that passed while a server had the case wait. */
-    static Blame late(Duration limit, String where) { return new Blame(ENDED, "the end of the case within " + limit.toSeconds() + " s", where); }
+    static Blame late(Duration limit, String where) {
+        return new Blame(ENDED, "the end of the case within " + limit.toSeconds() + " s", where);
+    }
 
     /** The type of the failure, given the exception that it was made from. */
     Diagnosis diagnosis(Throwable e, FailedRequests requests, boolean afterUnfinished) {
@@ -36,10 +48,16 @@ record Blame(String check, String expected, String got) {
         return late ? Diagnosis.UNFINISHED : Diagnosis.undeclared(requests, afterUnfinished);
     }
 
-    static boolean isVerdict(Throwable e) { return e instanceof CheckFailed || e instanceof Skipped || e instanceof Inconclusive; }
+    static boolean isVerdict(Throwable e) {
+        return e instanceof CheckFailed || e instanceof Skipped || e instanceof Inconclusive;
+    }
 
     private static boolean isOfMachineOrUser(Throwable e) {
         String message = String.valueOf(e.getMessage());
-        return e instanceof UsageError || e instanceof InterruptedException || e instanceof VirtualMachineError || e instanceof LinkageError || SHORTAGES.stream().anyMatch(message::contains);
+        return e instanceof UsageError
+                || e instanceof InterruptedException
+                || e instanceof VirtualMachineError
+                || e instanceof LinkageError
+                || SHORTAGES.stream().anyMatch(message::contains);
     }
 }

@@ -13,12 +13,15 @@ public interface ByHand {
 
     /** @param starter as {@link #start} */
     record Of(Function<Case, String> starter, String script) implements ByHand {
-        @Override public String start(Case c) { return starter.apply(c); }
+        @Override
+        public String start(Case c) {
+            return starter.apply(c);
+        }
     }
 
     /** A text for {@link #start}. @param where the servers are; @param bound the names that the script declares */
     static String greeting(List<String> where, String bound) {
         return String.join("\n", where) + "\nBound: c, " + bound
-            + ". Lines of a case work here. /exit or Ctrl-D ends the servers.";
+                + ". Lines of a case work here. /exit or Ctrl-D ends the servers.";
     }
 }

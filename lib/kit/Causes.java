@@ -11,7 +11,8 @@ public final class Causes {
         String text = String.valueOf(e);
         Throwable cause = e.getCause();
         for (int i = 0; i < MOST && cause != null; i++, cause = cause.getCause())
-            if (!text.contains(cause.toString())) text += ", caused by " + cause; // many repeat the message of their cause
+            if (!text.contains(cause.toString()))
+                text += ", caused by " + cause; // many repeat the message of their cause
         return text;
     }
 }

@@ -13,10 +13,18 @@ import org.apache.commons.lang3.exception.ExceptionUtils;
 public final class ClientThreads {
     private static final InheritableThreadLocal<Consumer<Throwable>> OWNER = new InheritableThreadLocal<>();
     private static final ScopedValue<Boolean> WORKLOAD = ScopedValue.newInstance();
-    private static final List<Class<? extends Throwable>> BUGS = List.of(Error.class, NullPointerException.class,
-        ClassCastException.class, IndexOutOfBoundsException.class, ArithmeticException.class,
-        ConcurrentModificationException.class, IllegalFormatException.class, UnsupportedOperationException.class,
-        NegativeArraySizeException.class, ArrayStoreException.class, IllegalMonitorStateException.class);
+    private static final List<Class<? extends Throwable>> BUGS = List.of(
+            Error.class,
+            NullPointerException.class,
+            ClassCastException.class,
+            IndexOutOfBoundsException.class,
+            ArithmeticException.class,
+            ConcurrentModificationException.class,
+            IllegalFormatException.class,
+            UnsupportedOperationException.class,
+            NegativeArraySizeException.class,
+            ArrayStoreException.class,
+            IllegalMonitorStateException.class);
 
     static {
         var previous = Thread.getDefaultUncaughtExceptionHandler();
@@ -30,7 +38,9 @@ public final class ClientThreads {
     private ClientThreads() {}
 
     /** Errors of this thread, and of all that it starts, go to the consumer. */
-    static void ownedBy(Consumer<Throwable> owner) { OWNER.set(owner); }
+    static void ownedBy(Consumer<Throwable> owner) {
+        OWNER.set(owner);
+    }
 
     /** Wraps a background client. It expects failed requests, so an exception that ends it reaches the verdict. */
     public static Runnable workload(Runnable client) {
@@ -44,7 +54,9 @@ public final class ClientThreads {
     }
 
     /** Whether this thread is a background client. */
-    public static boolean isWorkload() { return WORKLOAD.isBound(); }
+    public static boolean isWorkload() {
+        return WORKLOAD.isBound();
+    }
 
     /** Whether an exception is an assertion, a verdict or a programming error, as opposed to a failed request. */
     public static boolean isFatal(Throwable error) {
@@ -54,10 +66,14 @@ public final class ClientThreads {
     }
 
     /** Whether its type is that of a programming error. */
-    public static boolean isBug(Throwable error) { return BUGS.stream().anyMatch(type -> type.isInstance(error)); }
+    public static boolean isBug(Throwable error) {
+        return BUGS.stream().anyMatch(type -> type.isInstance(error));
+    }
 
     /** For the request of a driver, where any exception may stand for a lost connection: only an assertion counts. */
-    public static void reportAssertion(Throwable error) { if (error instanceof AssertionError) reportUserError(error); }
+    public static void reportAssertion(Throwable error) {
+        if (error instanceof AssertionError) reportUserError(error);
+    }
 
     /** Reports a fatal error that a case or driver raised itself; libraries raise such errors on lost connections. */
     private static boolean reportUserError(Throwable error) {
@@ -66,8 +82,9 @@ public final class ClientThreads {
 
     /** Cases and drivers are in the unnamed package. */
     private static boolean isFromScript(Throwable error) {
-        Stream<String> callers = Stream.of(error.getStackTrace()).filter(frame -> frame.getModuleName() == null)
-            .map(StackTraceElement::getClassName);
+        Stream<String> callers = Stream.of(error.getStackTrace())
+                .filter(frame -> frame.getModuleName() == null)
+                .map(StackTraceElement::getClassName);
         return (error instanceof AssertionError ? callers : callers.limit(1)).anyMatch(name -> !name.contains("."));
     }
 

@@ -17,10 +17,14 @@ public final class CommandEnd extends Error {
     }
 
     /** Told once, by a JVM that stays. */
-    public static void returnsHere() { stays = true; }
+    public static void returnsHere() {
+        stays = true;
+    }
 
     /** Whether this JVM stays. */
-    public static boolean jvmStays() { return stays; }
+    public static boolean jvmStays() {
+        return stays;
+    }
 
     /** Does not return. */
     public static void with(int exitCode) {
@@ -29,18 +33,27 @@ public final class CommandEnd extends Error {
     }
 
     /** For what the kit finds out once and uses for as long as a command runs: the next one must ask again. */
-    public static void thenForget(Runnable forget) { FORGETTING.add(forget); }
+    public static void thenForget(Runnable forget) {
+        FORGETTING.add(forget);
+    }
 
     /** Called by a JVM that stays. */
-    public static void forget() { FORGETTING.forEach(Runnable::run); }
+    public static void forget() {
+        FORGETTING.forEach(Runnable::run);
+    }
 
     /** Waits for the end of a JVM that shuts down: its hook concludes, which this thread must not do a second time. */
-    public static void await() { Unchecked.await(Thread.currentThread()::join); }
+    public static void await() {
+        Unchecked.await(Thread.currentThread()::join);
+    }
 
     /** Does nothing while the JVM shuts down. */
     public static void removeHook(Thread hook) {
-        Unchecked.orElse(false, IllegalStateException.class, () -> Runtime.getRuntime().removeShutdownHook(hook));
+        Unchecked.orElse(
+                false, IllegalStateException.class, () -> Runtime.getRuntime().removeShutdownHook(hook));
     }
 
-    public int exitCode() { return exitCode; }
+    public int exitCode() {
+        return exitCode;
+    }
 }

@@ -13,10 +13,17 @@ public final class Commands {
     private Commands() {}
 
     /** Returns the exit code of {@code work}, or of the error that stopped it. */
-    public static int execute(CommandLine cli, String[] args, PrintStream err, Runnable help,
-        ToIntFunction<CommandLine.ParseResult> work) {
+    public static int execute(
+            CommandLine cli,
+            String[] args,
+            PrintStream err,
+            Runnable help,
+            ToIntFunction<CommandLine.ParseResult> work) {
         cli.getCommandSpec()
-            .addOption(OptionSpec.builder("-h", "--help").usageHelp(true).description("show this and exit").build());
+                .addOption(OptionSpec.builder("-h", "--help")
+                        .usageHelp(true)
+                        .description("show this and exit")
+                        .build());
         try {
             var parsed = cli.parseArgs(args);
             if (!parsed.isUsageHelpRequested()) return work.applyAsInt(parsed);

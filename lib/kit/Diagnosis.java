@@ -15,8 +15,8 @@ record Diagnosis(FailureKind kind, boolean unfinished) {
     private static final Diagnosis AFTER_TIMEOUT = new Diagnosis(FailureKind.AFTER_TIMEOUT, true);
 
     /** Classifies a mismatch. {@code afterUnfinished} says whether an earlier check left work unfinished. */
-    static Diagnosis of(String id, Object actual, Matcher<?> expected, FailedRequests requests,
-        boolean afterUnfinished) {
+    static Diagnosis of(
+            String id, Object actual, Matcher<?> expected, FailedRequests requests, boolean afterUnfinished) {
         if (expected instanceof FailureKind.Declared declared) return new Diagnosis(declared.failureKind(), false);
         if (actual instanceof Pictured) return WRONG; // a checker's counterexample
         if (requests.produced(actual)) return UNFINISHED;

@@ -5,8 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import org.hamcrest.Matcher;
 import java.util.stream.LongStream;
+import org.hamcrest.Matcher;
 
 /**
  * The work on which a checker's result rests. A history without acknowledged writes, or without an observation after
@@ -46,7 +46,9 @@ public final class Evidence {
     }
 
     /** Called by a matcher that holds: the check that runs it, also within allOf(), depends on this evidence. */
-    public void supportsMatch() { if (OF_MATCH.isBound()) OF_MATCH.get().add(this); }
+    public void supportsMatch() {
+        if (OF_MATCH.isBound()) OF_MATCH.get().add(this);
+    }
 
     /** Runs a matcher, and adds the evidence on which its result rests to the list. */
     static boolean match(Object actual, Matcher<?> expected, List<Evidence> found) {
@@ -57,18 +59,21 @@ public final class Evidence {
     private static Optional<Evidence> attachedTo(Object actual) {
         if (actual == null) return Optional.empty();
         synchronized (ATTACHMENTS) {
-            return ATTACHMENTS.stream().filter(it -> it.result.refersTo(actual)).findFirst().map(Attachment::evidence);
+            return ATTACHMENTS.stream()
+                    .filter(it -> it.result.refersTo(actual))
+                    .findFirst()
+                    .map(Attachment::evidence);
         }
     }
 
     /** Describes what a PASS still needs, with the counts; empty if nothing is missing. */
     Optional<String> gap(OptionalLong lastFaultNanos) {
         String counts = " (%d requests, %d acknowledged writes, %d successful observations)"
-            .formatted(requests, acknowledgedWrites, observationNanos.length);
+                .formatted(requests, acknowledgedWrites, observationNanos.length);
         if (acknowledgedWrites == 0) return Optional.of("no write was acknowledged" + counts);
         if (observationNanos.length == 0) return Optional.of("no write was read back" + counts);
         boolean recent = lastFaultNanos.isEmpty()
-            || LongStream.of(observationNanos).anyMatch(nanos -> nanos >= lastFaultNanos.getAsLong());
+                || LongStream.of(observationNanos).anyMatch(nanos -> nanos >= lastFaultNanos.getAsLong());
         return recent ? Optional.empty() : Optional.of("nothing was observed after the last fault" + counts);
     }
 }

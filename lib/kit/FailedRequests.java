@@ -16,6 +16,7 @@ public final class FailedRequests {
     private static final int MAX_ERROR_CHARS = 200;
     /** Ports, ids and times differ between equal errors; a status of three digits is kept. */
     private static final Pattern VARIABLE = Pattern.compile("\\d+ ms|\\d{4,}|\\b\\d{1,2}\\b");
+
     private final Map<String, ErrorCount> errors = new HashMap<>();
     private Scope scope = new Scope();
 
@@ -49,8 +50,10 @@ public final class FailedRequests {
 
     /** A clause to append to a message; empty if no request failed. */
     public synchronized String mostFrequentError() {
-        return errors.values().stream().max(Comparator.comparingInt(ErrorCount::count))
-            .map(error -> "; most frequent error (" + error.count + " times): " + error.example).orElse("");
+        return errors.values().stream()
+                .max(Comparator.comparingInt(ErrorCount::count))
+                .map(error -> "; most frequent error (" + error.count + " times): " + error.example)
+                .orElse("");
     }
 
     /** Switches to another scope, and returns the previous one. */
@@ -60,7 +63,9 @@ public final class FailedRequests {
         return previous;
     }
 
-    synchronized boolean timedOut() { return scope.timedOut; }
+    synchronized boolean timedOut() {
+        return scope.timedOut;
+    }
 
     /** Whether a checked value is the result of a failed request, or a collection that holds one. */
     synchronized boolean produced(Object value) {

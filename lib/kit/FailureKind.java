@@ -1,8 +1,8 @@
 package kit;
 
-import org.hamcrest.Matcher;
 import org.hamcrest.BaseMatcher;
 import org.hamcrest.Description;
+import org.hamcrest.Matcher;
 
 /** The type of a failed check. It decides whether machine load or a retry can excuse it (docs/verdicts.md). */
 public enum FailureKind {
@@ -14,16 +14,24 @@ public enum FailureKind {
     AFTER_TIMEOUT;
 
     /** A matcher that declares the type of its mismatches. */
-    public interface Declared { FailureKind failureKind(); }
+    public interface Declared {
+        FailureKind failureKind();
+    }
 
     /** Declares that a mismatch is wrong data, even if requests timed out before it. */
-    public static <T> Matcher<T> safety(Matcher<T> expected) { return SAFETY.of(expected); }
+    public static <T> Matcher<T> safety(Matcher<T> expected) {
+        return SAFETY.of(expected);
+    }
 
     /** Declares that a mismatch means slowness: a time, a rate, or a count of finished work. */
-    public static <T> Matcher<T> liveness(Matcher<T> expected) { return LIVENESS.of(expected); }
+    public static <T> Matcher<T> liveness(Matcher<T> expected) {
+        return LIVENESS.of(expected);
+    }
 
     /** The same matcher, with mismatches of this type. */
-    public <T> Matcher<T> of(Matcher<T> expected) { return new TypedMatcher<>(this, expected); }
+    public <T> Matcher<T> of(Matcher<T> expected) {
+        return new TypedMatcher<>(this, expected);
+    }
 
     private static final class TypedMatcher<T> extends BaseMatcher<T> implements Declared {
         private final Matcher<T> delegate;
@@ -34,13 +42,23 @@ public enum FailureKind {
             this.delegate = delegate;
         }
 
-        @Override public FailureKind failureKind() { return kind; }
+        @Override
+        public FailureKind failureKind() {
+            return kind;
+        }
 
-        @Override public boolean matches(Object actual) { return delegate.matches(actual); }
+        @Override
+        public boolean matches(Object actual) {
+            return delegate.matches(actual);
+        }
 
-        @Override public void describeTo(Description text) { delegate.describeTo(text); }
+        @Override
+        public void describeTo(Description text) {
+            delegate.describeTo(text);
+        }
 
-        @Override public void describeMismatch(Object actual, Description text) {
+        @Override
+        public void describeMismatch(Object actual, Description text) {
             delegate.describeMismatch(actual, text);
         }
     }

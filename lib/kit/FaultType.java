@@ -20,13 +20,20 @@ public enum FaultType {
     @SuppressWarnings("ImmutableEnumChecker") // made by Set.of
     private final Set<String> faultNames;
 
-    FaultType(String... faultNames) { this.faultNames = Set.of(faultNames); }
+    FaultType(String... faultNames) {
+        this.faultNames = Set.of(faultNames);
+    }
 
     /** The label for a fault of this name. Any other fault, such as one of the user's, is a kind of its own. */
     public static String labelOf(String faultName) {
-        return Stream.of(values()).filter(type -> type.faultNames.contains(faultName)).findFirst()
-            .map(FaultType::label).orElse(faultName);
+        return Stream.of(values())
+                .filter(type -> type.faultNames.contains(faultName))
+                .findFirst()
+                .map(FaultType::label)
+                .orElse(faultName);
     }
 
-    public String label() { return name().toLowerCase(Locale.ROOT).replace('_', ' '); }
+    public String label() {
+        return name().toLowerCase(Locale.ROOT).replace('_', ' ');
+    }
 }

@@ -13,6 +13,7 @@ public final class Few {
     /** As texts, and how many more there are; nothing of nothing. */
     public static List<String> of(Collection<?> all) {
         Stream<String> more = all.size() > SHOWN ? Stream.of("and " + (all.size() - SHOWN) + " more") : Stream.empty();
-        return Stream.concat(all.stream().limit(SHOWN).map(String::valueOf), more).toList();
+        return Stream.concat(all.stream().limit(SHOWN).map(String::valueOf), more)
+                .toList();
     }
 }

@@ -25,18 +25,27 @@ record GivenFlags(List<Flag> flags) {
             String name = option.longestName();
             if (!common.contains(name) && !systems.containsKey(name) || except.contains(name)) continue;
             if (option.arity().max() == 0) flags.add(new Flag(List.of(name), systems.getOrDefault(name, "")));
-            else option.originalStringValues().forEach(value -> flags.add(new Flag(List.of(name, value), systems.getOrDefault(name, ""))));
+            else
+                option.originalStringValues()
+                        .forEach(value -> flags.add(new Flag(List.of(name, value), systems.getOrDefault(name, ""))));
         }
         return new GivenFlags(List.copyOf(flags));
     }
 
-    List<String> names() { return flags.stream().map(f -> f.words().getFirst()).distinct().toList(); }
+    List<String> names() {
+        return flags.stream().map(f -> f.words().getFirst()).distinct().toList();
+    }
 
-    List<String> all() { return flags.stream().flatMap(f -> f.words().stream()).toList(); }
+    List<String> all() {
+        return flags.stream().flatMap(f -> f.words().stream()).toList();
+    }
 
     /** @param withoutBinary for a case that another system's program does not concern */
     List<String> of(Header header, boolean withoutBinary) {
-        return flags.stream().filter(f -> f.system().isEmpty() || f.system().equals(header.system())).filter(f -> !withoutBinary || !f.words().getFirst().equals("--binary"))
-            .flatMap(f -> f.words().stream()).toList();
+        return flags.stream()
+                .filter(f -> f.system().isEmpty() || f.system().equals(header.system()))
+                .filter(f -> !withoutBinary || !f.words().getFirst().equals("--binary"))
+                .flatMap(f -> f.words().stream())
+                .toList();
     }
 }

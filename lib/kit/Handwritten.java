@@ -31,7 +31,9 @@ public record Handwritten(int line, String key, Object value) {
         try (JsonParser in = format.createParser(text)) {
             if (in.nextToken() == null) return new Handwritten(1, "the file", null);
             Handwritten all = next(in, in.currentTokenLocation().getLineNr(), "the file");
-            if (in.nextToken() != null) throw new Handwritten(in.currentTokenLocation().getLineNr(), "the file", null).wrong("goes on after its end");
+            if (in.nextToken() != null)
+                throw new Handwritten(in.currentTokenLocation().getLineNr(), "the file", null)
+                        .wrong("goes on after its end");
             PARSED.put(both, all);
             return all;
         }
@@ -51,7 +53,8 @@ public record Handwritten(int line, String key, Object value) {
         }
         if (in.currentToken() == JsonToken.START_ARRAY) {
             List<Handwritten> entries = new ArrayList<>();
-            while (in.nextToken() != JsonToken.END_ARRAY) entries.add(next(in, in.currentTokenLocation().getLineNr(), "an entry of " + key));
+            while (in.nextToken() != JsonToken.END_ARRAY)
+                entries.add(next(in, in.currentTokenLocation().getLineNr(), "an entry of " + key));
             return new Handwritten(line, key, entries);
         }
         return new Handwritten(line, key, in.currentToken() == JsonToken.VALUE_NULL ? null : in.getText());
@@ -59,7 +62,8 @@ public record Handwritten(int line, String key, Object value) {
 
     /** What it has by its keys. @throws IOException when one of them is none of these */
     public Map<String, Handwritten> members(Set<String> known) throws IOException {
-        if (!(value instanceof Map<?, ?> map)) throw wrong("is " + kind() + " where keys belong: " + String.join(", ", known));
+        if (!(value instanceof Map<?, ?> map))
+            throw wrong("is " + kind() + " where keys belong: " + String.join(", ", known));
         Map<String, Handwritten> members = new LinkedHashMap<>();
         for (Object member : map.values()) {
             var m = (Handwritten) member;
@@ -100,12 +104,22 @@ public record Handwritten(int line, String key, Object value) {
         return text().equals("true");
     }
 
-    public boolean isNone() { return value == null; }
+    public boolean isNone() {
+        return value == null;
+    }
 
-    public boolean isList() { return value instanceof List; }
+    public boolean isList() {
+        return value instanceof List;
+    }
 
     /** Names line and key. */
-    public IOException wrong(String what) { return new IOException("line " + line + ": " + key + " " + what); }
+    public IOException wrong(String what) {
+        return new IOException("line " + line + ": " + key + " " + what);
+    }
 
-    private String kind() { return value == null ? "empty" : value instanceof String ? "a text" : value instanceof List ? "a list" : "a group of keys"; }
+    private String kind() {
+        return value == null
+                ? "empty"
+                : value instanceof String ? "a text" : value instanceof List ? "a list" : "a group of keys";
+    }
 }

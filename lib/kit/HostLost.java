@@ -8,6 +8,6 @@ public final class HostLost extends Inconclusive {
 
     public HostLost(String host, String lastWords, Duration lease) {
         super(BEGINS + host + ", which undoes all faults by itself after " + lease.toSeconds() + " s of silence"
-            + (lastWords.isEmpty() ? "" : ": " + lastWords));
+                + (lastWords.isEmpty() ? "" : ": " + lastWords));
     }
 }

@@ -11,7 +11,8 @@ public final class Json {
 
     /** One line in ASCII, which survives any encoding of the stream. */
     public static String line(Object value) {
-        return Unchecked.get(() -> MAPPER.writer().with(JsonWriteFeature.ESCAPE_NON_ASCII).writeValueAsString(value));
+        return Unchecked.get(
+                () -> MAPPER.writer().with(JsonWriteFeature.ESCAPE_NON_ASCII).writeValueAsString(value));
     }
 
     public static byte[] indented(Object value) {

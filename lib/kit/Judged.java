@@ -9,15 +9,23 @@ import java.util.stream.Collectors;
 public record Judged(Options options, Repository repository) {
     /** Whether its cases know the target that is named; without one, they do. */
     public boolean knowsTarget(TestedSystem system) {
-        if (options.driver().isPresent()) return system.driverKind().filter(kind -> names(options.driver().get(), kind)).isPresent();
-        return options.targetGiven().map(target -> system.knows(target, options, repository)).orElse(true);
+        if (options.driver().isPresent())
+            return system.driverKind()
+                    .filter(kind -> names(options.driver().get(), kind))
+                    .isPresent();
+        return options.targetGiven()
+                .map(target -> system.knows(target, options, repository))
+                .orElse(true);
     }
 
     /** Whether the file says that it implements this; the compiler proves it. */
     private static boolean names(Path driver, Class<?> kind) {
-        return Unchecked.orThrow(() -> TextFile.typed(driver).contains(kind.getSimpleName()),
-            e -> new UsageError("--driver " + driver + (Files.exists(driver) ? " cannot be read: " + e.getMessage()
-                : ": no such file; " + Typed.script("new_driver.java") + " writes one to begin with")));
+        return Unchecked.orThrow(
+                () -> TextFile.typed(driver).contains(kind.getSimpleName()),
+                e -> new UsageError("--driver " + driver
+                        + (Files.exists(driver)
+                                ? " cannot be read: " + e.getMessage()
+                                : ": no such file; " + Typed.script("new_driver.java") + " writes one to begin with")));
     }
 
     /** @throws UsageError that says what these cases can judge */
@@ -25,14 +33,21 @@ public record Judged(Options options, Repository repository) {
         if (!knowsTarget(system)) throw unknownTarget(List.of(system));
         options.targetVersion().ifPresent(version -> {
             String target = options.targetGiven().orElseThrow();
-            if (!system.hasVersions(target)) throw new UsageError("--target " + target + "@" + version + ": no version of " + target + " can be chosen");
+            if (!system.hasVersions(target))
+                throw new UsageError(
+                        "--target " + target + "@" + version + ": no version of " + target + " can be chosen");
         });
         if (options.binary(system).isPresent() && !system.takesBinary(options))
-            throw new UsageError("--binary " + options.binary().get() + ": " + system.kind() + " cases start no program of yours for the target " + system.target(options));
+            throw new UsageError("--binary " + options.binary().get() + ": " + system.kind()
+                    + " cases start no program of yours for the target " + system.target(options));
         options.on().ifPresent(on -> require(system, on));
         if (options.at().isEmpty()) return;
-        if (!system.takesAt(options)) throw new UsageError("--at " + options.at().getFirst() + ": " + system.kind() + " cases start the servers that they judge, with settings of their own; ./jbang load.java URL sends a load to one that runs");
-        if (options.binary().isPresent()) throw new UsageError("--binary " + options.binary().get() + ": the server of --at runs already");
+        if (!system.takesAt(options))
+            throw new UsageError("--at " + options.at().getFirst() + ": " + system.kind()
+                    + " cases start the servers that they judge, with settings of their own; ./jbang load.java"
+                    + " URL sends a load to one that runs");
+        if (options.binary().isPresent())
+            throw new UsageError("--binary " + options.binary().get() + ": the server of --at runs already");
     }
 
     private void require(TestedSystem system, On on) {
@@ -53,9 +68,18 @@ public record Judged(Options options, Repository repository) {
 
     /** For a target that none of these systems knows. */
     public UsageError unknownTarget(List<TestedSystem> systems) {
-        if (options.driver().isPresent()) return new UsageError("--driver " + options.driver().get() + " implements nothing that a selected case judges; there is " + TestedSystems.all().stream()
-            .filter(s -> s.driverKind().isPresent()).map(s -> s.driverKind().get().getName() + " for cases " + s.numbers().from() + "-" + s.numbers().to()).collect(Collectors.joining(", ")));
-        return new UsageError("--target " + options.targetGiven().orElseThrow() + ": no selected case judges it; there is " + systems.stream()
-            .map(s -> s.kind() + ": " + String.join(", ", s.targets(repository))).collect(Collectors.joining("; ")));
+        if (options.driver().isPresent())
+            return new UsageError("--driver " + options.driver().get()
+                    + " implements nothing that a selected case judges; there is "
+                    + TestedSystems.all().stream()
+                            .filter(s -> s.driverKind().isPresent())
+                            .map(s -> s.driverKind().get().getName() + " for cases "
+                                    + s.numbers().from() + "-" + s.numbers().to())
+                            .collect(Collectors.joining(", ")));
+        return new UsageError("--target " + options.targetGiven().orElseThrow()
+                + ": no selected case judges it; there is "
+                + systems.stream()
+                        .map(s -> s.kind() + ": " + String.join(", ", s.targets(repository)))
+                        .collect(Collectors.joining("; ")));
     }
 }

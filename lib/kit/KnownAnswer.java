@@ -11,23 +11,35 @@ import java.util.regex.Pattern;
  * {@code was "n{number} at {hex}"}. It excuses this one deviation; whatever else comes there is new.
  */
 public record KnownAnswer(String text) {
-    private static final Map<String, String> PLACES = new LinkedHashMap<>(Map.of("{number}", "-?\\d+(?:\\.\\d+)?", "{hex}", "[0-9a-fA-F]{6,}", "{text}", ".*?"));
+    private static final Map<String, String> PLACES =
+            new LinkedHashMap<>(Map.of("{number}", "-?\\d+(?:\\.\\d+)?", "{hex}", "[0-9a-fA-F]{6,}", "{text}", ".*?"));
     private static final Pattern PLACE = Pattern.compile("\\{(?:number|hex|text)}");
     /** Such as only a pattern for anything matches. */
-    private static final List<String> NONSENSE = List.of("was <~nonsense~>", "was \"~nonsense~\"", "~nonsense~", "was ~nonsense~");
+    private static final List<String> NONSENSE =
+            List.of("was <~nonsense~>", "was \"~nonsense~\"", "~nonsense~", "was ~nonsense~");
+
     private static final Pattern VALUE = Pattern.compile("<[^>]*>|\"[^\"]*\"");
     /** In this order: what a later one finds is left of the earlier ones. */
     private static final Map<Pattern, String> DIFFERENT_EACH_TIME = new LinkedHashMap<>();
 
     static {
-        DIFFERENT_EACH_TIME.put(Pattern.compile("(?<=\\bk\\d{3}/)[^\"]+(?=\")"), "{text}"); // a drawn key of a key-value store
-        DIFFERENT_EACH_TIME.put(Pattern.compile("(?<=\\bn)\\d+-[0-9a-z]{6,}\\b"), "{text}"); // a node of an object store, which has another name each time
+        DIFFERENT_EACH_TIME.put(
+                Pattern.compile("(?<=\\bk\\d{3}/)[^\"]+(?=\")"), "{text}"); // a drawn key of a key-value store
+        DIFFERENT_EACH_TIME.put(
+                Pattern.compile("(?<=\\bn)\\d+-[0-9a-z]{6,}\\b"),
+                "{text}"); // a node of an object store, which has another name each time
         DIFFERENT_EACH_TIME.put(Pattern.compile("(?<=\\bnode )\\d+\\b"), "{number}");
-        DIFFERENT_EACH_TIME.put(Pattern.compile("(?s)(?<= of k\\d{3}-).*(?=#\\d|\\n  A  ).*"), "{text}"); // what a broken history of keys is argued with: times, clients and nodes
+        DIFFERENT_EACH_TIME.put(
+                Pattern.compile("(?s)(?<= of k\\d{3}-).*(?=#\\d|\\n  A  ).*"),
+                "{text}"); // what a broken history of keys is argued with: times, clients and nodes
         DIFFERENT_EACH_TIME.put(Pattern.compile("(?s)(?<= of )\\S+:\n  A  .*"), "{text}"); // the same for other objects
-        DIFFERENT_EACH_TIME.put(Pattern.compile("\\b[0-9a-fA-F]{8}(?:-[0-9a-fA-F]{4}){3}-[0-9a-fA-F]{12}\\b"), "{text}");
-        DIFFERENT_EACH_TIME.put(Pattern.compile("\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d(?:\\.\\d+)?(?:Z|[+-]\\d\\d:?\\d\\d)?"), "{text}");
-        DIFFERENT_EACH_TIME.put(Pattern.compile("\\b(?=[0-9a-fA-F]*\\d)(?=[0-9a-fA-F]*[a-fA-F])[0-9a-fA-F]{8,}\\b"), "{hex}");
+        DIFFERENT_EACH_TIME.put(
+                Pattern.compile("\\b[0-9a-fA-F]{8}(?:-[0-9a-fA-F]{4}){3}-[0-9a-fA-F]{12}\\b"), "{text}");
+        DIFFERENT_EACH_TIME.put(
+                Pattern.compile("\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d(?:\\.\\d+)?(?:Z|[+-]\\d\\d:?\\d\\d)?"),
+                "{text}");
+        DIFFERENT_EACH_TIME.put(
+                Pattern.compile("\\b(?=[0-9a-fA-F]*\\d)(?=[0-9a-fA-F]*[a-fA-F])[0-9a-fA-F]{8,}\\b"), "{hex}");
         DIFFERENT_EACH_TIME.put(Pattern.compile("(?<=127\\.\\d{1,3}\\.\\d{1,3}\\.\\d{1,3}:)\\d+"), "{number}");
         DIFFERENT_EACH_TIME.put(Pattern.compile("\\d+(?:\\.\\d+)?(?= m?s\\b)"), "{number}");
         DIFFERENT_EACH_TIME.put(Pattern.compile("\\b\\d{5,}\\b"), "{number}");
@@ -36,7 +48,9 @@ public record KnownAnswer(String text) {
     /** @throws IllegalArgumentException for one that any answer would match */
     public KnownAnswer {
         Pattern pattern = pattern(text);
-        if (text.isBlank() || NONSENSE.stream().anyMatch(any -> pattern.matcher(any).matches())) throw new IllegalArgumentException("'" + text + "' matches any answer");
+        if (text.isBlank()
+                || NONSENSE.stream().anyMatch(any -> pattern.matcher(any).matches()))
+            throw new IllegalArgumentException("'" + text + "' matches any answer");
     }
 
     /**
@@ -45,7 +59,8 @@ public record KnownAnswer(String text) {
      */
     public static KnownAnswer of(String got, String expected) {
         String text = got;
-        for (var different : DIFFERENT_EACH_TIME.entrySet()) text = different.getKey().matcher(text).replaceAll(Matcher.quoteReplacement(different.getValue()));
+        for (var different : DIFFERENT_EACH_TIME.entrySet())
+            text = different.getKey().matcher(text).replaceAll(Matcher.quoteReplacement(different.getValue()));
         if (expected.equals("an empty collection")) text = text.replaceFirst("(?s)^<\\[.*]>$", "<[{text}]>");
         try {
             var known = new KnownAnswer(text);
@@ -56,17 +71,25 @@ public record KnownAnswer(String text) {
         return new KnownAnswer(got);
     }
 
-    public boolean is(String got) { return pattern(text).matcher(got).matches(); }
+    public boolean is(String got) {
+        return pattern(text).matcher(got).matches();
+    }
 
     /** Whether a value that was expected would match, too: then the row excuses what is right, and tells nothing. */
-    public boolean isAlso(String expected) { return VALUE.matcher(expected).results().anyMatch(value -> is("was " + value.group())); }
+    public boolean isAlso(String expected) {
+        return VALUE.matcher(expected).results().anyMatch(value -> is("was " + value.group()));
+    }
 
     private static Pattern pattern(String text) {
         var regex = new StringBuilder();
         int end = 0;
-        for (Matcher place = PLACE.matcher(text); place.find(); end = place.end()) regex.append(Pattern.quote(text.substring(end, place.start()))).append(PLACES.get(place.group()));
+        for (Matcher place = PLACE.matcher(text); place.find(); end = place.end())
+            regex.append(Pattern.quote(text.substring(end, place.start()))).append(PLACES.get(place.group()));
         return Pattern.compile(regex.append(Pattern.quote(text.substring(end))).toString(), Pattern.DOTALL);
     }
 
-    @Override public String toString() { return text; }
+    @Override
+    public String toString() {
+        return text;
+    }
 }

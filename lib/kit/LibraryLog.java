@@ -10,7 +10,9 @@ import java.util.logging.StreamHandler;
 final class LibraryLog extends StreamHandler {
     private final Trail trail;
 
-    LibraryLog(Trail trail) { this.trail = trail; }
+    LibraryLog(Trail trail) {
+        this.trail = trail;
+    }
 
     /** From now on, in this JVM. */
     static void into(Trail trail) {
@@ -19,7 +21,8 @@ final class LibraryLog extends StreamHandler {
         root.addHandler(new LibraryLog(trail));
     }
 
-    @Override public void publish(LogRecord told) {
+    @Override
+    public void publish(LogRecord told) {
         String thrown = told.getThrown() == null ? "" : " (" + told.getThrown() + ")";
         trail.note(told.getLoggerName() + ": " + getFormatter().formatMessage(told) + thrown);
     }

@@ -19,8 +19,7 @@ record LinuxSockets(Path proc) {
     private static final String LISTEN = "0A";
 
     Set<Integer> listening(long pid) throws IOException {
-        return own(pid, LISTEN).map(row -> port(row[1]))
-            .collect(Collectors.toCollection(TreeSet::new));
+        return own(pid, LISTEN).map(row -> port(row[1])).collect(Collectors.toCollection(TreeSet::new));
     }
 
     private static int port(String address) {
@@ -28,8 +27,9 @@ record LinuxSockets(Path proc) {
     }
 
     Set<Sockets.Connection> connections(long pid) throws IOException {
-        return own(pid, ESTABLISHED).map(row -> new Sockets.Connection(port(row[1]), port(row[2])))
-            .collect(Collectors.toSet());
+        return own(pid, ESTABLISHED)
+                .map(row -> new Sockets.Connection(port(row[1]), port(row[2])))
+                .collect(Collectors.toSet());
     }
 
     Set<Integer> recentPeerPorts(int port) throws IOException {
@@ -40,7 +40,9 @@ record LinuxSockets(Path proc) {
         return peers;
     }
 
-    long halfClosed(long pid) throws IOException { return own(pid, CLOSE_WAIT).count(); }
+    long halfClosed(long pid) throws IOException {
+        return own(pid, CLOSE_WAIT).count();
+    }
 
     private Stream<String[]> own(long pid, String state) throws IOException {
         if (!Files.isReadable(proc.resolve(pid + "/fd"))) throw new IOException("its descriptors cannot be read");
@@ -52,8 +54,11 @@ record LinuxSockets(Path proc) {
         int colon = address.lastIndexOf(':');
         byte[] ip = InetAddress.getByName(address.substring(0, colon)).getAddress();
         // as the kernel prints it: the address as a little-endian number, of IPv6 its last quarter
-        String local = "%02X%02X%02X%02X:%04X".formatted(ip[3], ip[2], ip[1], ip[0], Integer.parseInt(address.substring(colon + 1)));
-        return (int) rows(proc.resolve("self/net"), ESTABLISHED, local).stream().filter(columns -> columns[1].endsWith(local)).count();
+        String local = "%02X%02X%02X%02X:%04X"
+                .formatted(ip[3], ip[2], ip[1], ip[0], Integer.parseInt(address.substring(colon + 1)));
+        return (int) rows(proc.resolve("self/net"), ESTABLISHED, local).stream()
+                .filter(columns -> columns[1].endsWith(local))
+                .count();
     }
 
     /** The columns of all sockets in a state whose line holds a text: sl, local, remote, state ... and as the tenth the inode. */
@@ -63,7 +68,8 @@ record LinuxSockets(Path proc) {
             Path file = net.resolve(table);
             if (!Files.exists(file)) continue;
             for (String line : TextFile.lines(file)) {
-                if (!line.contains(" " + state + " ") || !line.contains(text)) continue; // splitting every line costs more than reading all
+                if (!line.contains(" " + state + " ") || !line.contains(text))
+                    continue; // splitting every line costs more than reading all
                 String[] columns = line.strip().split("\\s+");
                 if (columns[3].equals(state)) rows.add(columns);
             }
@@ -74,6 +80,8 @@ record LinuxSockets(Path proc) {
     /** The file or socket behind each descriptor; an empty name for one that was closed meanwhile. */
     List<String> targets(long pid) {
         return Leftovers.entries(proc.resolve(pid + "/fd")).stream()
-            .map(descriptor -> Unchecked.orElse("", () -> Files.readSymbolicLink(descriptor).toString())).toList();
+                .map(descriptor -> Unchecked.orElse(
+                        "", () -> Files.readSymbolicLink(descriptor).toString()))
+                .toList();
     }
 }

@@ -19,15 +19,20 @@ final class MemoryDisk {
     /** Where the servers of a case keep their data: in memory, if their system is fit for it and the case measures no rates, else in the temporary folder. */
     static Path orTemporary(Header header) {
         Path temporary = Path.of(System.getProperty("java.io.tmpdir"));
-        boolean fit = !header.tags().contains("load") && TestedSystems.of(header).filter(TestedSystem::fitsMemoryDisk).isPresent();
+        boolean fit = !header.tags().contains("load")
+                && TestedSystems.of(header).filter(TestedSystem::fitsMemoryDisk).isPresent();
         return fit && Unchecked.orElse(false, () -> usable(temporary)) ? FOLDER : temporary;
     }
 
     /** Where it has room, and the user named no other folder for temporary files. */
     private static boolean usable(Path temporary) throws IOException {
-        boolean usual = temporary.equals(USUAL_TEMPORARY) || System.getProperty(CaseLeftovers.OWN_TEMPORARY) != null && USUAL_TEMPORARY.equals(temporary.getParent());
-        return usual && Files.isWritable(FOLDER) && Files.getFileStore(FOLDER).type().equals("tmpfs")
-            && FOLDER.toFile().getUsableSpace() >= NEEDED_BYTES
-            && OperatingSystem.here().availableMib() >= NEEDED_BYTES >> 20;
+        boolean usual = temporary.equals(USUAL_TEMPORARY)
+                || System.getProperty(CaseLeftovers.OWN_TEMPORARY) != null
+                        && USUAL_TEMPORARY.equals(temporary.getParent());
+        return usual
+                && Files.isWritable(FOLDER)
+                && Files.getFileStore(FOLDER).type().equals("tmpfs")
+                && FOLDER.toFile().getUsableSpace() >= NEEDED_BYTES
+                && OperatingSystem.here().availableMib() >= NEEDED_BYTES >> 20;
     }
 }

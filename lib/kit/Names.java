@@ -26,6 +26,7 @@ public final class Names {
     private final Map<String, String> drawn = new LinkedHashMap<>();
     /** Of each folder the pair whose second name is still to come. */
     private final Map<String, Pair> open = new HashMap<>();
+
     private final Consumer<String> log;
     private int pairs;
 
@@ -33,15 +34,23 @@ public final class Names {
 
     /** Paths and keys. @param judges the cases that judge kinds of names, by their numbers */
     public static Names of(Case c, String... judges) {
-        List<Name> flawed = Stream.of(Name.values()).filter(kind -> fails(c, kind, judges)).toList();
-        return new Names(c.seed(), Stream.of(Name.values()).filter(kind -> flawed.stream().noneMatch(flaw -> flaw.isIn(kind))), c.trail()::note);
+        List<Name> flawed =
+                Stream.of(Name.values()).filter(kind -> fails(c, kind, judges)).toList();
+        return new Names(
+                c.seed(),
+                Stream.of(Name.values()).filter(kind -> flawed.stream().noneMatch(flaw -> flaw.isIn(kind))),
+                c.trail()::note);
     }
 
     /** Buckets of S3. */
-    public static Names buckets(Case c, String judge) { return new Names(c.seed(), Stream.of(Bucket.values()).filter(kind -> !fails(c, kind, judge)), c.trail()::note); }
+    public static Names buckets(Case c, String judge) {
+        return new Names(c.seed(), Stream.of(Bucket.values()).filter(kind -> !fails(c, kind, judge)), c.trail()::note);
+    }
 
     private static boolean fails(Case c, Kind kind, String... judges) {
-        return Stream.of(judges).anyMatch(judge -> c.ledger().rows().keySet().stream().anyMatch(row -> row.startsWith(judge + "/" + kind.id() + ".")));
+        return Stream.of(judges)
+                .anyMatch(judge -> c.ledger().rows().keySet().stream()
+                        .anyMatch(row -> row.startsWith(judge + "/" + kind.id() + ".")));
     }
 
     Names(long seed, Stream<? extends Kind> usable, Consumer<String> log) {
@@ -80,6 +89,8 @@ public final class Names {
      * @param number tells the candidates apart
      */
     public String candidate(String prefix, List<String> before, int number) {
-        return before.size() % 2 == 1 ? before.getLast() + "/" + number : kinds.get(before.size() / 2 % kinds.size()).after(prefix + number);
+        return before.size() % 2 == 1
+                ? before.getLast() + "/" + number
+                : kinds.get(before.size() / 2 % kinds.size()).after(prefix + number);
     }
 }

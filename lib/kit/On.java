@@ -16,12 +16,12 @@ import java.util.regex.Pattern;
 public record On(String way, List<String> where, boolean yes) {
     private static final String HOST = "\\w[\\w.@:-]*";
     private static final Pattern FORM = Pattern.compile("ssh:" + HOST + "(," + HOST + ")*|compose:[^,]+(,[\\w.-]+)*"
-        + "|kubernetes:([a-z0-9-]+/)?(statefulsets?|sts)/[a-z0-9][a-z0-9.-]*");
+            + "|kubernetes:([a-z0-9-]+/)?(statefulsets?|sts)/[a-z0-9][a-z0-9.-]*");
 
     static On parse(String word, boolean yes) {
         if (!FORM.matcher(word).matches())
             throw new UsageError("--on " + word + ": not of the form ssh:HOST,HOST,HOST, compose:FILE[,SERVICE…]"
-                + " or kubernetes:[NAMESPACE/]statefulset/NAME");
+                    + " or kubernetes:[NAMESPACE/]statefulset/NAME");
         var on = new On(word.split(":")[0], List.of(word.split(":", 2)[1].split(",")), yes);
         if (Set.copyOf(on.where).size() < on.where.size()) throw new UsageError(on + ": a node is named twice");
         if (!on.way.equals("compose")) on.requireYes();
@@ -30,12 +30,18 @@ public record On(String way, List<String> where, boolean yes) {
     }
 
     /** Whether an engine starts the nodes, in place of the driver's command line. */
-    public boolean inContainers() { return !way.equals("ssh"); }
-
-    public void requireYes() {
-        if (!yes) throw new UsageError(this + " may be on other machines, where cases write, kill nodes and filter"
-            + " packets: add --yes if they may");
+    public boolean inContainers() {
+        return !way.equals("ssh");
     }
 
-    @Override public String toString() { return "--on " + way + ":" + String.join(",", where); }
+    public void requireYes() {
+        if (!yes)
+            throw new UsageError(this + " may be on other machines, where cases write, kill nodes and filter"
+                    + " packets: add --yes if they may");
+    }
+
+    @Override
+    public String toString() {
+        return "--on " + way + ":" + String.join(",", where);
+    }
 }

@@ -20,17 +20,23 @@ import java.util.stream.Stream;
 public abstract class OperatingSystem {
     /** The state of a process that has ended, collected or not. */
     static final String GONE = "gone";
+
     private static final String SESSION = "use POSIX; POSIX::setsid(); exec {$ARGV[0]} @ARGV";
     private static final String HEEDING = "$SIG{INT} = 'DEFAULT'; exec {$ARGV[0]} @ARGV";
     /** What may stand before a program without being it. */
-    private static final Set<String> BEFORE_PROGRAM = Set.of("setsid", "env", "--default-signal=INT", "perl", "-e", SESSION, HEEDING);
+    private static final Set<String> BEFORE_PROGRAM =
+            Set.of("setsid", "env", "--default-signal=INT", "perl", "-e", SESSION, HEEDING);
 
     private static final class Here {
-        static final OperatingSystem SYSTEM = Files.isDirectory(Path.of("/proc/self")) ? new Linux(Path.of("/proc"), Path.of("/sys/fs/cgroup")) : new Mac(Mac::said);
+        static final OperatingSystem SYSTEM = Files.isDirectory(Path.of("/proc/self"))
+                ? new Linux(Path.of("/proc"), Path.of("/sys/fs/cgroup"))
+                : new Mac(Mac::said);
     }
 
     /** The one that this JVM runs on. */
-    public static OperatingSystem here() { return Here.SYSTEM; }
+    public static OperatingSystem here() {
+        return Here.SYSTEM;
+    }
 
     /** A letter such as S, R or T for stopped; {@link #GONE} for a process that has ended, also where nobody collects it. */
     abstract String state(long pid) throws IOException;
@@ -38,7 +44,9 @@ public abstract class OperatingSystem {
     /** Processes that were started with this text in their environment, where each variable ends with a zero byte; those that the system shows to us. */
     abstract List<Long> startedWith(String text) throws IOException;
 
-    Stream<ProcessHandle> descendants(ProcessHandle p) { return p.descendants(); }
+    Stream<ProcessHandle> descendants(ProcessHandle p) {
+        return p.descendants();
+    }
 
     /** TCP ports on which a process listens. */
     abstract Set<Integer> listening(long pid) throws IOException;
@@ -47,13 +55,19 @@ public abstract class OperatingSystem {
     abstract int established(String address) throws IOException;
 
     /** The established TCP connections of a process; none where the system does not list them. */
-    public Set<Sockets.Connection> connections(long pid) { return Set.of(); }
+    public Set<Sockets.Connection> connections(long pid) {
+        return Set.of();
+    }
 
     /** The ports at the other end of open and recently closed connections to a port; empty if that is unknown. */
-    public Optional<Set<Integer>> recentPeerPorts(int port) { return Optional.empty(); }
+    public Optional<Set<Integer>> recentPeerPorts(int port) {
+        return Optional.empty();
+    }
 
     /** The paths of what a process has open for writing; none where the system does not list them. */
-    public List<Path> filesOpenForWriting(long pid) { return List.of(); }
+    public List<Path> filesOpenForWriting(long pid) {
+        return List.of();
+    }
 
     /** MiB that new processes can have without swapping, in a container what that has left; {@link Long#MAX_VALUE} where nobody tells. */
     public abstract long availableMib();
@@ -65,16 +79,22 @@ public abstract class OperatingSystem {
     public abstract int openFiles(long pid) throws IOException;
 
     /** How many descriptors of a process lead to each file, to deleted files, and to closed connections. */
-    public Map<String, Long> descriptors(long pid) { return Map.of(); }
+    public Map<String, Long> descriptors(long pid) {
+        return Map.of();
+    }
 
     /** The folder whose files tell all of a process. */
-    public Path folder(long pid) { throw new Skipped("this system has no files that tell of a process"); }
+    public Path folder(long pid) {
+        throw new Skipped("this system has no files that tell of a process");
+    }
 
     /** By thread, for how many nanoseconds it ran and for how many it waited for a processor; nothing where the system does not tell. */
     public abstract Map<String, long[]> threads(long pid);
 
     /** The time in which processors had any work; 0 where the system does not tell. */
-    long busyNanos() { return 0; }
+    long busyNanos() {
+        return 0;
+    }
 
     /** The first port that the system gives to connections by itself. */
     public abstract int firstPortOfConnections() throws IOException;
@@ -86,7 +106,8 @@ public abstract class OperatingSystem {
             return loopback;
         } catch (IOException e) {
             String address = loopback.getHostAddress();
-            throw new Skipped(address + " is no address of this machine (" + e.getMessage() + "); this gives it: " + commandFor(address));
+            throw new Skipped(address + " is no address of this machine (" + e.getMessage() + "); this gives it: "
+                    + commandFor(address));
         }
     }
 
@@ -101,19 +122,31 @@ public abstract class OperatingSystem {
 
     /** What stands before a command that gets a session of its own, which Ctrl-C does not reach; nothing where neither setsid nor perl is there. */
     public static List<String> ownSession() {
-        return onPath("setsid").map(program -> List.of(program.toString())).or(() -> onPath("perl").map(perl -> sessionBy(perl.toString()))).orElse(List.of());
+        return onPath("setsid")
+                .map(program -> List.of(program.toString()))
+                .or(() -> onPath("perl").map(perl -> sessionBy(perl.toString())))
+                .orElse(List.of());
     }
 
-    static List<String> sessionBy(String perl) { return List.of(perl, "-e", SESSION); }
+    static List<String> sessionBy(String perl) {
+        return List.of(perl, "-e", SESSION);
+    }
 
-    static List<String> heedingBy(String perl) { return List.of(perl, "-e", HEEDING); }
+    static List<String> heedingBy(String perl) {
+        return List.of(perl, "-e", HEEDING);
+    }
 
     /** The first program with this name on the PATH. */
     public static Optional<Path> onPath(String program) {
         return Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
-            .map(in -> Path.of(in, program)).filter(Files::isRegularFile).filter(Files::isExecutable).findFirst();
+                .map(in -> Path.of(in, program))
+                .filter(Files::isRegularFile)
+                .filter(Files::isExecutable)
+                .findFirst();
     }
 
     /** Whether a word of a command only says how the program after it begins. */
-    static boolean standsBefore(String word) { return BEFORE_PROGRAM.contains(word); }
+    static boolean standsBefore(String word) {
+        return BEFORE_PROGRAM.contains(word);
+    }
 }

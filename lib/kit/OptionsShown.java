@@ -13,7 +13,9 @@ public record OptionsShown(Set<String> hidden) {
     private static final String LOAD = "load";
 
     /** For one case. */
-    public static OptionsShown of(Header header) { return of(TestedSystems.of(header).stream().toList(), header.tags().contains(LOAD)); }
+    public static OptionsShown of(Header header) {
+        return of(TestedSystems.of(header).stream().toList(), header.tags().contains(LOAD));
+    }
 
     /** @param systems whose options are shown; @param load whether those of loads are */
     public static OptionsShown of(List<TestedSystem> systems, boolean load) {
@@ -25,7 +27,9 @@ public record OptionsShown(Set<String> hidden) {
     }
 
     /** Names of all options that an object with fields for picocli has. */
-    public static Set<String> flagsOf(Object options) { return CommandSpec.forAnnotatedObject(options).optionsMap().keySet(); }
+    public static Set<String> flagsOf(Object options) {
+        return CommandSpec.forAnnotatedObject(options).optionsMap().keySet();
+    }
 
     /** Hides them; the command line takes them all the same. */
     public CommandLine in(CommandLine cli) {

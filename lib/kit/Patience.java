@@ -19,8 +19,8 @@ public final class Patience {
     private static final long LOOK_NANOS = 100_000_000;
     private static final int SHORTEST_PAUSE_MS = 10;
     private static final int LONGEST_PAUSE_MS = 50;
-    private static final ScheduledThreadPoolExecutor ALARMS =
-        new ScheduledThreadPoolExecutor(1, Thread.ofPlatform().daemon().name("alarms").factory());
+    private static final ScheduledThreadPoolExecutor ALARMS = new ScheduledThreadPoolExecutor(
+            1, Thread.ofPlatform().daemon().name("alarms").factory());
     private final long limit;
     private final DoubleSupplier slowdown;
     private final LongSupplier clockNanos;
@@ -36,7 +36,9 @@ public final class Patience {
         pace = pace();
     }
 
-    public static Patience of(Duration limit) { return of(limit, Processors::slowdown); }
+    public static Patience of(Duration limit) {
+        return of(limit, Processors::slowdown);
+    }
 
     /** @param slowdown how many times slower than alone the servers are */
     static Patience of(Duration limit, DoubleSupplier slowdown) {
@@ -44,9 +46,13 @@ public final class Patience {
     }
 
     /** The longest that a wait with this limit can take. */
-    public static Duration longest(Duration limit) { return limit.multipliedBy(MOST); }
+    public static Duration longest(Duration limit) {
+        return limit.multipliedBy(MOST);
+    }
 
-    private double pace() { return 1 / Math.clamp(slowdown.getAsDouble(), 1, MOST); }
+    private double pace() {
+        return 1 / Math.clamp(slowdown.getAsDouble(), 1, MOST);
+    }
 
     /** To be asked again and again. */
     public synchronized boolean isOver() {
@@ -63,11 +69,19 @@ public final class Patience {
     /** Ends a blocking call: runs the action when the time is over, and again until the result is cancelled. */
     public Future<?> whenOver(Runnable act) {
         long period = Math.max(0, limit) / Math.max(1, limit / LOOK_NANOS) + 1; // so that a look falls on the end
-        return ALARMS.scheduleAtFixedRate(() -> { if (isOver()) act.run(); }, period, period, TimeUnit.NANOSECONDS);
+        return ALARMS.scheduleAtFixedRate(
+                () -> {
+                    if (isOver()) act.run();
+                },
+                period,
+                period,
+                TimeUnit.NANOSECONDS);
     }
 
     /** Sleeps between two questions, longer on a starved machine: answers take time from a server that has little. */
-    public void pause(Duration time) { Unchecked.run(() -> Thread.sleep((long) (time.toMillis() / pace))); }
+    public void pause(Duration time) {
+        Unchecked.run(() -> Thread.sleep((long) (time.toMillis() / pace)));
+    }
 
     /** Waits for the end of a process. Returns false if the time is over first. */
     public static boolean ends(Process process, Duration limit) throws InterruptedException {

@@ -20,16 +20,21 @@ public final class ProcessTable {
         }
     }
 
-    public static boolean isGone(ProcessHandle p) { return !p.isAlive() || state(p.pid()).equals(GONE); }
+    public static boolean isGone(ProcessHandle p) {
+        return !p.isAlive() || state(p.pid()).equals(GONE);
+    }
 
     /** A process and all that it started and that those started, parents before their children. */
     public static List<ProcessHandle> withDescendants(ProcessHandle p) {
-        return Stream.concat(Stream.of(p), OperatingSystem.here().descendants(p)).toList();
+        return Stream.concat(Stream.of(p), OperatingSystem.here().descendants(p))
+                .toList();
     }
 
     /** Live processes that were started with this text in their environment, this one excepted; none where the system does not tell. */
     public static List<ProcessHandle> startedWith(String text) {
         return Unchecked.orElse(List.<Long>of(), () -> OperatingSystem.here().startedWith(text)).stream()
-            .flatMap(pid -> ProcessHandle.of(pid).stream()).filter(p -> !p.equals(ProcessHandle.current())).toList();
+                .flatMap(pid -> ProcessHandle.of(pid).stream())
+                .filter(p -> !p.equals(ProcessHandle.current()))
+                .toList();
     }
 }

@@ -14,7 +14,7 @@ public record ProcessorTime(Map<String, long[]> ranAndWaited) {
     public static ProcessorTime now() {
         Map<String, long[]> threads = new HashMap<>();
         ProcessTable.withDescendants(ProcessHandle.current())
-            .forEach(p -> threads.putAll(OperatingSystem.here().threads(p.pid())));
+                .forEach(p -> threads.putAll(OperatingSystem.here().threads(p.pid())));
         return new ProcessorTime(threads);
     }
 

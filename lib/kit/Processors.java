@@ -20,6 +20,7 @@ public final class Processors {
     private static final int BEARABLE_LOAD = 4;
     /** Beside its own servers and clients, a machine with few processors is this slow anyhow. */
     private static final double USUAL = 2;
+
     private static final int COUNT = Runtime.getRuntime().availableProcessors();
     private static final Deque<Double> PERIODS = new ArrayDeque<>();
     private static int watching;
@@ -28,23 +29,38 @@ public final class Processors {
     private Processors() {}
 
     /** How many times slower than alone everything is at present; 1 on a quiet machine, and where no case runs. */
-    static synchronized double slowdown() { return PERIODS.isEmpty() ? 1 : PERIODS.getLast(); }
+    static synchronized double slowdown() {
+        return PERIODS.isEmpty() ? 1 : PERIODS.getLast();
+    }
 
     /** The highest value of the last two minutes. */
-    static synchronized double worst() { return PERIODS.stream().mapToDouble(d -> d).max().orElse(1); }
+    static synchronized double worst() {
+        return PERIODS.stream().mapToDouble(d -> d).max().orElse(1);
+    }
 
     /** A limit for something that a server does, in the time of a machine that others slow down. */
-    public static Duration stretched(Duration limit) { return times(limit, slowdown()); }
+    public static Duration stretched(Duration limit) {
+        return times(limit, slowdown());
+    }
 
     /** The longest that {@link #stretched} made of this limit within the last two minutes. */
-    public static Duration stretchedAtMost(Duration limit) { return times(limit, worst()); }
+    public static Duration stretchedAtMost(Duration limit) {
+        return times(limit, worst());
+    }
 
     /** How long what has just ended would have taken on a quiet machine: a slow second excuses only itself. */
-    public static synchronized Duration unstretched(Duration took) { return unstretched(took, PERIODS); }
+    public static synchronized Duration unstretched(Duration took) {
+        return unstretched(took, PERIODS);
+    }
 
     static Duration unstretched(Duration took, Deque<Double> periods) {
-        return times(took, periods.reversed().stream().limit(took.toSeconds() + 1)
-            .mapToDouble(slowdown -> 1 / Math.min(slowdown, Patience.MOST)).average().orElse(1));
+        return times(
+                took,
+                periods.reversed().stream()
+                        .limit(took.toSeconds() + 1)
+                        .mapToDouble(slowdown -> 1 / Math.min(slowdown, Patience.MOST))
+                        .average()
+                        .orElse(1));
     }
 
     private static Duration times(Duration limit, double slowdown) {

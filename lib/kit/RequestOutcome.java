@@ -18,7 +18,9 @@ public enum RequestOutcome {
     TIMED_OUT;
 
     /** The result of a request, as a check may receive it. */
-    public interface Source { RequestOutcome requestOutcome(); }
+    public interface Source {
+        RequestOutcome requestOutcome();
+    }
 
     public static RequestOutcome ofStatus(int httpStatus) {
         if (httpStatus == 504) return TIMED_OUT;
@@ -34,7 +36,8 @@ public enum RequestOutcome {
 
     /** The time-out classes of the JDK and of client libraries share no supertype, only the end of their name. */
     private static boolean isTimeout(Throwable error) {
-        return error instanceof SetupError setup ? setup.isTimeout()
-            : error.getClass().getName().endsWith("TimeoutException");
+        return error instanceof SetupError setup
+                ? setup.isTimeout()
+                : error.getClass().getName().endsWith("TimeoutException");
     }
 }

@@ -17,7 +17,8 @@ public final class ResultFile {
 
     public static void replace(Path file, byte[] content) throws IOException {
         Path folder = Files.createDirectories(file.toAbsolutePath().getParent());
-        String writer = ProcessHandle.current().pid() + "-" + Thread.currentThread().threadId();
+        String writer =
+                ProcessHandle.current().pid() + "-" + Thread.currentThread().threadId();
         Path fresh = folder.resolve("." + file.getFileName() + "." + writer);
         Files.write(fresh, content);
         Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);

@@ -26,9 +26,12 @@ final class RunFolders {
     private static final int KEPT = 30;
     /** Locked while its run goes on. */
     private static final String HELD = ".held";
+
     private static FileChannel held;
 
-    static { CommandEnd.thenForget(() -> Unchecked.run(RunFolders::letGo)); }
+    static {
+        CommandEnd.thenForget(() -> Unchecked.run(RunFolders::letGo));
+    }
 
     private RunFolders() {}
 
@@ -46,7 +49,8 @@ final class RunFolders {
     private static Path newest(Path runs) throws IOException {
         LocalDateTime time = LocalDateTime.now().truncatedTo(ChronoUnit.SECONDS);
         for (Path run : all(runs)) {
-            LocalDateTime taken = LocalDateTime.parse(run.getFileName().toString().substring(0, STAMP_LENGTH), STAMP);
+            LocalDateTime taken =
+                    LocalDateTime.parse(run.getFileName().toString().substring(0, STAMP_LENGTH), STAMP);
             if (!time.isAfter(taken)) time = taken.plusSeconds(1);
         }
         for (; ; time = time.plusSeconds(1)) {
@@ -59,7 +63,9 @@ final class RunFolders {
     }
 
     static List<Path> all(Path runs) {
-        return Leftovers.entries(runs).stream().filter(run -> NAME.matcher(run.toFile().getName()).matches()).toList();
+        return Leftovers.entries(runs).stream()
+                .filter(run -> NAME.matcher(run.toFile().getName()).matches())
+                .toList();
     }
 
     /** Until this process ends or begins another run, no other process takes this one for old. */
@@ -75,7 +81,8 @@ final class RunFolders {
     }
 
     private static boolean isHeld(Path run) {
-        try (var file = FileChannel.open(run.resolve(HELD), StandardOpenOption.WRITE); var lock = file.tryLock()) {
+        try (var file = FileChannel.open(run.resolve(HELD), StandardOpenOption.WRITE);
+                var lock = file.tryLock()) {
             return lock == null;
         } catch (OverlappingFileLockException e) {
             return true;
@@ -99,7 +106,10 @@ final class RunFolders {
 
     /** Beside other work: an old run that is still there when this process ends goes with the next one. */
     static void prune(Path runs) {
-        all(runs).stream().sorted(Comparator.reverseOrder()).skip(KEPT).filter(run -> !isHeld(run))
-            .forEach(Leftovers::deleteTree);
+        all(runs).stream()
+                .sorted(Comparator.reverseOrder())
+                .skip(KEPT)
+                .filter(run -> !isHeld(run))
+                .forEach(Leftovers::deleteTree);
     }
 }

@@ -19,7 +19,8 @@ public final class ScriptFile {
     private ScriptFile() {}
 
     /** Called by JBang, in its own JVM, before there is a class path of the kit. */
-    public static Map<String, Object> postBuild(Path classes, Path pom, List<?> repositories, List<?> libraries, List<String> comments, boolean isNative) {
+    public static Map<String, Object> postBuild(
+            Path classes, Path pom, List<?> repositories, List<?> libraries, List<String> comments, boolean isNative) {
         return Map.of("files", Map.of(KEPT, System.getProperty("jbang.source").getBytes(StandardCharsets.UTF_8)));
     }
 
@@ -33,7 +34,8 @@ public final class ScriptFile {
     static Optional<Path> packed(String name) {
         return Unchecked.get(() -> {
             try (InputStream in = ScriptFile.class.getClassLoader().getResourceAsStream(name)) {
-                return Optional.ofNullable(in == null ? null : Path.of(new String(in.readAllBytes(), StandardCharsets.UTF_8).strip()));
+                return Optional.ofNullable(
+                        in == null ? null : Path.of(new String(in.readAllBytes(), StandardCharsets.UTF_8).strip()));
             }
         });
     }

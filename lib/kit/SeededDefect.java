@@ -13,14 +13,23 @@ public record SeededDefect(String system, String name, String clause, String tex
     }
 
     /** One that is a constant of an enum. */
-    public static SeededDefect of(String system, Enum<?> planted, String clause, String text) { return new SeededDefect(system, flag(planted), clause, text); }
+    public static SeededDefect of(String system, Enum<?> planted, String clause, String text) {
+        return new SeededDefect(system, flag(planted), clause, text);
+    }
 
     /** The constants that a command line names. @throws UsageError for a name that none has */
     public static <D extends Enum<D>> List<D> named(Class<D> planted, List<String> names) {
         List<D> all = List.of(planted.getEnumConstants());
-        return names.stream().map(name -> all.stream().filter(d -> flag(d).equals(name)).findFirst()
-            .orElseThrow(() -> new UsageError("--defect " + name + ": there is " + all.stream().map(SeededDefect::flag).toList()))).toList();
+        return names.stream()
+                .map(name -> all.stream()
+                        .filter(d -> flag(d).equals(name))
+                        .findFirst()
+                        .orElseThrow(() -> new UsageError("--defect " + name + ": there is "
+                                + all.stream().map(SeededDefect::flag).toList())))
+                .toList();
     }
 
-    private static String flag(Enum<?> planted) { return planted.name().toLowerCase(Locale.ROOT).replace('_', '-'); }
+    private static String flag(Enum<?> planted) {
+        return planted.name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
 }

@@ -30,16 +30,26 @@ public final class SqliteLibrary {
     }
 
     /** As {@link #properties}, as options of a JVM. */
-    public static List<String> options(Repository repository) { return properties(repository).entrySet().stream().map(p -> "-D" + p.getKey() + "=" + p.getValue()).toList(); }
+    public static List<String> options(Repository repository) {
+        return properties(repository).entrySet().stream()
+                .map(p -> "-D" + p.getKey() + "=" + p.getValue())
+                .toList();
+    }
 
     /** What this JVM was told, for those that it starts. */
-    static List<String> inherited() { return Stream.of(FOLDER, UNPACKED).filter(name -> System.getProperty(name) != null).map(name -> "-D" + name + "=" + System.getProperty(name)).toList(); }
+    static List<String> inherited() {
+        return Stream.of(FOLDER, UNPACKED)
+                .filter(name -> System.getProperty(name) != null)
+                .map(name -> "-D" + name + "=" + System.getProperty(name))
+                .toList();
+    }
 
     private static Path unpacked(Path programs) throws IOException {
         String name = LibraryLoaderUtil.getNativeLibName();
         Path folder = programs.resolve("sqlite-jdbc-" + SQLiteJDBCLoader.getVersion());
         if (Files.exists(folder.resolve(name))) return folder;
-        try (InputStream packed = SQLiteJDBCLoader.class.getResourceAsStream(LibraryLoaderUtil.getNativeLibResourcePath() + "/" + name)) {
+        try (InputStream packed =
+                SQLiteJDBCLoader.class.getResourceAsStream(LibraryLoaderUtil.getNativeLibResourcePath() + "/" + name)) {
             if (packed == null) throw new IOException("none for this system");
             ResultFile.replace(folder.resolve(name), packed.readAllBytes());
         }

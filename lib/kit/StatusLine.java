@@ -10,13 +10,16 @@ public final class StatusLine {
     private Supplier<String> text;
     private String shown = "";
 
-    public StatusLine(PrintStream out) { this.out = out; }
+    public StatusLine(PrintStream out) {
+        this.out = out;
+    }
 
     /** Draws the text after each period, until {@link #end}. */
     public synchronized void begin(int periodMs, Supplier<String> next) {
         text = next;
         Thread.ofPlatform().daemon().name("status-line").start(() -> {
-            do Unchecked.run(() -> Thread.sleep(periodMs)); while (above(() -> {}));
+            do Unchecked.run(() -> Thread.sleep(periodMs));
+            while (above(() -> {}));
         });
     }
 
@@ -30,5 +33,7 @@ public final class StatusLine {
         return text != null;
     }
 
-    public void end() { above(() -> text = null); }
+    public void end() {
+        above(() -> text = null);
+    }
 }

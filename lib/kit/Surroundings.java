@@ -15,17 +15,22 @@ public final class Surroundings {
     public static void settle() {
         Locale.setDefault(Locale.US);
         String temporary = System.getenv("TMPDIR");
-        if (temporary != null && !temporary.isBlank() && System.getProperty(TEMPORARY).equals(USUAL_TEMPORARY)) System.setProperty(TEMPORARY, Path.of(temporary).toAbsolutePath().toString());
+        if (temporary != null
+                && !temporary.isBlank()
+                && System.getProperty(TEMPORARY).equals(USUAL_TEMPORARY))
+            System.setProperty(TEMPORARY, Path.of(temporary).toAbsolutePath().toString());
     }
 
     /** A folder from which libraries and programs can be started: in the checkout, else the temporary one; either may be on a disk that is mounted noexec. */
     public static Path programs(Repository repository) {
         Path kept = repository.cache().resolve("native");
         if (runsPrograms(kept)) return kept;
-        Path passing = Path.of(System.getProperty(TEMPORARY)).resolve("casebook-native-" + ProcessHandle.current().pid());
+        Path passing = Path.of(System.getProperty(TEMPORARY))
+                .resolve("casebook-native-" + ProcessHandle.current().pid());
         Lifeline.get().folder(passing);
         if (runsPrograms(passing)) return passing;
-        throw new SetupError("no library or program can be started from " + kept + " or " + passing + ": their disks are mounted noexec, or cannot be written to; let TMPDIR name another folder");
+        throw new SetupError("no library or program can be started from " + kept + " or " + passing
+                + ": their disks are mounted noexec, or cannot be written to; let TMPDIR name another folder");
     }
 
     static boolean runsPrograms(Path folder) {

@@ -8,10 +8,16 @@ import picocli.CommandLine.TypeConversionException;
 
 /** Reads and lists the kinds of tampering by their flags. */
 final class TamperName implements ITypeConverter<Tamper>, Iterable<String> {
-    @Override public Tamper convert(String flag) {
-        return Unchecked.reword(IllegalArgumentException.class, () -> Tamper.named(flag),
-            e -> new TypeConversionException(e.getMessage()));
+    @Override
+    public Tamper convert(String flag) {
+        return Unchecked.reword(
+                IllegalArgumentException.class,
+                () -> Tamper.named(flag),
+                e -> new TypeConversionException(e.getMessage()));
     }
 
-    @Override public Iterator<String> iterator() { return Arrays.stream(Tamper.values()).map(Tamper::flag).iterator(); }
+    @Override
+    public Iterator<String> iterator() {
+        return Arrays.stream(Tamper.values()).map(Tamper::flag).iterator();
+    }
 }

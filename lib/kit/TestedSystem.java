@@ -30,50 +30,76 @@ public interface TestedSystem {
     NumberRange numbers();
 
     /** Products of this kind by whose names {@code new_case} knows it, too. */
-    default List<String> products() { return List.of(); }
+    default List<String> products() {
+        return List.of();
+    }
 
     /** Flags of {@link Options} that its cases heed beside those of all cases; {@code --help} of other systems leaves them out. */
-    default Set<String> flags() { return Set.of(); }
+    default Set<String> flags() {
+        return Set.of();
+    }
 
     /** Options that no other system has: a new object with fields for picocli, which {@link Options#own} gives back to its cases. */
-    default Optional<Object> ownOptions() { return Optional.empty(); }
+    default Optional<Object> ownOptions() {
+        return Optional.empty();
+    }
 
     /** What {@code --target} may name, for whoever named something else. */
-    default List<String> targets(Repository repository) { return List.of(REFERENCE); }
+    default List<String> targets(Repository repository) {
+        return List.of(REFERENCE);
+    }
 
     /** Whether its cases judge something by this name. */
-    default boolean knows(String target, Options options, Repository repository) { return targets(repository).contains(target); }
+    default boolean knows(String target, Options options, Repository repository) {
+        return targets(repository).contains(target);
+    }
 
     /** What its cases judge under these options, by the name of its ledger. */
-    default String target(Options options) { return options.targetGiven().orElse(REFERENCE); }
+    default String target(Options options) {
+        return options.targetGiven().orElse(REFERENCE);
+    }
 
     /** Whether {@code --target NAME@VERSION} chooses a version of this target. */
-    default boolean hasVersions(String target) { return false; }
+    default boolean hasVersions(String target) {
+        return false;
+    }
 
     /** Whether {@code --binary} can name the program that its cases start. */
-    default boolean takesBinary(Options options) { return false; }
+    default boolean takesBinary(Options options) {
+        return false;
+    }
 
     /** Whether its cases can judge a server that runs already, by {@code --at}. */
-    default boolean takesAt(Options options) { return false; }
+    default boolean takesAt(Options options) {
+        return false;
+    }
 
     /**
      * What a person is told before the first case begins, such as what it makes on a server of theirs.
      *
      * @throws UsageError when no case could begin under these options
      */
-    default Optional<String> announcement(Options options) { return Optional.empty(); }
+    default Optional<String> announcement(Options options) {
+        return Optional.empty();
+    }
 
     /** What a file of {@code --driver} implements for its cases, if one's own server can be brought. */
-    default Optional<Class<?>> driverKind() { return Optional.empty(); }
+    default Optional<Class<?>> driverKind() {
+        return Optional.empty();
+    }
 
     /** The driver file of the collection for which this name of {@code --target} stands. */
-    default Optional<Path> driverOf(String target) { return Optional.empty(); }
+    default Optional<Path> driverOf(String target) {
+        return Optional.empty();
+    }
 
     /** Compiles the file of {@code --driver} and makes one of it, so that a mistake is told once, before any case. @throws UsageError that names file, line and remedy */
     default void tryDriver(Path driver, Repository repository) {}
 
     /** Whether a new case outside the collection has a number, as those of the collection have. */
-    default boolean numbersOwnCases() { return true; }
+    default boolean numbersOwnCases() {
+        return true;
+    }
 
     /** A new case after the lines that all have: further header lines, imports, and a class {@code $CLASS}. Red until somebody writes it. */
     default String skeleton() {
@@ -84,7 +110,8 @@ public interface TestedSystem {
 
     /** A {@link #skeleton} with this body of {@code check}. @param matchers imported statically */
     static String newCase(List<String> header, String matchers, List<String> imports, String body) {
-        var lines = Stream.concat(imports.stream(), Stream.of("kit.Case")).sorted().map("import %s;"::formatted);
+        var lines =
+                Stream.concat(imports.stream(), Stream.of("kit.Case")).sorted().map("import %s;"::formatted);
         return """
             %s
 
@@ -102,17 +129,27 @@ public interface TestedSystem {
     }
 
     /** A cluster to try by hand, if it has one. */
-    default Optional<ByHand> byHand() { return Optional.empty(); }
+    default Optional<ByHand> byHand() {
+        return Optional.empty();
+    }
 
     /** What can be broken on purpose, to see its checks fail. */
-    default List<SeededDefect> defects(Repository repository) { return List.of(); }
+    default List<SeededDefect> defects(Repository repository) {
+        return List.of();
+    }
 
     /** For each kind of fault that it has: the number of a case that applies it, or else the call that does. */
-    default Map<FaultType, String> faults() { return Map.of(); }
+    default Map<FaultType, String> faults() {
+        return Map.of();
+    }
 
     /** Whether a run tells how many clauses of its contract the target keeps; else only what is broken. */
-    default boolean countsClauses() { return false; }
+    default boolean countsClauses() {
+        return false;
+    }
 
     /** Whether its servers may keep their data in memory: it is little, and needs nothing of a disk but files. */
-    default boolean fitsMemoryDisk() { return false; }
+    default boolean fitsMemoryDisk() {
+        return false;
+    }
 }

@@ -20,42 +20,63 @@ public final class TestedSystems {
     private TestedSystems() {}
 
     /** That of a case; empty for a case that is about none of them. */
-    public static Optional<TestedSystem> of(Header header) { return named(header.system()); }
+    public static Optional<TestedSystem> of(Header header) {
+        return named(header.system());
+    }
 
     /** As {@code //SYSTEM} names it. */
     public static Optional<TestedSystem> named(String name) {
         if (!NAME.matcher(name).matches()) return Optional.empty();
         try {
-            return Optional.of(Class.forName(FOLDER + "." + name + "." + CLASS).asSubclass(TestedSystem.class).getConstructor().newInstance());
+            return Optional.of(Class.forName(FOLDER + "." + name + "." + CLASS)
+                    .asSubclass(TestedSystem.class)
+                    .getConstructor()
+                    .newInstance());
         } catch (ClassNotFoundException e) {
             return Optional.empty();
         } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException(FOLDER + "/" + name + "/" + CLASS + " has no public constructor without parameters", e);
+            throw new IllegalStateException(
+                    FOLDER + "/" + name + "/" + CLASS + " has no public constructor without parameters", e);
         }
     }
 
     /** All, in the order of their numbers. */
     public static List<TestedSystem> all() {
-        return places().stream().flatMap(place -> Unchecked.get(() -> in(place)).stream()).distinct().sorted()
-            .flatMap(name -> named(name).stream()).sorted(Comparator.comparing(s -> s.numbers().from())).toList();
+        return places().stream()
+                .flatMap(place -> Unchecked.get(() -> in(place)).stream())
+                .distinct()
+                .sorted()
+                .flatMap(name -> named(name).stream())
+                .sorted(Comparator.comparing(s -> s.numbers().from()))
+                .toList();
     }
 
     /** As {@link #named}, or by the name of a product; {@link UsageError} that lists them for an unknown one. */
     public static TestedSystem called(String word) {
-        return all().stream().filter(s -> s.name().equals(word) || s.products().contains(word)).findFirst().orElseThrow(() ->
-            new UsageError("no system " + word + "; there is " + all().stream().flatMap(s -> Stream.concat(Stream.of(s.name()), s.products().stream())).toList()));
+        return all().stream()
+                .filter(s -> s.name().equals(word) || s.products().contains(word))
+                .findFirst()
+                .orElseThrow(() -> new UsageError("no system " + word + "; there is "
+                        + all().stream()
+                                .flatMap(s -> Stream.concat(Stream.of(s.name()), s.products().stream()))
+                                .toList()));
     }
 
     /** The kit, and what stands before it on the class path: a script's own classes, and those that a watch has compiled anew. Libraries behind it have no systems, and looking into each takes time. */
     private static List<Path> places() {
-        List<Path> all = ClassPath.paths(ClassPath.OWN).stream().map(Path::toAbsolutePath).toList();
+        List<Path> all = ClassPath.paths(ClassPath.OWN).stream()
+                .map(Path::toAbsolutePath)
+                .toList();
         return all.contains(kit()) ? all.subList(0, all.indexOf(kit()) + 1) : List.of(kit());
     }
 
     /** The jar, or folder, of the kit as it was when this JVM started. */
     public static Path kit() {
-        return Unchecked.get(() ->
-            Path.of(TestedSystems.class.getProtectionDomain().getCodeSource().getLocation().toURI()));
+        return Unchecked.get(() -> Path.of(TestedSystems.class
+                .getProtectionDomain()
+                .getCodeSource()
+                .getLocation()
+                .toURI()));
     }
 
     private static List<String> in(Path place) throws IOException {
@@ -66,7 +87,9 @@ public final class TestedSystems {
     }
 
     private static List<String> below(Path folder) {
-        return Leftovers.entries(folder).stream().filter(f -> Files.exists(f.resolve(CLASS + ".class")))
-            .map(f -> f.getFileName().toString().replace("/", "")).toList();
+        return Leftovers.entries(folder).stream()
+                .filter(f -> Files.exists(f.resolve(CLASS + ".class")))
+                .map(f -> f.getFileName().toString().replace("/", ""))
+                .toList();
     }
 }

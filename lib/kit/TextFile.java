@@ -19,13 +19,19 @@ public final class TextFile {
     private TextFile() {}
 
     /** What a program wrote, such as the log of a server: in place of bytes that are no UTF-8 stand replacement characters. */
-    public static String of(Path file) throws IOException { return new String(Files.readAllBytes(file), StandardCharsets.UTF_8); }
+    public static String of(Path file) throws IOException {
+        return new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
+    }
 
     /** As {@link #of}, by lines. */
-    public static List<String> lines(Path file) throws IOException { return of(file).lines().toList(); }
+    public static List<String> lines(Path file) throws IOException {
+        return of(file).lines().toList();
+    }
 
     /** Without colour codes. */
-    public static String plain(String text) { return COLOUR.matcher(text).replaceAll(""); }
+    public static String plain(String text) {
+        return COLOUR.matcher(text).replaceAll("");
+    }
 
     /** A file that is packed into the kit beside this class. */
     public static String beside(Class<?> type, String name) {
@@ -40,7 +46,9 @@ public final class TextFile {
     public static List<String> tail(Path file, int bytes) {
         try (var in = Files.newInputStream(file)) {
             long skipped = in.skip(Math.max(0, Files.size(file) - bytes));
-            List<String> lines = new String(in.readNBytes(bytes), StandardCharsets.UTF_8).lines().toList();
+            List<String> lines = new String(in.readNBytes(bytes), StandardCharsets.UTF_8)
+                    .lines()
+                    .toList();
             return skipped > 0 && lines.size() > 1 ? lines.subList(1, lines.size()) : lines;
         } catch (IOException e) {
             return List.of();
@@ -51,8 +59,10 @@ public final class TextFile {
     public static String typed(Path file) throws IOException {
         byte[] bytes = Files.readAllBytes(file);
         try {
-            String text = encoding(bytes).newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
-            if (text.indexOf('\0') >= 0) throw new IOException("it is no text, or UTF-16 without a byte-order mark: save it as UTF-8");
+            String text =
+                    encoding(bytes).newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
+            if (text.indexOf('\0') >= 0)
+                throw new IOException("it is no text, or UTF-16 without a byte-order mark: save it as UTF-8");
             return text.startsWith(MARK) ? text.substring(1) : text;
         } catch (CharacterCodingException e) {
             throw new IOException("line " + firstBroken(bytes) + " is no UTF-8: save the file as UTF-8", e);
@@ -61,25 +71,35 @@ public final class TextFile {
 
     /** A text as a value in a file of Java properties, which programs read as Latin-1. */
     public static String propertyValue(String text) {
-        return text.replace("\\", "\\\\").chars().mapToObj(c -> c < 0x7f ? "" + (char) c : "\\u%04x".formatted(c)).collect(Collectors.joining());
+        return text.replace("\\", "\\\\")
+                .chars()
+                .mapToObj(c -> c < 0x7f ? "" + (char) c : "\\u%04x".formatted(c))
+                .collect(Collectors.joining());
     }
 
     /** Whether it begins with a byte-order mark, which compilers refuse. */
     public static boolean isMarked(Path file) throws IOException {
         try (var in = Files.newInputStream(file)) {
             byte[] first = in.readNBytes(3);
-            return !encoding(first).equals(StandardCharsets.UTF_8) || new String(first, StandardCharsets.UTF_8).startsWith(MARK);
+            return !encoding(first).equals(StandardCharsets.UTF_8)
+                    || new String(first, StandardCharsets.UTF_8).startsWith(MARK);
         }
     }
 
     private static Charset encoding(byte[] bytes) {
         if (bytes.length < 2) return StandardCharsets.UTF_8;
         int mark = (bytes[0] & 0xff) << 8 | bytes[1] & 0xff;
-        return mark == 0xfeff ? StandardCharsets.UTF_16BE : mark == 0xfffe ? StandardCharsets.UTF_16LE : StandardCharsets.UTF_8;
+        return mark == 0xfeff
+                ? StandardCharsets.UTF_16BE
+                : mark == 0xfffe ? StandardCharsets.UTF_16LE : StandardCharsets.UTF_8;
     }
 
     private static int firstBroken(byte[] bytes) {
         String readable = new String(bytes, StandardCharsets.UTF_8);
-        return 1 + (int) readable.substring(0, Math.max(0, readable.indexOf('\ufffd'))).chars().filter(c -> c == '\n').count();
+        return 1
+                + (int) readable.substring(0, Math.max(0, readable.indexOf('\ufffd')))
+                        .chars()
+                        .filter(c -> c == '\n')
+                        .count();
     }
 }

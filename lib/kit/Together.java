@@ -18,23 +18,30 @@ public final class Together {
     /** Returns when it is done on all. */
     public static <T> void each(Collection<T> all, Consumer<T> work) {
         try (var pool = Executors.newVirtualThreadPerTaskExecutor()) {
-            all.stream().map(one -> pool.submit(() -> work.accept(one))).toList().forEach(Together::result);
+            all.stream()
+                    .map(one -> pool.submit(() -> work.accept(one)))
+                    .toList()
+                    .forEach(Together::result);
         }
     }
 
     /** By clients that begin at one moment. Returns what each came to, in the order of their numbers. @param work by the number of the client, from 0 */
-    public static <T> List<T> atOnce(int clients, IntFunction<T> work) { return atOnce(clients, work, () -> {}); }
+    public static <T> List<T> atOnce(int clients, IntFunction<T> work) {
+        return atOnce(clients, work, () -> {});
+    }
 
     /** @param begin is done as the barrier falls */
     public static <T> List<T> atOnce(int clients, IntFunction<T> work, Runnable begin) {
         var ready = new CountDownLatch(clients);
         var go = new CountDownLatch(1);
         try (var pool = Executors.newVirtualThreadPerTaskExecutor()) {
-            List<Future<T>> begun = IntStream.range(0, clients).mapToObj(i -> pool.submit(() -> {
-                ready.countDown();
-                go.await();
-                return work.apply(i);
-            })).toList();
+            List<Future<T>> begun = IntStream.range(0, clients)
+                    .mapToObj(i -> pool.submit(() -> {
+                        ready.countDown();
+                        go.await();
+                        return work.apply(i);
+                    }))
+                    .toList();
             Unchecked.run(ready::await);
             begin.run();
             go.countDown();
@@ -52,7 +59,7 @@ public final class Together {
 
     /** Waits for it. */
     public static <T> T result(Future<T> work) {
-        return Unchecked.orThrow(work::get,
-            e -> e.getCause() instanceof RuntimeException cause ? cause : new IllegalStateException(e));
+        return Unchecked.orThrow(
+                work::get, e -> e.getCause() instanceof RuntimeException cause ? cause : new IllegalStateException(e));
     }
 }

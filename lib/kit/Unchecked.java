@@ -6,9 +6,13 @@ import java.util.function.Function;
 
 /** Calls whose checked exceptions no caller can mend: they go on unchecked. An interrupt is a {@link SetupError}. */
 public final class Unchecked {
-    @FunctionalInterface public interface Call<T> { T call() throws Exception; }
+    @FunctionalInterface
+    public interface Call<T> {
+        T call() throws Exception;
+    }
 
-    @FunctionalInterface public interface Action {
+    @FunctionalInterface
+    public interface Action {
         void run() throws Exception;
 
         private Void done() throws Exception {
@@ -17,7 +21,10 @@ public final class Unchecked {
         }
     }
 
-    @FunctionalInterface public interface Pause { void take() throws InterruptedException; }
+    @FunctionalInterface
+    public interface Pause {
+        void take() throws InterruptedException;
+    }
 
     private Unchecked() {}
 
@@ -31,11 +38,13 @@ public final class Unchecked {
     }
 
     public static <T> T get(Call<T> call) {
-        return orThrow(call,
-            e -> e instanceof IOException io ? new UncheckedIOException(io) : new IllegalStateException(e));
+        return orThrow(
+                call, e -> e instanceof IOException io ? new UncheckedIOException(io) : new IllegalStateException(e));
     }
 
-    public static void run(Action action) { get(action::done); }
+    public static void run(Action action) {
+        get(action::done);
+    }
 
     /** As {@link #get(Call)}. @param failed a sentence for the user before the reason, such as "cannot read FILE" */
     public static <T> T get(String failed, Call<T> call) {
@@ -57,7 +66,9 @@ public final class Unchecked {
     }
 
     /** As {@link #get(String, Call)}. */
-    public static void run(String failed, Action action) { get(failed, action::done); }
+    public static void run(String failed, Action action) {
+        get(failed, action::done);
+    }
 
     /** Returns the fallback if the call fails with an I/O error or another checked exception. */
     public static <T> T orElse(T fallback, Call<T> call) {
@@ -79,8 +90,8 @@ public final class Unchecked {
     }
 
     /** Replaces this unchecked exception by one that says more. */
-    public static <T> T reword(Class<? extends RuntimeException> no, Call<T> call,
-        Function<RuntimeException, RuntimeException> instead) {
+    public static <T> T reword(
+            Class<? extends RuntimeException> no, Call<T> call, Function<RuntimeException, RuntimeException> instead) {
         try {
             return get(call);
         } catch (RuntimeException e) {
@@ -89,5 +100,7 @@ public final class Unchecked {
     }
 
     /** For work that may be left undone: such a failure is ignored. */
-    public static void quietly(Action action) { orElse(null, action::done); }
+    public static void quietly(Action action) {
+        orElse(null, action::done);
+    }
 }

@@ -19,7 +19,8 @@ public final class ByteRecorder implements AutoCloseable {
         /** A case that says more than that cannot be judged. */
         private static final int MOST_BYTES = 64 << 20;
 
-        @Override public synchronized void write(byte[] piece, int from, int length) {
+        @Override
+        public synchronized void write(byte[] piece, int from, int length) {
             if (size() + length > MOST_BYTES) throw new SetupError("over " + MOST_BYTES + " bytes on one connection");
             super.write(piece, from, length);
         }
@@ -37,21 +38,32 @@ public final class ByteRecorder implements AutoCloseable {
     }
 
     /** Where clients find it. */
-    public String address() { return wire.address(); }
+    public String address() {
+        return wire.address();
+    }
 
     /** Whether a text was to be seen, as it is or in Base64, as some servers want it. */
     public boolean shows(String text) {
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
         String plain = new String(bytes, StandardCharsets.ISO_8859_1);
         String encoded = Base64.getEncoder().encodeToString(bytes);
-        return tapes.stream().map(tape -> tape.toString(StandardCharsets.ISO_8859_1))
-            .anyMatch(said -> said.contains(plain) || said.contains(encoded));
+        return tapes.stream()
+                .map(tape -> tape.toString(StandardCharsets.ISO_8859_1))
+                .anyMatch(said -> said.contains(plain) || said.contains(encoded));
     }
 
     /** Sum over all connections, in both directions. */
-    public long bytes() { return tapes.stream().mapToLong(Tape::size).sum(); }
+    public long bytes() {
+        return tapes.stream().mapToLong(Tape::size).sum();
+    }
 
-    @Override public void close() { wire.close(); }
+    @Override
+    public void close() {
+        wire.close();
+    }
 
-    @Override public String toString() { return wire.toString(); }
+    @Override
+    public String toString() {
+        return wire.toString();
+    }
 }

@@ -22,10 +22,13 @@ public interface Carrier extends AutoCloseable {
     int connections(Link link);
 
     /** Returns a test for whether a connection was opened over the link since this call; true if that is unknown. */
-    default BooleanSupplier watchConnections(Link link) { return () -> true; }
+    default BooleanSupplier watchConnections(Link link) {
+        return () -> true;
+    }
 
     /** What was seen of links without impairments and deviations, as the end of a sentence. */
     String whole();
 
-    @Override default void close() {}
+    @Override
+    default void close() {}
 }

@@ -16,11 +16,16 @@ import toxiproxy.ToxiproxyServer;
 /** Carries each link by a proxy of one Toxiproxy. */
 record Proxies(Links links, ToxiproxyServer server, ProxyApi api) implements Carrier {
     /** The name of a link's proxy. Other runs on a shared server use names such as l1_2_ctl, too. */
-    String name(Link link) { return (server.shared() ? "casebook-" + ProcessHandle.current().pid() + "-" : "") + link; }
+    String name(Link link) {
+        return (server.shared() ? "casebook-" + ProcessHandle.current().pid() + "-" : "") + link;
+    }
 
-    @Override public void add(Collection<Link> wanted) {
+    @Override
+    public void add(Collection<Link> wanted) {
         try {
-            api.populate(wanted.stream().map(l -> ProxySpec.of(name(l), l.listen(), l.upstream())).toList());
+            api.populate(wanted.stream()
+                    .map(l -> ProxySpec.of(name(l), l.listen(), l.upstream()))
+                    .toList());
         } catch (NoWitness e) {
             throw new SetupError("the links cannot be opened: " + e.getMessage(), e);
         }
@@ -28,38 +33,49 @@ record Proxies(Links links, ToxiproxyServer server, ProxyApi api) implements Car
         if (!wrong.isEmpty()) throw new SetupError("the links are not as asked: " + String.join("; ", wrong));
     }
 
-    @Override public void remove(Link link) { api.delete(name(link)); }
-
-    private long disabling(Link link) {
-        return links.impairmentsOf(link).values().stream().filter(Impairment::disables).count();
+    @Override
+    public void remove(Link link) {
+        api.delete(name(link));
     }
 
-    @Override public void impair(Collection<Link> over, String id, Impairment impairment) {
+    private long disabling(Link link) {
+        return links.impairmentsOf(link).values().stream()
+                .filter(Impairment::disables)
+                .count();
+    }
+
+    @Override
+    public void impair(Collection<Link> over, String id, Impairment impairment) {
         for (Link link : over) {
             if (impairment.disables() && disabling(link) == 1) api.disable(name(link));
             impairment.toxics(id).forEach(toxic -> api.add(name(link), toxic));
         }
     }
 
-    @Override public void release(Collection<Link> over, String id, Impairment impairment) {
+    @Override
+    public void release(Collection<Link> over, String id, Impairment impairment) {
         for (Link link : over) {
             impairment.toxics(id).forEach(toxic -> api.remove(name(link), toxic.name()));
             if (impairment.disables() && disabling(link) == 0) api.enable(name(link));
         }
     }
 
-    @Override public List<String> deviations() {
+    @Override
+    public List<String> deviations() {
         List<String> ofProxies = Deviations.ofProxies(this);
         return ofProxies.isEmpty() ? Deviations.ofProbes(links) : ofProxies;
     }
 
-    @Override public int connections(Link link) {
-        return server.embedded().map(e -> e.connections(link.name()))
-            .orElseGet(() -> Sockets.established(link.listen()));
+    @Override
+    public int connections(Link link) {
+        return server.embedded()
+                .map(e -> e.connections(link.name()))
+                .orElseGet(() -> Sockets.established(link.listen()));
     }
 
     /** Toxiproxy counts no connections, but Linux lists each for a minute after its end, unless it was reset. */
-    @Override public BooleanSupplier watchConnections(Link link) {
+    @Override
+    public BooleanSupplier watchConnections(Link link) {
         if (server.embedded().isPresent()) {
             long before = server.embedded().get().accepted(link.name());
             return () -> server.embedded().get().accepted(link.name()) > before;
@@ -68,12 +84,18 @@ record Proxies(Links links, ToxiproxyServer server, ProxyApi api) implements Car
         int port = Sockets.address(link.listen()).getPort();
         Optional<Set<Integer>> before = OperatingSystem.here().recentPeerPorts(port);
         return () -> before.isEmpty()
-            || !before.get().containsAll(OperatingSystem.here().recentPeerPorts(port).orElse(Set.of()));
+                || !before.get()
+                        .containsAll(
+                                OperatingSystem.here().recentPeerPorts(port).orElse(Set.of()));
     }
 
-    @Override public String whole() { return "answer, enabled and without toxics"; }
+    @Override
+    public String whole() {
+        return "answer, enabled and without toxics";
+    }
 
-    @Override public void close() {
+    @Override
+    public void close() {
         try (api) {
             Set<String> there = api.proxies().keySet();
             links.all().stream().map(this::name).filter(there::contains).forEach(api::delete);

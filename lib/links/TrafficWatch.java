@@ -34,9 +34,8 @@ public final class TrafficWatch {
         links.unwatch(this);
         Optional<String> bypass = bypassAtStart.or(this::bypass);
         if (bypass.isEmpty() && hit) return Optional.empty();
-        return Optional.of(bypass
-            .orElse("no node used these links meanwhile. Keep clients working during the fault")
-            + ". Nodes must reach each other only by the addresses of peer() or to(): turn off address discovery");
+        return Optional.of(bypass.orElse("no node used these links meanwhile. Keep clients working during the fault")
+                + ". Nodes must reach each other only by the addresses of peer() or to(): turn off address discovery");
     }
 
     /** Starts to look for connections. The kit's own probes must not run meanwhile. */
@@ -47,7 +46,9 @@ public final class TrafficWatch {
                 catchFirstAttempt(link);
             } else {
                 BooleanSupplier connected = links.carrier().watchConnections(link);
-                sensors.add(() -> { if (connected.getAsBoolean()) hit = true; });
+                sensors.add(() -> {
+                    if (connected.getAsBoolean()) hit = true;
+                });
             }
         }
     }
@@ -62,12 +63,18 @@ public final class TrafficWatch {
         InetSocketAddress address = Sockets.address(link.listen());
         var port = Unchecked.orElse(null, () -> new ServerSocket(address.getPort(), 0, address.getAddress()));
         if (port == null) return; // the watch of an overlapping fault has it, and shares what it sees
-        Thread acceptor = Thread.ofPlatform().daemon().name("watch-" + link).start(() -> Unchecked.quietly(() -> {
-            try (Socket attempt = port.accept(); port) {
-                links.watches().stream().filter(watch -> watch.over.contains(link)).forEach(watch -> watch.hit = true);
-                attempt.setSoLinger(true, 0);
-            }
-        }));
+        Thread acceptor = Thread.ofPlatform()
+                .daemon()
+                .name("watch-" + link)
+                .start(() -> Unchecked.quietly(() -> {
+                    try (Socket attempt = port.accept();
+                            port) {
+                        links.watches().stream()
+                                .filter(watch -> watch.over.contains(link))
+                                .forEach(watch -> watch.hit = true);
+                        attempt.setSoLinger(true, 0);
+                    }
+                }));
         sensors.add(() -> {
             Unchecked.quietly(port::close);
             Unchecked.await(acceptor::join);
@@ -83,14 +90,15 @@ public final class TrafficWatch {
             for (Sockets.Connection connection : held.computeIfAbsent(link.from(), this::connectionsOf))
                 if (ofTarget.contains(connection.reversed()))
                     return Optional.of(links.node(link.from()) + " and " + links.node(link.to())
-                        + " have a direct connection that bypasses the links, " + connection);
+                            + " have a direct connection that bypasses the links, " + connection);
         }
         return Optional.empty();
     }
 
     private boolean separates(String a, String b) {
-        return links.all().stream().filter(link -> List.of(link.from(), link.to()).containsAll(List.of(a, b)))
-            .allMatch(over::contains);
+        return links.all().stream()
+                .filter(link -> List.of(link.from(), link.to()).containsAll(List.of(a, b)))
+                .allMatch(over::contains);
     }
 
     private Set<Sockets.Connection> connectionsOf(String id) {

@@ -7,7 +7,8 @@ import java.util.Locale;
  *                 a processor in between; 1 when they never did, and where the system does not tell
  */
 public record Machine(double slowdown) {
-    @Override public String toString() {
+    @Override
+    public String toString() {
         return String.format(Locale.ROOT, "servers and generator took %.1f times as long as they ran", slowdown);
     }
 }

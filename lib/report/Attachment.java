@@ -17,18 +17,31 @@ final class Attachment {
 
     private Attachment() {}
 
-    static Path file(CaseOutcome o) { return o.folder().resolve(o.name() + ".zip"); }
+    static Path file(CaseOutcome o) {
+        return o.folder().resolve(o.name() + ".zip");
+    }
 
     static void write(RunResult run, CaseOutcome o) throws IOException {
-        var alone = new RunResult(o.folder(), run.startedAt(), o.againWithReports(), o.result().target(), 1, 0,
-            o.result().durationMs(), run.interrupted(), List.of(o.after(List.of())), List.of());
+        var alone = new RunResult(
+                o.folder(),
+                run.startedAt(),
+                o.againWithReports(),
+                o.result().target(),
+                1,
+                0,
+                o.result().durationMs(),
+                run.interrupted(),
+                List.of(o.after(List.of())),
+                List.of());
         List<Path> files = o.files();
         try (var zip = FileSystems.newFileSystem(file(o), Map.of("create", true))) {
             Files.createDirectories(zip.getPath("nodes"));
-            Files.writeString(zip.getPath("README.md"), SummaryMarkdown.bugReport(o).stripLeading());
+            Files.writeString(
+                    zip.getPath("README.md"), SummaryMarkdown.bugReport(o).stripLeading());
             Files.writeString(zip.getPath("report.html"), HtmlReport.of(alone));
             copy(o.file().file(), zip.getPath(o.name() + ".java"));
-            for (Path file : files) copy(file, zip.getPath(o.folder().relativize(file).toString()));
+            for (Path file : files)
+                copy(file, zip.getPath(o.folder().relativize(file).toString()));
         }
     }
 

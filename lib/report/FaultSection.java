@@ -16,8 +16,8 @@ final class FaultSection {
 
     private static String of(FaultCoverage coverage) {
         String rows = coverage.notApplied().entrySet().stream()
-            .map(kind -> "<tr><td>" + html(kind.getKey()) + "<td>" + html(kind.getValue()) + "\n")
-            .collect(Collectors.joining());
+                .map(kind -> "<tr><td>" + html(kind.getKey()) + "<td>" + html(kind.getValue()) + "\n")
+                .collect(Collectors.joining());
         return """
             <details class="score"><summary><b>%s</b>; %d kinds not applied</summary>
             <table><thead><tr><th>not applied<th>what would enable it</thead>

@@ -36,10 +36,13 @@ record AcceptedRows(Repository repository, Options options, PrintStream out) imp
 
     /** @param results of the attempts in which it failed */
     private record Seen(CaseOutcome outcome, List<CheckResult> results) {
-        boolean isNew() { return results.stream().anyMatch(check -> check.verdict() == Verdict.FAIL); }
+        boolean isNew() {
+            return results.stream().anyMatch(check -> check.verdict() == Verdict.FAIL);
+        }
     }
 
-    @Override public void runEnded(RunResult result) {
+    @Override
+    public void runEnded(RunResult result) {
         Map<Path, List<CaseOutcome>> attempts = new TreeMap<>(); // of every case, by its ledger
         for (CaseOutcome outcome : result.cases()) {
             Header header = outcome.file().header().orElse(null);
@@ -56,20 +59,33 @@ record AcceptedRows(Repository repository, Options options, PrintStream out) imp
         for (CaseOutcome attempt : all)
             for (CheckResult check : attempt.result().checks())
                 if (check.failed() > 0 && (check.verdict() == Verdict.FAIL || check.verdict() == Verdict.XFAIL))
-                    failed.computeIfAbsent(check.id(), k -> new Seen(attempt, new ArrayList<>())).results().add(check);
+                    failed.computeIfAbsent(check.id(), k -> new Seen(attempt, new ArrayList<>()))
+                            .results()
+                            .add(check);
         return failed;
     }
 
     /** Whether some attempt of its case did not fail it. */
     private static boolean isRace(String check, List<CaseOutcome> all) {
-        return all.stream().filter(o -> check.startsWith(o.file().id() + "/") && !Set.of(Verdict.SKIP, Verdict.ERROR).contains(o.result().verdict()))
-            .anyMatch(o -> o.result().checks().stream().noneMatch(c -> c.id().equals(check) && c.failed() > 0));
+        return all.stream()
+                .filter(o -> check.startsWith(o.file().id() + "/")
+                        && !Set.of(Verdict.SKIP, Verdict.ERROR)
+                                .contains(o.result().verdict()))
+                .anyMatch(o -> o.result().checks().stream().noneMatch(c -> c.id().equals(check) && c.failed() > 0));
     }
 
     private void write(Path file, List<CaseOutcome> attempted) {
         Unchecked.run("cannot write the ledger " + file, () -> {
             String target = options.target(attempted.getFirst().file().header().orElseThrow());
-            List<String> lines = new ArrayList<>(Files.exists(file) ? TextFile.typed(file).lines().toList() : List.of("# What " + target + " is known not to keep. A row is strict: when its check passes, the row is out of date.", "target: " + target, "rows:"));
+            List<String> lines = new ArrayList<>(
+                    Files.exists(file)
+                            ? TextFile.typed(file).lines().toList()
+                            : List.of(
+                                    "# What " + target
+                                            + " is known not to keep. A row is strict: when its check passes, the row"
+                                            + " is out of date.",
+                                    "target: " + target,
+                                    "rows:"));
             Ledger known = Files.exists(file) ? Ledger.read(file, target) : Ledger.none(target);
             Ledger all = Ledger.of(repository, options, target);
             if (known.rows().isEmpty()) lines.replaceAll(line -> line.equals("rows: []") ? "rows:" : line);
@@ -83,11 +99,15 @@ record AcceptedRows(Repository repository, Options options, PrintStream out) imp
                 lines.addAll(row(s, all.find(id).map(Ledger.Row::got).orElse(List.of()), isRace(id, attempted)));
                 added++;
             }
-            for (Ledger.Row row : known.rows().values()) if (!row.sometimes() && isRace(row.check(), attempted) && set(lines, row, RACE)) changed++;
+            for (Ledger.Row row : known.rows().values())
+                if (!row.sometimes() && isRace(row.check(), attempted) && set(lines, row, RACE)) changed++;
             if (added + changed == 0) return;
             Files.createDirectories(file.getParent());
             Files.write(file, lines);
-            out.println(file.getFileName() + ": " + added + " rows are new, " + changed + " know more answers, or that they are races; from now on only what is new is red. See that each is a deviation that you can live with: " + repository.shown(file));
+            out.println(file.getFileName() + ": " + added + " rows are new, " + changed
+                    + " know more answers, or that they are races; from now on only what is new is red. See that each"
+                    + " is a deviation that you can live with: "
+                    + repository.shown(file));
         });
     }
 
@@ -95,16 +115,25 @@ record AcceptedRows(Repository repository, Options options, PrintStream out) imp
     private static List<String> row(Seen s, List<KnownAnswer> known, boolean race) {
         CheckResult check = s.results().getFirst();
         Failure first = check.failures().getFirst();
-        String clauses = s.outcome().file().header().orElseThrow().clauses().stream().map(String::valueOf).collect(Collectors.joining(", "));
-        List<String> row = new ArrayList<>(List.of("  - check: " + check.id(), "    clause: " + quoted(clauses.isEmpty() ? "none" : clauses),
-            "    seen: " + quoted("expected " + first.expected() + ", got " + first.got()), GOT + answers(s, known),
-            "    since: " + quoted(LocalDate.now().toString()), "    reproduce: " + quoted(s.outcome().again())));
-        if (race || first.picture() != null) row.add(RACE); // a history needs its clients to meet, which a later run may miss
+        String clauses = s.outcome().file().header().orElseThrow().clauses().stream()
+                .map(String::valueOf)
+                .collect(Collectors.joining(", "));
+        List<String> row = new ArrayList<>(List.of(
+                "  - check: " + check.id(),
+                "    clause: " + quoted(clauses.isEmpty() ? "none" : clauses),
+                "    seen: " + quoted("expected " + first.expected() + ", got " + first.got()),
+                GOT + answers(s, known),
+                "    since: " + quoted(LocalDate.now().toString()),
+                "    reproduce: " + quoted(s.outcome().again())));
+        if (race || first.picture() != null)
+            row.add(RACE); // a history needs its clients to meet, which a later run may miss
         return row;
     }
 
     /** A row of old, which excuses any answer, or one that lacks an answer. */
-    private static boolean complete(List<String> lines, Ledger.Row row, Seen s) { return (row.got().isEmpty() || s.isNew()) && set(lines, row, GOT + answers(s, row.got())); }
+    private static boolean complete(List<String> lines, Ledger.Row row, Seen s) {
+        return (row.got().isEmpty() || s.isNew()) && set(lines, row, GOT + answers(s, row.got()));
+    }
 
     /** Gives a row this line, in place of the one with the same key; {@link #ANY} stays. True if it changed. */
     private static boolean set(List<String> lines, Ledger.Row row, String line) {
@@ -120,18 +149,30 @@ record AcceptedRows(Repository repository, Options options, PrintStream out) imp
     }
 
     private static String answers(Seen s, List<KnownAnswer> known) {
-        var attempts = s.results().stream().map(c -> c.failures().stream().map(AcceptedRows::answer).toList()).toList();
-        boolean drawn = attempts.size() > 2 && attempts.stream().map(Set::copyOf).distinct().count() == attempts.size();
+        var attempts = s.results().stream()
+                .map(c -> c.failures().stream().map(AcceptedRows::answer).toList())
+                .toList();
+        boolean drawn = attempts.size() > 2
+                && attempts.stream().map(Set::copyOf).distinct().count() == attempts.size();
         if (drawn || s.results().stream().anyMatch(AcceptedRows::hidesAnswers)) return ANY;
-        List<String> all = Stream.concat(known.stream().map(KnownAnswer::text), attempts.stream().flatMap(List::stream))
-            .distinct().toList();
-        return all.size() == 1 ? quoted(all.getFirst()) : "[" + all.stream().map(AcceptedRows::quoted).collect(Collectors.joining(", ")) + "]";
+        List<String> all = Stream.concat(
+                        known.stream().map(KnownAnswer::text), attempts.stream().flatMap(List::stream))
+                .distinct()
+                .toList();
+        return all.size() == 1
+                ? quoted(all.getFirst())
+                : "[" + all.stream().map(AcceptedRows::quoted).collect(Collectors.joining(", ")) + "]";
     }
 
     /** A result keeps only five failures of a check; where these differ, the others will, too. */
     private static boolean hidesAnswers(CheckResult check) {
-        return check.failures().size() >= 5 && check.failed() > check.failures().size()
-            && check.failures().stream().map(f -> f.expected() + answer(f)).distinct().count() > 1;
+        return check.failures().size() >= 5
+                && check.failed() > check.failures().size()
+                && check.failures().stream()
+                                .map(f -> f.expected() + answer(f))
+                                .distinct()
+                                .count()
+                        > 1;
     }
 
     /** A broken history is known by the name of its contradiction: keys, clients and times are drawn. */
@@ -141,5 +182,7 @@ record AcceptedRows(Repository repository, Options options, PrintStream out) imp
     }
 
     /** A text in double quotes is the same in YAML and in JSON. */
-    private static String quoted(String text) { return TextNode.valueOf(text).toString(); }
+    private static String quoted(String text) {
+        return TextNode.valueOf(text).toString();
+    }
 }

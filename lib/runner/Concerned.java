@@ -12,10 +12,21 @@ import kit.TestedSystems;
 record Concerned(RunOptions asked, Judged judged, PrintStream out) {
     /** Says how many are left out, and why. */
     List<CaseFile> of(List<CaseFile> selected) {
-        if (!selected.isEmpty() && selected.stream().allMatch(f -> system(f).filter(s -> !judged.knowsTarget(s)).isPresent())) throw judged.unknownTarget(systems(selected));
-        List<CaseFile> known = left(selected, judged::knowsTarget, "do not know the target " + asked.options.targetGiven().orElse(""));
+        if (!selected.isEmpty()
+                && selected.stream()
+                        .allMatch(f ->
+                                system(f).filter(s -> !judged.knowsTarget(s)).isPresent()))
+            throw judged.unknownTarget(systems(selected));
+        List<CaseFile> known = left(
+                selected,
+                judged::knowsTarget,
+                "do not know the target " + asked.options.targetGiven().orElse(""));
         if (asked.options.binary().isEmpty()) return checked(known);
-        String owner = systems(known).stream().filter(s -> s.takesBinary(asked.options)).findFirst().map(TestedSystem::name).orElse("");
+        String owner = systems(known).stream()
+                .filter(s -> s.takesBinary(asked.options))
+                .findFirst()
+                .map(TestedSystem::name)
+                .orElse("");
         if (!owner.isEmpty()) asked.options.binaryIsOf(owner);
         boolean named = !asked.words.isEmpty() || !asked.systems.isEmpty();
         return checked(named ? known : left(known, s -> s.name().equals(owner), "do not judge this binary"));
@@ -23,25 +34,36 @@ record Concerned(RunOptions asked, Judged judged, PrintStream out) {
 
     /** What is listed only need not make sense as a run. */
     private List<CaseFile> checked(List<CaseFile> concerned) {
-        if (!asked.list && !asked.explain) systems(concerned).forEach(system -> {
-            judged.requireReady(system);
-            system.announcement(asked.options).ifPresent(out::println);
-        });
+        if (!asked.list && !asked.explain)
+            systems(concerned).forEach(system -> {
+                judged.requireReady(system);
+                system.announcement(asked.options).ifPresent(out::println);
+            });
         return concerned;
     }
 
     /** Cases of no system that is known judge whatever they like. */
     private List<CaseFile> left(List<CaseFile> files, Predicate<TestedSystem> judges, String why) {
-        List<CaseFile> left = files.stream().filter(f -> system(f).map(judges::test).orElse(true)).toList();
+        List<CaseFile> left = files.stream()
+                .filter(f -> system(f).map(judges::test).orElse(true))
+                .toList();
         int others = files.size() - left.size();
         if (others > 0) out.println(others + " cases of other systems " + why + " and are left out.");
         return left;
     }
 
     private static List<TestedSystem> systems(List<CaseFile> files) {
-        List<String> names = files.stream().flatMap(f -> system(f).stream()).map(TestedSystem::name).distinct().toList();
-        return TestedSystems.all().stream().filter(s -> names.contains(s.name())).toList();
+        List<String> names = files.stream()
+                .flatMap(f -> system(f).stream())
+                .map(TestedSystem::name)
+                .distinct()
+                .toList();
+        return TestedSystems.all().stream()
+                .filter(s -> names.contains(s.name()))
+                .toList();
     }
 
-    private static Optional<TestedSystem> system(CaseFile f) { return f.header().flatMap(TestedSystems::of); }
+    private static Optional<TestedSystem> system(CaseFile f) {
+        return f.header().flatMap(TestedSystems::of);
+    }
 }

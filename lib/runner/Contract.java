@@ -27,21 +27,37 @@ public record Contract(Path file, String system, Map<Integer, Clause> clauses) {
     public record Clause(String name, String promise, String strength, String source, String bitten, String area) {
         private static Clause of(MatchResult row, String above) {
             String[] last = row.group(5).split(" \\| ", 2);
-            String area = above.lastIndexOf("\n### ") < 0 ? "" : above.substring(above.lastIndexOf("\n### ") + 5).lines().findFirst().orElse("");
-            return new Clause(row.group(1) + row.group(2), LINK.matcher(row.group(3)).replaceAll("$1"), row.group(4), last[0], last.length > 1 ? last[1] : "", area);
+            String area = above.lastIndexOf("\n### ") < 0
+                    ? ""
+                    : above.substring(above.lastIndexOf("\n### ") + 5)
+                            .lines()
+                            .findFirst()
+                            .orElse("");
+            return new Clause(
+                    row.group(1) + row.group(2),
+                    LINK.matcher(row.group(3)).replaceAll("$1"),
+                    row.group(4),
+                    last[0],
+                    last.length > 1 ? last[1] : "",
+                    area);
         }
     }
 
     /** Begins the part of the file that is made from the headers of the cases. */
     public static final Pattern MARKER = Pattern.compile("(?m)^<!-- clauses of (\\w+): .*-->$");
-    private static final Pattern CLAUSE = Pattern.compile("(?m)^\\| ([A-Z]?)(\\d+) \\| (.+) \\| (must|should|draft|optional) \\| (.+) \\|$");
+
+    private static final Pattern CLAUSE =
+            Pattern.compile("(?m)^\\| ([A-Z]?)(\\d+) \\| (.+) \\| (must|should|draft|optional) \\| (.+) \\|$");
     private static final Pattern LINK = Pattern.compile("\\[([^\\]]+)]\\([^)]+\\)");
 
     /** Those that have cases; none where the checkout has no such folder. */
     public static List<Contract> all(Repository repository) {
         Path folder = repository.root().resolve("docs/contracts");
-        return Leftovers.entries(folder).stream().filter(f -> f.toString().endsWith(".md")).sorted()
-            .flatMap(f -> read(f).stream()).toList();
+        return Leftovers.entries(folder).stream()
+                .filter(f -> f.toString().endsWith(".md"))
+                .sorted()
+                .flatMap(f -> read(f).stream())
+                .toList();
     }
 
     /**
@@ -55,21 +71,32 @@ public record Contract(Path file, String system, Map<Integer, Clause> clauses) {
         Map<Integer, List<String>> judged = header.judged();
         List<String> named = new ArrayList<>();
         List<String> whole = new ArrayList<>();
-        all.stream().filter(k -> k.system.equals(header.system())).forEach(k -> k.clauses.forEach((number, clause) -> {
-            List<String> patterns = judged.getOrDefault(number, List.of());
-            String text = clause.name + ": " + clause.promise;
-            if (check.startsWith(clause.name.toLowerCase(Locale.ROOT) + ".") || text.contains("`" + check + "`")
-                || patterns.stream().anyMatch(p -> ClauseScore.matches(p, check))) named.add(text);
-            else if (patterns.isEmpty() && judged.containsKey(number)) whole.add(text);
-        }));
+        all.stream()
+                .filter(k -> k.system.equals(header.system()))
+                .forEach(k -> k.clauses.forEach((number, clause) -> {
+                    List<String> patterns = judged.getOrDefault(number, List.of());
+                    String text = clause.name + ": " + clause.promise;
+                    if (check.startsWith(clause.name.toLowerCase(Locale.ROOT) + ".")
+                            || text.contains("`" + check + "`")
+                            || patterns.stream().anyMatch(p -> ClauseScore.matches(p, check))) named.add(text);
+                    else if (patterns.isEmpty() && judged.containsKey(number)) whole.add(text);
+                }));
         return named.isEmpty() ? whole : named;
     }
 
     private static Optional<Contract> read(Path file) {
         return Unchecked.get(() -> {
             String text = TextFile.of(file);
-            var clauses = CLAUSE.matcher(text).results().collect(Collectors.toMap(m -> Integer.valueOf(m.group(2)),
-                m -> Clause.of(m, text.substring(0, m.start())), (a, b) -> { throw new IllegalStateException(file.getFileName() + " has clause " + a.name() + " twice"); }, TreeMap::new));
+            var clauses = CLAUSE.matcher(text)
+                    .results()
+                    .collect(Collectors.toMap(
+                            m -> Integer.valueOf(m.group(2)),
+                            m -> Clause.of(m, text.substring(0, m.start())),
+                            (a, b) -> {
+                                throw new IllegalStateException(
+                                        file.getFileName() + " has clause " + a.name() + " twice");
+                            },
+                            TreeMap::new));
             return MARKER.matcher(text).results().findFirst().map(m -> new Contract(file, m.group(1), clauses));
         });
     }

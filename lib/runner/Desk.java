@@ -27,12 +27,17 @@ final class Desk {
     private Path folder;
     /** They keep the pipes from ending while no command is there. */
     private List<RandomAccessFile> ends;
+
     private InputStream asked;
     private InputStream command;
 
     /** @param terminal its rows and columns; empty where standard output is none */
-    record Request(String surroundings, String terminal, Path script, List<String> arguments,
-        Map<String, String> environment) {}
+    record Request(
+            String surroundings,
+            String terminal,
+            Path script,
+            List<String> arguments,
+            Map<String, String> environment) {}
 
     Desk(Path folder) throws IOException {
         this.folder = folder;
@@ -86,7 +91,8 @@ final class Desk {
     /** Returns when the command is gone, by its own end or killed. */
     void awaitEndOfCommand() {
         try (InputStream in = command) {
-            while (in.read() >= 0);
+            while (in.read() >= 0)
+                ;
         } catch (IOException e) {
             // the same as its end
         }
@@ -117,5 +123,7 @@ final class Desk {
         return true;
     }
 
-    void remove() { Leftovers.deleteTree(folder); }
+    void remove() {
+        Leftovers.deleteTree(folder);
+    }
 }

@@ -25,7 +25,11 @@ public record FaultCoverage(String system, String target, List<String> applied, 
         List<FaultCoverage> all = new ArrayList<>();
         for (TestedSystem system : TestedSystems.all()) {
             List<CaseOutcome> cases = run.cases().stream()
-                .filter(o -> o.file().header().filter(h -> h.system().equals(system.name())).isPresent()).toList();
+                    .filter(o -> o.file()
+                            .header()
+                            .filter(h -> h.system().equals(system.name()))
+                            .isPresent())
+                    .toList();
             if (!cases.isEmpty() && !system.faults().isEmpty())
                 all.add(of(system, cases.stream().map(CaseOutcome::result).toList()));
         }
@@ -33,8 +37,12 @@ public record FaultCoverage(String system, String target, List<String> applied, 
     }
 
     static FaultCoverage of(TestedSystem system, List<Result> results) {
-        List<String> applied = results.stream().flatMap(result -> result.conditions().appliedFaults().stream())
-            .map(FaultType::labelOf).distinct().sorted().toList();
+        List<String> applied = results.stream()
+                .flatMap(result -> result.conditions().appliedFaults().stream())
+                .map(FaultType::labelOf)
+                .distinct()
+                .sorted()
+                .toList();
         Map<String, String> notApplied = new LinkedHashMap<>();
         for (FaultType type : FaultType.values())
             if (!applied.contains(type.label())) notApplied.put(type.label(), remedy(system, type, results));
@@ -45,9 +53,13 @@ public record FaultCoverage(String system, String target, List<String> applied, 
         String source = system.faults().getOrDefault(type, NO_CASE);
         for (Result result : results) {
             boolean tried = result.name().startsWith(source + "_")
-                || result.faults().stream().anyMatch(fault -> FaultType.labelOf(fault.name()).equals(type.label()));
+                    || result.faults().stream()
+                            .anyMatch(fault -> FaultType.labelOf(fault.name()).equals(type.label()));
             if (!tried) continue;
-            String reason = Objects.toString(result.reason(), "it left that step out").lines().findFirst().orElse("");
+            String reason = Objects.toString(result.reason(), "it left that step out")
+                    .lines()
+                    .findFirst()
+                    .orElse("");
             return result.name() + " was " + result.verdict() + ": " + reason;
         }
         return source.matches("\\d+") ? "case " + source : source;
@@ -60,7 +72,7 @@ public record FaultCoverage(String system, String target, List<String> applied, 
 
     public String headline() {
         return "Faults applied to the " + system + " (" + target + "): "
-            + (applied.isEmpty() ? "none" : String.join(", ", applied));
+                + (applied.isEmpty() ? "none" : String.join(", ", applied));
     }
 
     /** Kinds with the same remedy are named together, and short remedies share a line. */

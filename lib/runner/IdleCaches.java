@@ -18,23 +18,28 @@ import kit.Unchecked;
  */
 final class IdleCaches {
     /** Named by {@code ./jbang}, which empties its folder for each new kit. */
-    private static final Optional<ClassCache> KIT =
-        Optional.ofNullable(System.getProperty("casebook.image")).map(Path::of).map(ClassCache::new);
+    private static final Optional<ClassCache> KIT = Optional.ofNullable(System.getProperty("casebook.image"))
+            .map(Path::of)
+            .map(ClassCache::new);
+
     private static final List<String> NICE = List.of("nice", "-n", "19");
 
     private IdleCaches() {}
 
     /** For a worker: it begins with the cache of the kit, or lists its classes for one. */
     static List<String> options() {
-        return KIT.map(kit -> kit.options().isEmpty() ? kit.listing() : kit.options()).orElse(List.of());
+        return KIT.map(kit -> kit.options().isEmpty() ? kit.listing() : kit.options())
+                .orElse(List.of());
     }
 
-    static void kitIsUsed() { KIT.ifPresent(kit -> Unchecked.quietly(kit::used)); }
+    static void kitIsUsed() {
+        KIT.ifPresent(kit -> Unchecked.quietly(kit::used));
+    }
 
     /** Writes one that is missing, of a server or else of the kit, if that was used since this moment. */
     static void writeOne(Repository repository, long sinceMs) throws IOException {
         var line = ChildProcess.java("--enable-native-access=ALL-UNNAMED", "-cp", ClassPath.OWN);
-        for (Script s : Stream.concat(Script.built(repository), KIT.stream().map(k -> new Script(line, k))).toList())
-            if (s.cache().writeIfUsedSince(sinceMs, NICE, s.words())) return;
+        for (Script s : Stream.concat(Script.built(repository), KIT.stream().map(k -> new Script(line, k)))
+                .toList()) if (s.cache().writeIfUsedSince(sinceMs, NICE, s.words())) return;
     }
 }

@@ -24,14 +24,20 @@ record KnownRaces(Repository repository, Options options, PrintStream out) imple
     private static final int RUNS_THAT_TELL = 5;
 
     /** What cannot be kept is forgotten; it is no reason to fail the run. */
-    @Override public void runEnded(RunResult result) {
+    @Override
+    public void runEnded(RunResult result) {
         Map<String, Map<String, Boolean>> failed = new TreeMap<>(); // by target and check
         for (CaseOutcome outcome : result.cases()) {
             String target = outcome.result().target();
             Ledger ledger = Ledger.of(repository, options, target);
-            for (CheckResult check : outcome.result().checks()) ledger.find(check.id()).filter(Ledger.Row::sometimes)
-                .ifPresent(row -> failed.computeIfAbsent(target, t -> new TreeMap<>())
-                    .merge(check.id(), check.failed() > row.about() * check.evaluations(), Boolean::logicalAnd));
+            for (CheckResult check : outcome.result().checks())
+                ledger.find(check.id())
+                        .filter(Ledger.Row::sometimes)
+                        .ifPresent(row -> failed.computeIfAbsent(target, t -> new TreeMap<>())
+                                .merge(
+                                        check.id(),
+                                        check.failed() > row.about() * check.evaluations(),
+                                        Boolean::logicalAnd));
         }
         failed.forEach(this::remember);
     }
@@ -45,13 +51,14 @@ record KnownRaces(Repository repository, Options options, PrintStream out) imple
             if (runs.size() > RUNS_KEPT) runs.removeFirst();
             if (runs.size() >= RUNS_THAT_TELL && !runs.contains(false))
                 out.println(target + ".yaml: " + check + " is there as 'sometimes', and failed in each of the last "
-                    + runs.size() + " runs: leave that word out of its row, or see what got worse");
+                        + runs.size() + " runs: leave that word out of its row, or see what got worse");
         });
         ResultFile.tryReplace(file, Json.indented(all));
     }
 
     private static Map<String, List<Boolean>> read(Path file) {
-        return Unchecked.orElse(new TreeMap<>(),
-            () -> Json.MAPPER.readValue(file.toFile(), new TypeReference<TreeMap<String, List<Boolean>>>() {}));
+        return Unchecked.orElse(
+                new TreeMap<>(),
+                () -> Json.MAPPER.readValue(file.toFile(), new TypeReference<TreeMap<String, List<Boolean>>>() {}));
     }
 }

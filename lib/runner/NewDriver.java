@@ -26,17 +26,29 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The command behind new_driver.java: a file to begin with, in which each method says what is missing. */
-@Command(name = "./jbang new_driver.java", description = "Writes the skeleton of a driver for a server of your own.", footer = {"", "Example: ${COMMAND-NAME} ../mystore/MyStore.java"})
+@Command(
+        name = "./jbang new_driver.java",
+        description = "Writes the skeleton of a driver for a server of your own.",
+        footer = {"", "Example: ${COMMAND-NAME} ../mystore/MyStore.java"})
 public final class NewDriver {
-    @Parameters(paramLabel = "FILE.java", description = "where it goes, best beside the server's source; its name is the server's in reports")
+    @Parameters(
+            paramLabel = "FILE.java",
+            description = "where it goes, best beside the server's source; its name is the server's in reports")
     Path file;
-    @ArgGroup Kind kind = new Kind();
+
+    @ArgGroup
+    Kind kind = new Kind();
 
     /** At most one of these flags; without any, the driver is for a key-value store. */
     static final class Kind {
-        @Option(names = "--log", description = "for a replicated log, in place of a key-value store") boolean log;
-        @Option(names = "--queue", description = "for a message queue") boolean queue;
-        @Option(names = "--locks", description = "for a lock or coordination service") boolean locks;
+        @Option(names = "--log", description = "for a replicated log, in place of a key-value store")
+        boolean log;
+
+        @Option(names = "--queue", description = "for a message queue")
+        boolean queue;
+
+        @Option(names = "--locks", description = "for a lock or coordination service")
+        boolean locks;
 
         Class<?> type() {
             if (log) return LogServer.class;
@@ -45,28 +57,42 @@ public final class NewDriver {
     }
 
     /** Runs and ends the JVM. */
-    public static void run(String[] args) { System.exit(execute(args, System.out, System.err)); }
+    public static void run(String[] args) {
+        System.exit(execute(args, System.out, System.err));
+    }
 
     static int execute(String[] args, PrintStream out, PrintStream err) {
         var asked = new NewDriver();
         CommandLine cli = new CommandLine(asked).setCommandName(Typed.script("new_driver.java"));
         return Commands.execute(cli, args, err, () -> cli.usage(out), parsed -> {
-            out.println(Unchecked.orThrow(asked::write, e -> new UsageError(asked.file
-                + (e instanceof FileAlreadyExistsException ? " is there already" : " cannot be written: " + e))));
+            out.println(Unchecked.orThrow(
+                    asked::write,
+                    e -> new UsageError(asked.file
+                            + (e instanceof FileAlreadyExistsException
+                                    ? " is there already"
+                                    : " cannot be written: " + e))));
             return 0;
         });
     }
 
     private String write() throws IOException {
         String name = file.getFileName().toString().replaceFirst("\\.java$", "");
-        if (!name.matches("[A-Z][A-Za-z0-9]*")) throw new CommandLine.ParameterException(new CommandLine(this), file + ": the file is called as its class, such as MyStore.java");
+        if (!name.matches("[A-Z][A-Za-z0-9]*"))
+            throw new CommandLine.ParameterException(
+                    new CommandLine(this), file + ": the file is called as its class, such as MyStore.java");
         Path written = file.resolveSibling(name + ".java");
-        if (written.toAbsolutePath().getParent() != null) Files.createDirectories(written.toAbsolutePath().getParent());
-        NumberRange cases = TestedSystems.all().stream().filter(s -> s.driverKind().equals(Optional.of(kind.type())))
-            .findFirst().orElseThrow().numbers();
+        if (written.toAbsolutePath().getParent() != null)
+            Files.createDirectories(written.toAbsolutePath().getParent());
+        NumberRange cases = TestedSystems.all().stream()
+                .filter(s -> s.driverKind().equals(Optional.of(kind.type())))
+                .findFirst()
+                .orElseThrow()
+                .numbers();
         String run = Typed.script("run_all.java") + " " + cases.from() + "-" + cases.to() + " --driver ";
-        String text = skeleton(kind.type().getSimpleName()).replace("$PROGRAM", name.toLowerCase(Locale.ROOT))
-            .replace("$NAME", name).replace("$RUN", run + written);
+        String text = skeleton(kind.type().getSimpleName())
+                .replace("$PROGRAM", name.toLowerCase(Locale.ROOT))
+                .replace("$NAME", name)
+                .replace("$RUN", run + written);
         Files.writeString(written, text, StandardOpenOption.CREATE_NEW);
         return written + "\nfill it in, then: " + run + Typed.quoted(written.toString());
     }

@@ -26,11 +26,16 @@ record OwnCases(List<Path> files) {
 
     /** What is asked for. @param all of the collection, and these */
     List<CaseFile> with(RunOptions asked, List<CaseFile> all) {
-        List<CaseFile> ours = all.stream().filter(f -> !files.contains(f.file())).toList();
-        List<CaseFile> selected = files.isEmpty() || !asked.words.isEmpty() ? asked.selection().of(ours) : List.of();
-        List<CaseFile> both = Stream.concat(selected.stream(), all.stream().filter(f -> files.contains(f.file()))).toList();
+        List<CaseFile> ours =
+                all.stream().filter(f -> !files.contains(f.file())).toList();
+        List<CaseFile> selected =
+                files.isEmpty() || !asked.words.isEmpty() ? asked.selection().of(ours) : List.of();
+        List<CaseFile> both = Stream.concat(selected.stream(), all.stream().filter(f -> files.contains(f.file())))
+                .toList();
         for (CaseFile f : both)
-            if (both.stream().filter(other -> other.name().equals(f.name())).count() > 1) throw new UsageError("two of the selected cases are called " + f.name() + ", and so would be their results: run them one after the other");
+            if (both.stream().filter(other -> other.name().equals(f.name())).count() > 1)
+                throw new UsageError("two of the selected cases are called " + f.name()
+                        + ", and so would be their results: run them one after the other");
         return both;
     }
 }

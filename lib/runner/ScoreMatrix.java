@@ -18,17 +18,27 @@ final class ScoreMatrix {
     private ScoreMatrix() {}
 
     /** @param folders of runs, or their names in {@code runs/} */
-    static List<String> lines(List<String> folders, Repository repository) { return lines(folders.stream().flatMap(name -> scores(name, repository).stream()).toList()); }
+    static List<String> lines(List<String> folders, Repository repository) {
+        return lines(folders.stream()
+                .flatMap(name -> scores(name, repository).stream())
+                .toList());
+    }
 
     private static List<JsonNode> scores(String name, Repository repository) {
-        Path folder = Files.isDirectory(Path.of(name)) ? Path.of(name) : repository.root().resolve("runs").resolve(name);
+        Path folder = Files.isDirectory(Path.of(name))
+                ? Path.of(name)
+                : repository.root().resolve("runs").resolve(name);
         List<JsonNode> scores = new ArrayList<>();
         for (Contract contract : Contract.all(repository)) {
             Path file = folder.resolve(contract.system() + ".json");
-            if (Files.exists(file)) scores.add(Unchecked.orThrow(() -> Json.MAPPER.readTree(file.toFile()),
-                e -> new UsageError("--compare " + name + ": " + e.getMessage())));
+            if (Files.exists(file))
+                scores.add(Unchecked.orThrow(
+                        () -> Json.MAPPER.readTree(file.toFile()),
+                        e -> new UsageError("--compare " + name + ": " + e.getMessage())));
         }
-        if (scores.isEmpty()) throw new UsageError("--compare " + name + ": no folder of a run whose clauses were counted, such as one of 401-499");
+        if (scores.isEmpty())
+            throw new UsageError(
+                    "--compare " + name + ": no folder of a run whose clauses were counted, such as one of 401-499");
         return scores;
     }
 
@@ -36,21 +46,36 @@ final class ScoreMatrix {
         List<String> lines = new ArrayList<>();
         lines.add(row("", scores.stream().map(s -> s.path("target").asText())));
         lines.add(row("---", scores.stream().map(s -> "---")));
-        scores.stream().flatMap(s -> s.path("areas").findValuesAsText("name").stream()).distinct()
-            .forEach(area -> lines.add(row(area, scores.stream().map(s -> counts(s, area)))));
-        lines.add(row("**all**", scores.stream().map(s -> "**" + s.path("kept").asInt() + " of " + s.path("decided").asInt() + "**")));
+        scores.stream()
+                .flatMap(s -> s.path("areas").findValuesAsText("name").stream())
+                .distinct()
+                .forEach(area -> lines.add(row(area, scores.stream().map(s -> counts(s, area)))));
+        lines.add(row(
+                "**all**",
+                scores.stream()
+                        .map(s -> "**" + s.path("kept").asInt() + " of "
+                                + s.path("decided").asInt() + "**")));
         lines.add(row("broken", scores.stream().map(ScoreMatrix::broken)));
         return lines;
     }
 
     private static String counts(JsonNode score, String area) {
-        for (JsonNode a : score.path("areas")) if (a.path("name").asText().equals(area)) return a.path("decided").asInt() == 0 ? "–" : a.path("kept").asInt() + " of " + a.path("decided").asInt();
+        for (JsonNode a : score.path("areas"))
+            if (a.path("name").asText().equals(area))
+                return a.path("decided").asInt() == 0
+                        ? "–"
+                        : a.path("kept").asInt() + " of " + a.path("decided").asInt();
         return "–";
     }
 
     private static String broken(JsonNode score) {
-        return score.path("clauses").properties().stream().filter(c -> c.getValue().path("state").asText().equals("broken")).map(Map.Entry::getKey).collect(Collectors.joining(" "));
+        return score.path("clauses").properties().stream()
+                .filter(c -> c.getValue().path("state").asText().equals("broken"))
+                .map(Map.Entry::getKey)
+                .collect(Collectors.joining(" "));
     }
 
-    private static String row(String name, Stream<String> cells) { return "| " + name + " | " + cells.collect(Collectors.joining(" | ")) + " |"; }
+    private static String row(String name, Stream<String> cells) {
+        return "| " + name + " | " + cells.collect(Collectors.joining(" | ")) + " |";
+    }
 }

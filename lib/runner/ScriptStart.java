@@ -25,7 +25,10 @@ public final class ScriptStart {
     private ScriptStart() {}
 
     public static void main(String[] args) throws Throwable {
-        run(Path.of(args[1]), Arrays.copyOfRange(args, 2, args.length), new CaseCompiler(new Repository(Path.of(args[0]))));
+        run(
+                Path.of(args[1]),
+                Arrays.copyOfRange(args, 2, args.length),
+                new CaseCompiler(new Repository(Path.of(args[0]))));
     }
 
     /** Throws what the script throws. */
@@ -47,12 +50,16 @@ public final class ScriptStart {
     /** Calls the main method; the one with arguments, if there are two. */
     static void callMain(Class<?> type, String[] arguments) throws ReflectiveOperationException {
         Thread.currentThread().setContextClassLoader(type.getClassLoader());
-        Method main = Stream.of(type.getDeclaredMethods()).filter(m -> m.getName().equals("main"))
-            .filter(m -> m.getParameterCount() == 0 || Arrays.equals(m.getParameterTypes(), new Class<?>[] {String[].class}))
-            .reduce((a, b) -> a.getParameterCount() > b.getParameterCount() ? a : b).orElseThrow(() -> new CompileError(type.getName() + " has no main method"));
+        Method main = Stream.of(type.getDeclaredMethods())
+                .filter(m -> m.getName().equals("main"))
+                .filter(m -> m.getParameterCount() == 0
+                        || Arrays.equals(m.getParameterTypes(), new Class<?>[] {String[].class}))
+                .reduce((a, b) -> a.getParameterCount() > b.getParameterCount() ? a : b)
+                .orElseThrow(() -> new CompileError(type.getName() + " has no main method"));
         main.setAccessible(true);
-        main.invoke(Modifier.isStatic(main.getModifiers()) ? null : made(type),
-            main.getParameterCount() == 0 ? new Object[0] : new Object[] {arguments});
+        main.invoke(
+                Modifier.isStatic(main.getModifiers()) ? null : made(type),
+                main.getParameterCount() == 0 ? new Object[0] : new Object[] {arguments});
     }
 
     private static Object made(Class<?> type) throws ReflectiveOperationException {

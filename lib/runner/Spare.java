@@ -14,6 +14,7 @@ final class Spare {
     private static final int LOOKS = 4;
     /** Of all processors; what is left has to do for an election. */
     private static final double BUSY = 0.65;
+
     private final DoubleSupplier load;
     private final LongSupplier clockNanos;
     private long lookedNanos;
@@ -26,7 +27,10 @@ final class Spare {
         lookedNanos = clockNanos.getAsLong();
     }
 
-    static Spare ofThisMachine() { return new Spare(((OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean())::getCpuLoad, System::nanoTime); }
+    static Spare ofThisMachine() {
+        return new Spare(
+                ((OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean())::getCpuLoad, System::nanoTime);
+    }
 
     boolean isThere() {
         long now = clockNanos.getAsLong();
@@ -38,5 +42,7 @@ final class Spare {
     }
 
     /** Somebody takes it; what that one needs shows in some seconds. */
-    void taken() { calm = 0; }
+    void taken() {
+        calm = 0;
+    }
 }

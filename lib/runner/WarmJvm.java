@@ -32,10 +32,12 @@ public final class WarmJvm {
     private static final int MEMORY_LEAST_MIB = 1024;
     /** The second compilation takes a third of the first, the sixth a fifth. */
     private static final int REHEARSALS = 6;
+
     private static final int COMMAND_GONE = 137;
     private static final int BROKEN = 1; // as of a JVM whose main method throws
     /** A shell changes these from command to command. */
     private static final Set<String> PASSING = Set.of("_", "SHLVL", "OLDPWD");
+
     private static final String FUNCTION = "BASH_FUNC_";
 
     private final Desk desk;
@@ -106,7 +108,8 @@ public final class WarmJvm {
             boolean stays = idleNanos < IDLE_MOST_NANOS && hasRoom && !edited();
             if (stays) prepare();
             // where the desk is not its own, a command has just taken it, or was killed before it asked
-            if (!stays && (desk.close() || idleNanos > 2 * IDLE_MOST_NANOS)) Runtime.getRuntime().halt(0);
+            if (!stays && (desk.close() || idleNanos > 2 * IDLE_MOST_NANOS))
+                Runtime.getRuntime().halt(0);
         }
     }
 
@@ -119,7 +122,8 @@ public final class WarmJvm {
     /** Whether the kit is another one than this JVM has. */
     private boolean edited() {
         Path lib = compiler.repository().root().resolve("lib");
-        return !Files.exists(lib) || Leftovers.tree(lib).anyMatch(file -> file.toFile().lastModified() > startMs);
+        return !Files.exists(lib)
+                || Leftovers.tree(lib).anyMatch(file -> file.toFile().lastModified() > startMs);
     }
 
     private static Map<String, String> lasting(Map<String, String> environment) {

@@ -40,9 +40,13 @@ public final class Database {
     private boolean changeFeed;
     private Optional<String> postgres = Optional.empty();
 
-    private Database(Case c) { this.c = c; }
+    private Database(Case c) {
+        this.c = c;
+    }
 
-    public static Database cluster(Case c) { return new Database(c); }
+    public static Database cluster(Case c) {
+        return new Database(c);
+    }
 
     /** With so many servers that repeat what the first one does. */
     public Database replicas(int count) {
@@ -63,7 +67,9 @@ public final class Database {
     }
 
     /** Whether the case judges a PostgreSQL, and no MariaDB or MySQL. */
-    public static boolean isPostgres(Case c) { return new ThisSystem().isPostgres(c.options()); }
+    public static boolean isPostgres(Case c) {
+        return new ThisSystem().isPostgres(c.options());
+    }
 
     /** This release of PostgreSQL, whatever {@code --target} names. */
     public Database postgres(String version) {
@@ -102,8 +108,16 @@ public final class Database {
     }
 
     private List<Server> prepared(Driver driver) {
-        List<Path> folders = Stream.concat(Stream.of("primary"), Stream.generate(() -> "replica").limit(replicas)).map(c.workspace()::freshDataFolder).toList();
-        if (lossyDisks) LossyDisks.under(c, folders.stream().map(folder -> folder.getFileName().toString()).toList());
+        List<Path> folders = Stream.concat(
+                        Stream.of("primary"), Stream.generate(() -> "replica").limit(replicas))
+                .map(c.workspace()::freshDataFolder)
+                .toList();
+        if (lossyDisks)
+            LossyDisks.under(
+                    c,
+                    folders.stream()
+                            .map(folder -> folder.getFileName().toString())
+                            .toList());
         List<Server> servers = new ArrayList<>(List.of(driver.primary(folders.getFirst())));
         for (Path folder : folders.subList(1, folders.size())) servers.add(driver.replica(servers.getFirst(), folder));
         return servers;
@@ -114,6 +128,8 @@ public final class Database {
         String password = c.options().environment(Address.PASSWORD).orElse("");
         Secrets.keep(password);
         String user = c.options().environment(Address.USER).orElse("");
-        return c.options().at().stream().map(at -> Server.standing(new Address(at.jdbc(), user, password))).toList();
+        return c.options().at().stream()
+                .map(at -> Server.standing(new Address(at.jdbc(), user, password)))
+                .toList();
     }
 }

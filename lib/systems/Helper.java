@@ -37,7 +37,8 @@ public final class Helper extends ServiceNode {
     /** Redis from Maven Central, which still has its keys after a kill. */
     public static Helper redis(Case c) {
         var redis = RedisStore.own(c);
-        return new Helper(c, redis.node().process(), () -> "PONG".equals(redis.store().ping()), "redis://%s", "", "");
+        return new Helper(
+                c, redis.node().process(), () -> "PONG".equals(redis.store().ping()), "redis://%s", "", "");
     }
 
     /** Apache Kafka, one node. It tells clients its own address, so that its links cannot be cut: pause or kill it. */
@@ -68,14 +69,22 @@ public final class Helper extends ServiceNode {
     }
 
     /** As clients take it, such as {@code redis://127.0.0.1:6379}. */
-    public String url() { return url(address()); }
+    public String url() {
+        return url(address());
+    }
 
     /** As {@link #url()}, by another address, such as {@code n.to(redis)}, which leads there over a link of node n. */
-    public String url(String address) { return url.formatted(address); }
+    public String url(String address) {
+        return url.formatted(address);
+    }
 
     /** Empty where it asks for none. */
-    public String user() { return user; }
+    public String user() {
+        return user;
+    }
 
     /** Empty where it asks for none. Logs and reports show *** in its place. */
-    public String password() { return password; }
+    public String password() {
+        return password;
+    }
 }

@@ -25,8 +25,13 @@ public final class ReferenceServer {
     /** The defects that can be planted in it. @param verb begins its command line, if it has one */
     public static List<SeededDefect> defects(Repository repository, String system, String... verb) {
         Script script = script(repository, system);
-        var line = Stream.of(script.command(), List.of(verb), List.of("--list-defects")).flatMap(List::stream).toList();
-        return ChildProcess.output(line).lines().filter(l -> l.contains("\t")) // a JVM may warn in between
-            .map(l -> SeededDefect.parse(system, l)).toList();
+        var line = Stream.of(script.command(), List.of(verb), List.of("--list-defects"))
+                .flatMap(List::stream)
+                .toList();
+        return ChildProcess.output(line)
+                .lines()
+                .filter(l -> l.contains("\t")) // a JVM may warn in between
+                .map(l -> SeededDefect.parse(system, l))
+                .toList();
     }
 }

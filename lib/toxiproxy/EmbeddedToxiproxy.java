@@ -16,6 +16,7 @@ public final class EmbeddedToxiproxy implements ProxyCommands, AutoCloseable {
     private static final Map<Integer, EmbeddedToxiproxy> HERE = new ConcurrentHashMap<>();
     /** No socket has such a number, so that none is taken for a Toxiproxy, or for this. */
     private static final AtomicInteger PORTS = new AtomicInteger(1 << 16);
+
     private final int port;
     private final Map<String, Proxy> proxies = new TreeMap<>();
 
@@ -28,11 +29,16 @@ public final class EmbeddedToxiproxy implements ProxyCommands, AutoCloseable {
             return new ProxySpec(name, wire.address(), upstream, wire.listens(), specs);
         }
 
-        void carry() { wire.carry(effects(ToxicDirection.UPSTREAM), effects(ToxicDirection.DOWNSTREAM)); }
+        void carry() {
+            wire.carry(effects(ToxicDirection.UPSTREAM), effects(ToxicDirection.DOWNSTREAM));
+        }
 
         private Effects effects(ToxicDirection of) {
-            return toxics.values().stream().filter(t -> t.stream == of).map(Toxic::effects).reduce(Effects::and)
-                .orElse(Effects.NONE);
+            return toxics.values().stream()
+                    .filter(t -> t.stream == of)
+                    .map(Toxic::effects)
+                    .reduce(Effects::and)
+                    .orElse(Effects.NONE);
         }
     }
 
@@ -42,11 +48,16 @@ public final class EmbeddedToxiproxy implements ProxyCommands, AutoCloseable {
         HERE.put(this.port, this);
     }
 
-    static Optional<ProxyCommands> at(int port) { return Optional.ofNullable(HERE.get(port)); }
+    static Optional<ProxyCommands> at(int port) {
+        return Optional.ofNullable(HERE.get(port));
+    }
 
-    public int port() { return port; }
+    public int port() {
+        return port;
+    }
 
-    @Override public synchronized void populate(List<ProxySpec> wanted) {
+    @Override
+    public synchronized void populate(List<ProxySpec> wanted) {
         for (ProxySpec p : wanted) {
             Proxy there = proxies.get(p.name());
             if (there != null) {
@@ -59,7 +70,8 @@ public final class EmbeddedToxiproxy implements ProxyCommands, AutoCloseable {
         }
     }
 
-    @Override public synchronized Map<String, ProxySpec> proxies() {
+    @Override
+    public synchronized Map<String, ProxySpec> proxies() {
         Map<String, ProxySpec> found = new TreeMap<>();
         proxies.forEach((name, proxy) -> found.put(name, proxy.spec()));
         return found;
@@ -70,28 +82,38 @@ public final class EmbeddedToxiproxy implements ProxyCommands, AutoCloseable {
         return proxies.get(name);
     }
 
-    @Override public synchronized void enable(String proxy) { named(proxy).wire.listen(); }
+    @Override
+    public synchronized void enable(String proxy) {
+        named(proxy).wire.listen();
+    }
 
-    @Override public synchronized void disable(String proxy) { named(proxy).wire.refuse(); }
+    @Override
+    public synchronized void disable(String proxy) {
+        named(proxy).wire.refuse();
+    }
 
-    @Override public synchronized void delete(String proxy) {
+    @Override
+    public synchronized void delete(String proxy) {
         named(proxy).wire.close();
         proxies.remove(proxy);
     }
 
-    @Override public synchronized void add(String proxy, ToxicSpec spec) {
+    @Override
+    public synchronized void add(String proxy, ToxicSpec spec) {
         var toxic = new Toxic(spec, spec.direction(), spec.effects());
         boolean isNew = named(proxy).toxics.putIfAbsent(spec.name(), toxic) == null;
         if (!isNew) throw new IllegalStateException("toxic already exists");
         named(proxy).carry();
     }
 
-    @Override public synchronized void remove(String proxy, String toxic) {
+    @Override
+    public synchronized void remove(String proxy, String toxic) {
         if (named(proxy).toxics.remove(toxic) == null) throw new IllegalStateException("toxic not found");
         named(proxy).carry();
     }
 
-    @Override public synchronized void reset() {
+    @Override
+    public synchronized void reset() {
         for (Proxy proxy : proxies.values()) {
             proxy.toxics.clear();
             proxy.carry();
@@ -100,19 +122,30 @@ public final class EmbeddedToxiproxy implements ProxyCommands, AutoCloseable {
     }
 
     /** The wire of a proxy that is there. */
-    synchronized Optional<Wire> wire(String proxy) { return Optional.ofNullable(proxies.get(proxy)).map(Proxy::wire); }
+    synchronized Optional<Wire> wire(String proxy) {
+        return Optional.ofNullable(proxies.get(proxy)).map(Proxy::wire);
+    }
 
     /** Connections that clients hold open through a proxy; 0 for one that is not there. */
-    public int connections(String proxy) { return wire(proxy).map(Wire::connections).orElse(0); }
+    public int connections(String proxy) {
+        return wire(proxy).map(Wire::connections).orElse(0);
+    }
 
-    public long accepted(String proxy) { return wire(proxy).map(Wire::accepted).orElse(0L); }
+    public long accepted(String proxy) {
+        return wire(proxy).map(Wire::accepted).orElse(0L);
+    }
 
-    public long receivedBytesUpstream(String proxy) { return wire(proxy).map(Wire::bytesOfClients).orElse(0L); }
+    public long receivedBytesUpstream(String proxy) {
+        return wire(proxy).map(Wire::bytesOfClients).orElse(0L);
+    }
 
-    public long receivedBytesDownstream(String proxy) { return wire(proxy).map(Wire::bytesOfServers).orElse(0L); }
+    public long receivedBytesDownstream(String proxy) {
+        return wire(proxy).map(Wire::bytesOfServers).orElse(0L);
+    }
 
     /** Ends all proxies and their connections. */
-    @Override public synchronized void close() {
+    @Override
+    public synchronized void close() {
         HERE.remove(port);
         proxies.values().forEach(p -> p.wire.close());
     }

@@ -18,18 +18,28 @@ public final class ProxyApi implements AutoCloseable {
     }
 
     /** Creates all of them; an existing one of the same name and another address is replaced. */
-    public void populate(List<ProxySpec> wanted) { command("create proxies", () -> proxies.populate(wanted)); }
+    public void populate(List<ProxySpec> wanted) {
+        command("create proxies", () -> proxies.populate(wanted));
+    }
 
     /** All proxies of the server with their toxics. */
-    public Map<String, ProxySpec> proxies() { return call("read proxies", proxies::proxies); }
+    public Map<String, ProxySpec> proxies() {
+        return call("read proxies", proxies::proxies);
+    }
 
     /** Listens again. */
-    public void enable(String proxy) { command("enable " + proxy, () -> proxies.enable(proxy)); }
+    public void enable(String proxy) {
+        command("enable " + proxy, () -> proxies.enable(proxy));
+    }
 
     /** Closes its listener and all its connections. */
-    public void disable(String proxy) { command("disable " + proxy, () -> proxies.disable(proxy)); }
+    public void disable(String proxy) {
+        command("disable " + proxy, () -> proxies.disable(proxy));
+    }
 
-    public void delete(String proxy) { command("delete " + proxy, () -> proxies.delete(proxy)); }
+    public void delete(String proxy) {
+        command("delete " + proxy, () -> proxies.delete(proxy));
+    }
 
     /** Acts on the connections that are open, too. */
     public void add(String proxy, ToxicSpec toxic) {
@@ -41,7 +51,9 @@ public final class ProxyApi implements AutoCloseable {
     }
 
     /** Enables every proxy of the server and removes every toxic. */
-    public void reset() { command("reset", proxies::reset); }
+    public void reset() {
+        command("reset", proxies::reset);
+    }
 
     private static void command(String what, Runnable command) {
         call(what, () -> {
@@ -51,9 +63,12 @@ public final class ProxyApi implements AutoCloseable {
     }
 
     private static <T> T call(String what, Supplier<T> call) {
-        return Unchecked.reword(RuntimeException.class, call::get,
-            e -> new NoWitness("toxiproxy: " + what + ": " + e.getMessage(), e));
+        return Unchecked.reword(
+                RuntimeException.class, call::get, e -> new NoWitness("toxiproxy: " + what + ": " + e.getMessage(), e));
     }
 
-    @Override public void close() { proxies.disconnect(); }
+    @Override
+    public void close() {
+        proxies.disconnect();
+    }
 }

@@ -28,16 +28,21 @@ final class RemoteProxies implements ProxyCommands {
         http = new Http("toxiproxy", "http://" + host + ":" + port, REQUEST_LIMIT, Listener.NONE);
     }
 
-    @Override public void populate(List<ProxySpec> wanted) {
+    @Override
+    public void populate(List<ProxySpec> wanted) {
         var array = Json.MAPPER.createArrayNode();
         for (ProxySpec p : wanted)
-            array.addObject().put("name", p.name()).put("listen", p.listen()).put("upstream", p.upstream())
-                .put("enabled", p.enabled());
+            array.addObject()
+                    .put("name", p.name())
+                    .put("listen", p.listen())
+                    .put("upstream", p.upstream())
+                    .put("enabled", p.enabled());
         good(http.request("POST", "/populate").json(array));
         Unchecked.get(client::getProxies).forEach(p -> known.put(p.getName(), p));
     }
 
-    @Override public Map<String, ProxySpec> proxies() {
+    @Override
+    public Map<String, ProxySpec> proxies() {
         Map<String, ProxySpec> found = new LinkedHashMap<>();
         for (JsonNode p : good(http.get("/proxies")).json()) {
             Map<String, ToxicSpec> toxics = new LinkedHashMap<>();
@@ -51,13 +56,25 @@ final class RemoteProxies implements ProxyCommands {
         return found;
     }
 
-    @Override public void enable(String proxy) { Unchecked.run(() -> named(proxy).enable()); }
+    @Override
+    public void enable(String proxy) {
+        Unchecked.run(() -> named(proxy).enable());
+    }
 
-    @Override public void disable(String proxy) { Unchecked.run(() -> named(proxy).disable()); }
+    @Override
+    public void disable(String proxy) {
+        Unchecked.run(() -> named(proxy).disable());
+    }
 
-    @Override public void delete(String proxy) { Unchecked.run(() -> named(proxy).delete()); }
+    @Override
+    public void delete(String proxy) {
+        Unchecked.run(() -> named(proxy).delete());
+    }
 
-    @Override public void add(String proxy, ToxicSpec toxic) { Unchecked.run(() -> add(named(proxy).toxics(), toxic)); }
+    @Override
+    public void add(String proxy, ToxicSpec toxic) {
+        Unchecked.run(() -> add(named(proxy).toxics(), toxic));
+    }
 
     private static void add(ToxicList toxics, ToxicSpec toxic) throws IOException {
         var stream = toxic.direction();
@@ -74,11 +91,15 @@ final class RemoteProxies implements ProxyCommands {
         }
     }
 
-    @Override public void remove(String proxy, String toxic) {
+    @Override
+    public void remove(String proxy, String toxic) {
         Unchecked.run(() -> named(proxy).toxics().get(toxic).remove());
     }
 
-    @Override public void reset() { Unchecked.run(client::reset); }
+    @Override
+    public void reset() {
+        Unchecked.run(client::reset);
+    }
 
     private Proxy named(String name) {
         Proxy proxy = known.get(name);
@@ -88,8 +109,12 @@ final class RemoteProxies implements ProxyCommands {
     private static Reply good(Http.Request request) {
         Reply reply = request.send();
         if (reply.status() / 100 == 2) return reply;
-        throw new IllegalStateException(reply.asked() + " -> " + reply.status() + " " + reply.text().strip());
+        throw new IllegalStateException(
+                reply.asked() + " -> " + reply.status() + " " + reply.text().strip());
     }
 
-    @Override public void disconnect() { http.close(); }
+    @Override
+    public void disconnect() {
+        http.close();
+    }
 }

@@ -16,7 +16,9 @@ import wire.Effects;
  */
 @JsonIgnoreProperties(ignoreUnknown = true) // such as its toxicity
 public record ToxicSpec(String name, String type, String stream, Map<String, Long> attributes) {
-    ToxicDirection direction() { return ToxicDirection.valueOf(stream.toUpperCase(Locale.ROOT)); }
+    ToxicDirection direction() {
+        return ToxicDirection.valueOf(stream.toUpperCase(Locale.ROOT));
+    }
 
     /** What it does to the bytes of its stream. @throws IllegalArgumentException for a type that no link needs */
     Effects effects() {
@@ -29,5 +31,8 @@ public record ToxicSpec(String name, String type, String stream, Map<String, Lon
         };
     }
 
-    @Override public String toString() { return type + " " + stream + " " + attributes; }
+    @Override
+    public String toString() {
+        return type + " " + stream + " " + attributes;
+    }
 }

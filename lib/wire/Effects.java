@@ -25,14 +25,23 @@ public record Effects(long delayMs, long jitterMs, long rateKBps, long mostBytes
     }
 
     /** @param mostBytes 0 for a reset as soon as a byte comes */
-    public static Effects cutAfter(long mostBytes) { return new Effects(0, 0, ANY, mostBytes, false, NEVER); }
+    public static Effects cutAfter(long mostBytes) {
+        return new Effects(0, 0, ANY, mostBytes, false, NEVER);
+    }
 
     /** @param idleMs 0 for connections that stay open */
-    public static Effects silence(int idleMs) { return new Effects(0, 0, ANY, ANY, true, idleMs > 0 ? idleMs : NEVER); }
+    public static Effects silence(int idleMs) {
+        return new Effects(0, 0, ANY, ANY, true, idleMs > 0 ? idleMs : NEVER);
+    }
 
     /** Both at once: delays add up, and of two limits the lower one counts. */
     public Effects and(Effects other) {
-        return new Effects(delayMs + other.delayMs, jitterMs + other.jitterMs, Math.min(rateKBps, other.rateKBps),
-            Math.min(mostBytes, other.mostBytes), silent || other.silent, Math.min(idleMs, other.idleMs));
+        return new Effects(
+                delayMs + other.delayMs,
+                jitterMs + other.jitterMs,
+                Math.min(rateKBps, other.rateKBps),
+                Math.min(mostBytes, other.mostBytes),
+                silent || other.silent,
+                Math.min(idleMs, other.idleMs));
     }
 }

@@ -20,6 +20,7 @@ final class Flow implements Runnable {
     private static final int PIECE_MS = 100;
     /** Bytes that wait heed a change of effects within this time. */
     private static final long LOOK_MS = 20;
+
     private static final long NANOS = TimeUnit.MILLISECONDS.toNanos(1);
     private final Socket from;
     private final Socket to;
@@ -34,7 +35,8 @@ final class Flow implements Runnable {
     /** @param chance of its jitter, -1 to 1 */
     private record Piece(byte[] bytes, long atNanos, double chance) {
         static Piece of(byte[] bytes) {
-            return new Piece(bytes, System.nanoTime(), ThreadLocalRandom.current().nextDouble(-1, 1));
+            return new Piece(
+                    bytes, System.nanoTime(), ThreadLocalRandom.current().nextDouble(-1, 1));
         }
     }
 
@@ -46,7 +48,8 @@ final class Flow implements Runnable {
         this.tape = tape;
     }
 
-    @Override public void run() {
+    @Override
+    public void run() {
         try (to) {
             boolean more = true;
             while (!to.isClosed() && (more || !waiting.isEmpty())) {

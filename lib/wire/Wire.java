@@ -44,13 +44,16 @@ public final class Wire implements AutoCloseable {
     private Thread acceptor;
 
     /** Connects to the server of one connection. */
-    @FunctionalInterface public interface Dial {
+    @FunctionalInterface
+    public interface Dial {
         /** @param client may be asked what it says, and told something; @throws IOException to hang up on it */
         Socket serverOf(Socket client) throws IOException;
     }
 
     /** @param listen {@code host:port}, 0 for a free port; @param dial such as {@link #to} */
-    public Wire(String name, String listen, Dial dial) { this(name, listen, dial, OutputStream::nullOutputStream); }
+    public Wire(String name, String listen, Dial dial) {
+        this(name, listen, dial, OutputStream::nullOutputStream);
+    }
 
     /** @param tapes gives one for each direction of a connection; bytes are written there before they are passed on */
     public Wire(String name, String listen, Dial dial, Supplier<OutputStream> tapes) {
@@ -81,8 +84,10 @@ public final class Wire implements AutoCloseable {
     }
 
     private static InetSocketAddress address(String text) {
-        return Unchecked.reword(RuntimeException.class, () -> Sockets.address(text),
-            e -> new SetupError("\"" + text + "\" is no host:port", e));
+        return Unchecked.reword(
+                RuntimeException.class,
+                () -> Sockets.address(text),
+                e -> new SetupError("\"" + text + "\" is no host:port", e));
     }
 
     /** All that a client says to the end of its first headers, and perhaps more; a {@link Dial} can choose by it. */
@@ -99,17 +104,21 @@ public final class Wire implements AutoCloseable {
     }
 
     /** Where clients find it, {@code host:port}. */
-    public synchronized String address() { return listen.getAddress().getHostAddress() + ":" + listen.getPort(); }
+    public synchronized String address() {
+        return listen.getAddress().getHostAddress() + ":" + listen.getPort();
+    }
 
-    public synchronized boolean listens() { return door != null; }
+    public synchronized boolean listens() {
+        return door != null;
+    }
 
     /** Takes connections, where it did before. {@link SetupError} when another program has the port. */
     public synchronized void listen() {
         if (door != null) return;
         InetAddress host = listen.getAddress();
         if (host == null || !host.isLoopbackAddress()) throw new SetupError(listen + " is no loopback address");
-        door = Unchecked.get(name + " cannot listen on " + address(), () ->
-            new ServerSocket(listen.getPort(), BACKLOG, host));
+        door = Unchecked.get(
+                name + " cannot listen on " + address(), () -> new ServerSocket(listen.getPort(), BACKLOG, host));
         listen = new InetSocketAddress(host, door.getLocalPort());
         ServerSocket mine = door;
         acceptor = Thread.ofPlatform().daemon().name(name).start(() -> accept(mine));
@@ -120,7 +129,8 @@ public final class Wire implements AutoCloseable {
         if (door == null) return;
         close(door);
         door = null;
-        Unchecked.await(() -> acceptor.join()); // the system keeps a closed port for as long as a thread is about to accept on it
+        Unchecked.await(() ->
+                acceptor.join()); // the system keeps a closed port for as long as a thread is about to accept on it
         hangUp();
     }
 
@@ -130,7 +140,9 @@ public final class Wire implements AutoCloseable {
         forgetEnded();
     }
 
-    private void forgetEnded() { List.of(clients, servers).forEach(side -> side.removeIf(Socket::isClosed)); }
+    private void forgetEnded() {
+        List.of(clients, servers).forEach(side -> side.removeIf(Socket::isClosed));
+    }
 
     /** Changes how it carries what clients and what servers send, on open connections, too. */
     public synchronized void carry(Effects ofClients, Effects ofServers) {
@@ -147,28 +159,39 @@ public final class Wire implements AutoCloseable {
     }
 
     /** How many connections to a server are open. */
-    public int connections() { return servers.size(); }
+    public int connections() {
+        return servers.size();
+    }
 
     /** How many connections clients have opened so far. */
-    public long accepted() { return accepted.get(); }
+    public long accepted() {
+        return accepted.get();
+    }
 
     /** How many bytes have come from clients so far. */
-    public long bytesOfClients() { return bytesOfClients.get(); }
+    public long bytesOfClients() {
+        return bytesOfClients.get();
+    }
 
     /** How many bytes have come from servers so far, counted before clients have them. */
-    public long bytesOfServers() { return bytesOfServers.get(); }
+    public long bytesOfServers() {
+        return bytesOfServers.get();
+    }
 
     private void accept(ServerSocket mine) {
-        while (!mine.isClosed()) Unchecked.quietly(() -> { // it fails once closed, or if the client has gone already
-            Socket client = mine.accept();
-            accepted.incrementAndGet();
-            clients.add(client);
-            Thread.ofPlatform().daemon().name(name).start(() -> serve(client));
-        });
+        while (!mine.isClosed())
+            Unchecked.quietly(
+                    () -> { // it fails once closed, or if the client has gone already
+                        Socket client = mine.accept();
+                        accepted.incrementAndGet();
+                        clients.add(client);
+                        Thread.ofPlatform().daemon().name(name).start(() -> serve(client));
+                    });
     }
 
     private void serve(Socket client) {
-        try (client; Socket server = dial.serverOf(client)) {
+        try (client;
+                Socket server = dial.serverOf(client)) {
             servers.add(server);
             client.setTcpNoDelay(true);
             server.setTcpNoDelay(true);
@@ -183,9 +206,17 @@ public final class Wire implements AutoCloseable {
         }
     }
 
-    private static void close(AutoCloseable socket) { Unchecked.quietly(socket::close); }
+    private static void close(AutoCloseable socket) {
+        Unchecked.quietly(socket::close);
+    }
 
-    @Override public void close() { refuse(); }
+    @Override
+    public void close() {
+        refuse();
+    }
 
-    @Override public String toString() { return name; }
+    @Override
+    public String toString() {
+        return name;
+    }
 }

@@ -26,16 +26,23 @@ public abstract class Defects<D extends Enum<D>> {
         throw new IllegalArgumentException("unknown defect '" + name + "'; known are:\n" + list());
     }
 
-    private static String kebab(Enum<?> defect) { return defect.name().toLowerCase(Locale.ROOT).replace('_', '-'); }
+    private static String kebab(Enum<?> defect) {
+        return defect.name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
 
-    public boolean on(D defect) { return planted.contains(defect); }
+    public boolean on(D defect) {
+        return planted.contains(defect);
+    }
 
-    public boolean none() { return planted.isEmpty(); }
+    public boolean none() {
+        return planted.isEmpty();
+    }
 
     /** A line each: name, clauses, text. */
     public String list() {
         var out = new StringBuilder();
-        for (var defect : all.getEnumConstants()) out.append(kebab(defect)).append('\t').append(defect).append('\n');
+        for (var defect : all.getEnumConstants())
+            out.append(kebab(defect)).append('\t').append(defect).append('\n');
         return out.toString();
     }
 }

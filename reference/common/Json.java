@@ -11,11 +11,15 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 /** JSON as trees only: data binding would cost start-up time. Each server refuses by itself what is none. */
 public abstract class Json {
     protected static final ObjectMapper MAPPER =
-        new ObjectMapper().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
+            new ObjectMapper().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
 
-    public static ObjectNode object() { return JsonNodeFactory.instance.objectNode(); }
+    public static ObjectNode object() {
+        return JsonNodeFactory.instance.objectNode();
+    }
 
-    public static ArrayNode array() { return JsonNodeFactory.instance.arrayNode(); }
+    public static ArrayNode array() {
+        return JsonNodeFactory.instance.arrayNode();
+    }
 
     public static byte[] bytes(JsonNode node) {
         try {

@@ -16,8 +16,8 @@ import javax.crypto.spec.SecretKeySpec;
 
 /** AWS Signature Version 4 of requests to S3 whose path and query are encoded already, the query's names in order. */
 public record S3Signature(String region, String accessKey, String secretKey) {
-    private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'")
-        .withZone(ZoneOffset.UTC);
+    private static final DateTimeFormatter TIME =
+            DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'").withZone(ZoneOffset.UTC);
 
     /** Headers that the request must carry, but for the Host that its client sets. @param extra in lower case */
     public Map<String, String> headers(String method, URI uri, Map<String, String> extra, byte[] body, Instant now) {
@@ -27,17 +27,21 @@ public record S3Signature(String region, String accessKey, String secretKey) {
         var signed = new TreeMap<>(extra);
         signed.putAll(Map.of("host", host(uri), "x-amz-content-sha256", hash, "x-amz-date", time));
         var names = String.join(";", signed.keySet());
-        var lines = signed.entrySet().stream().map(h -> h.getKey() + ":" + h.getValue().strip().replaceAll(" +", " ")
-            + "\n").collect(Collectors.joining());
-        var request = String.join("\n", method, uri.getRawPath(), uri.getRawQuery() == null ? "" : uri.getRawQuery(),
-            lines, names, hash);
+        var lines = signed.entrySet().stream()
+                .map(h -> h.getKey() + ":" + h.getValue().strip().replaceAll(" +", " ") + "\n")
+                .collect(Collectors.joining());
+        var request = String.join(
+                "\n", method, uri.getRawPath(), uri.getRawQuery() == null ? "" : uri.getRawQuery(), lines, names, hash);
         var scope = day + "/" + region + "/s3/aws4_request";
         var text = String.join("\n", "AWS4-HMAC-SHA256", time, scope, sha256(request.getBytes(StandardCharsets.UTF_8)));
-        var key = hmac(hmac(hmac(hmac(("AWS4" + secretKey).getBytes(StandardCharsets.UTF_8), day), region), "s3"),
-            "aws4_request");
+        var key = hmac(
+                hmac(hmac(hmac(("AWS4" + secretKey).getBytes(StandardCharsets.UTF_8), day), region), "s3"),
+                "aws4_request");
         signed.remove("host");
-        signed.put("Authorization", "AWS4-HMAC-SHA256 Credential=" + accessKey + "/" + scope + ", SignedHeaders="
-            + names + ", Signature=" + HexFormat.of().formatHex(hmac(key, text)));
+        signed.put(
+                "Authorization",
+                "AWS4-HMAC-SHA256 Credential=" + accessKey + "/" + scope + ", SignedHeaders=" + names + ", Signature="
+                        + HexFormat.of().formatHex(hmac(key, text)));
         return signed;
     }
 

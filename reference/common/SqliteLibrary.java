@@ -20,8 +20,10 @@ public final class SqliteLibrary {
         if (loaded) return;
         try {
             var given = System.getProperty("org.sqlite.tmpdir");
-            var dir = Files.createDirectories(given == null ? disk
-                : Path.of(given, "of-" + ProcessHandle.current().pid()));
+            var dir = Files.createDirectories(
+                    given == null
+                            ? disk
+                            : Path.of(given, "of-" + ProcessHandle.current().pid()));
             System.setProperty("org.sqlite.tmpdir", dir.toString());
             SQLiteJDBCLoader.initialize();
             try (var copies = Files.newDirectoryStream(dir, "sqlite-*")) {

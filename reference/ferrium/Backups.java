@@ -25,7 +25,8 @@ record Backups(RaftNode node, Store store) {
         if (!Files.exists(file)) return;
         try {
             store.setAll(Json.parse(Files.readAllBytes(file)).properties().stream()
-                .map(pair -> new Command.Pair(pair.getKey(), pair.getValue().asText())).toList());
+                    .map(pair -> new Command.Pair(pair.getKey(), pair.getValue().asText()))
+                    .toList());
         } catch (IOException e) {
             throw new StoreFailure("Failed to restore " + file + ": " + e.getMessage());
         }

@@ -15,7 +15,10 @@ public final class Fallback {
     public static void keep(RaftServer.Division division) {
         var stored = ((RaftStorageImpl) division.getRaftStorage()).readRaftConfiguration();
         if (stored == null) return;
-        ((RaftServerImpl) division).getState().setRaftConf(RaftConfigurationImpl.newBuilder()
-            .setConf(stored.getCurrentPeers(), stored.getCurrentPeers(RaftPeerRole.LISTENER)).build());
+        ((RaftServerImpl) division)
+                .getState()
+                .setRaftConf(RaftConfigurationImpl.newBuilder()
+                        .setConf(stored.getCurrentPeers(), stored.getCurrentPeers(RaftPeerRole.LISTENER))
+                        .build());
     }
 }

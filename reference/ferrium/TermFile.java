@@ -18,9 +18,12 @@ final class TermFile {
     static void mendIfEmpty(Path dataDir) throws IOException {
         Path file = dataDir.resolve("raft/" + RaftNode.GROUP.getUuid() + "/current/raft-meta");
         if (!Files.exists(file) || Files.size(file) > 0) return;
-        Path mended = Files.writeString(file.resolveSibling("raft-meta.tmp"),
-            "term=" + System.currentTimeMillis() + "\nvotedFor=\n", StandardOpenOption.CREATE,
-            StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.SYNC);
+        Path mended = Files.writeString(
+                file.resolveSibling("raft-meta.tmp"),
+                "term=" + System.currentTimeMillis() + "\nvotedFor=\n",
+                StandardOpenOption.CREATE,
+                StandardOpenOption.TRUNCATE_EXISTING,
+                StandardOpenOption.SYNC);
         Files.move(mended, file, StandardCopyOption.ATOMIC_MOVE);
     }
 }

@@ -17,11 +17,23 @@ final class Crc64Nvme implements Checksum {
 
     private long value = -1;
 
-    @Override public void update(int next) { value = TABLE[(int) (value ^ next) & 0xFF] ^ value >>> 8; }
+    @Override
+    public void update(int next) {
+        value = TABLE[(int) (value ^ next) & 0xFF] ^ value >>> 8;
+    }
 
-    @Override public void update(byte[] bytes, int from, int length) { for (var i = from; i < from + length; i++) update(bytes[i]); }
+    @Override
+    public void update(byte[] bytes, int from, int length) {
+        for (var i = from; i < from + length; i++) update(bytes[i]);
+    }
 
-    @Override public long getValue() { return ~value; }
+    @Override
+    public long getValue() {
+        return ~value;
+    }
 
-    @Override public void reset() { value = -1; }
+    @Override
+    public void reset() {
+        value = -1;
+    }
 }

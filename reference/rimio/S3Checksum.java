@@ -29,24 +29,36 @@ record S3Checksum(Algorithm algorithm, String value) {
     private static final String SIGNATURE = "x-amz-trailer-signature";
 
     enum Algorithm {
-        CRC32(4), CRC32C(4), CRC64NVME(8), SHA1(20), SHA256(32), SHA512(64), MD5(16);
+        CRC32(4),
+        CRC32C(4),
+        CRC64NVME(8),
+        SHA1(20),
+        SHA256(32),
+        SHA512(64),
+        MD5(16);
 
         private final int sizeBytes;
 
-        Algorithm(int sizeBytes) { this.sizeBytes = sizeBytes; }
+        Algorithm(int sizeBytes) {
+            this.sizeBytes = sizeBytes;
+        }
 
-        String header() { return PREFIX + name().toLowerCase(Locale.ROOT); }
+        String header() {
+            return PREFIX + name().toLowerCase(Locale.ROOT);
+        }
 
         String of(byte[] bytes) {
-            return Base64.getEncoder().encodeToString(switch (this) {
-                case CRC32 -> sum(new CRC32(), bytes);
-                case CRC32C -> sum(new CRC32C(), bytes);
-                case CRC64NVME -> sum(new Crc64Nvme(), bytes);
-                case SHA1 -> digest("SHA-1", bytes);
-                case SHA256 -> digest("SHA-256", bytes);
-                case SHA512 -> digest("SHA-512", bytes);
-                case MD5 -> digest("MD5", bytes);
-            });
+            return Base64.getEncoder()
+                    .encodeToString(
+                            switch (this) {
+                                case CRC32 -> sum(new CRC32(), bytes);
+                                case CRC32C -> sum(new CRC32C(), bytes);
+                                case CRC64NVME -> sum(new Crc64Nvme(), bytes);
+                                case SHA1 -> digest("SHA-1", bytes);
+                                case SHA256 -> digest("SHA-256", bytes);
+                                case SHA512 -> digest("SHA-512", bytes);
+                                case MD5 -> digest("MD5", bytes);
+                            });
         }
 
         private byte[] sum(Checksum sum, byte[] bytes) {
@@ -68,48 +80,74 @@ record S3Checksum(Algorithm algorithm, String value) {
             try {
                 var bytes = Base64.getDecoder().decode(text);
                 // The decoder takes text without its padding, S3 does not.
-                if (bytes.length == sizeBytes && Base64.getEncoder().encodeToString(bytes).equals(text)) return text;
+                if (bytes.length == sizeBytes
+                        && Base64.getEncoder().encodeToString(bytes).equals(text)) return text;
             } catch (IllegalArgumentException notBase64) {
                 // refused below, like a value of the wrong length
             }
-            throw S3Error.invalidRequest("the value of " + header() + " is not the base64 form of " + sizeBytes + " bytes");
+            throw S3Error.invalidRequest(
+                    "the value of " + header() + " is not the base64 form of " + sizeBytes + " bytes");
         }
 
         private static Algorithm ofHeader(String header) {
             for (var algorithm : values()) if (algorithm.header().equals(header)) return algorithm;
-            if (MISSING.contains(header.substring(PREFIX.length()))) throw S3Error.notImplemented("the checksum " + header);
+            if (MISSING.contains(header.substring(PREFIX.length())))
+                throw S3Error.notImplemented("the checksum " + header);
             throw S3Error.invalidRequest("S3 has no checksum " + header);
         }
     }
 
     /** A presigned request may have one in its query, made before there was a body; like S3, nobody looks at that. */
     static Optional<S3Checksum> of(S3Request request) {
-        var headers = request.headers().keySet().stream().map(name -> name.toLowerCase(Locale.ROOT)).filter(name -> name.startsWith(PREFIX)).toList();
-        var trailers = request.header("x-amz-trailer").map(names -> List.of(names.toLowerCase(Locale.ROOT).split("[,\\s]+"))).orElse(List.of());
-        for (var trailer : trailers) if (!trailer.startsWith(PREFIX)) throw S3Error.invalidRequest("the trailer " + trailer + " that x-amz-trailer names is not supported");
+        var headers = request.headers().keySet().stream()
+                .map(name -> name.toLowerCase(Locale.ROOT))
+                .filter(name -> name.startsWith(PREFIX))
+                .toList();
+        var trailers = request.header("x-amz-trailer")
+                .map(names -> List.of(names.toLowerCase(Locale.ROOT).split("[,\\s]+")))
+                .orElse(List.of());
+        for (var trailer : trailers)
+            if (!trailer.startsWith(PREFIX))
+                throw S3Error.invalidRequest("the trailer " + trailer + " that x-amz-trailer names is not supported");
         var choice = request.header(CHOICE);
         var all = Stream.concat(headers.stream(), trailers.stream()).toList();
-        if (all.size() > 1) throw S3Error.invalidRequest("only one checksum is taken, not " + String.join(" and ", all));
-        if (all.isEmpty() && choice.isPresent()) throw S3Error.invalidRequest(CHOICE + " is given, but no checksum, neither as a header nor by x-amz-trailer");
+        if (all.size() > 1)
+            throw S3Error.invalidRequest("only one checksum is taken, not " + String.join(" and ", all));
+        if (all.isEmpty() && choice.isPresent())
+            throw S3Error.invalidRequest(
+                    CHOICE + " is given, but no checksum, neither as a header nor by x-amz-trailer");
         if (all.isEmpty()) return Optional.empty();
         var algorithm = Algorithm.ofHeader(all.getFirst());
-        if (choice.isPresent() && !choice.get().equalsIgnoreCase(algorithm.name())) throw S3Error.invalidRequest(CHOICE + " is " + choice.get() + ", but the checksum is " + algorithm.header());
-        return Optional.of(new S3Checksum(algorithm, trailers.isEmpty() ? algorithm.valid(request.header(algorithm.header()).orElse("")) : null));
+        if (choice.isPresent() && !choice.get().equalsIgnoreCase(algorithm.name()))
+            throw S3Error.invalidRequest(
+                    CHOICE + " is " + choice.get() + ", but the checksum is " + algorithm.header());
+        return Optional.of(new S3Checksum(
+                algorithm,
+                trailers.isEmpty()
+                        ? algorithm.valid(request.header(algorithm.header()).orElse(""))
+                        : null));
     }
 
     /** The same with the value that a trailer brought. @throws S3Error when the trailers are not those that were announced */
     static Optional<S3Checksum> completed(Optional<S3Checksum> announced, S3Chunked.Payload payload) {
         var awaited = announced.filter(checksum -> checksum.value == null).map(S3Checksum::algorithm);
         for (var trailer : payload.trailers().keySet())
-            if (!trailer.equals(SIGNATURE) && !awaited.map(Algorithm::header).equals(Optional.of(trailer))) throw S3Error.malformedTrailer("x-amz-trailer does not announce the trailer " + trailer);
+            if (!trailer.equals(SIGNATURE) && !awaited.map(Algorithm::header).equals(Optional.of(trailer)))
+                throw S3Error.malformedTrailer("x-amz-trailer does not announce the trailer " + trailer);
         if (awaited.isEmpty()) return announced;
         var value = payload.trailers().get(awaited.get().header());
-        if (value == null) throw S3Error.malformedTrailer("x-amz-trailer announces " + awaited.get().header() + ", which does not come");
+        if (value == null)
+            throw S3Error.malformedTrailer(
+                    "x-amz-trailer announces " + awaited.get().header() + ", which does not come");
         return Optional.of(new S3Checksum(awaited.get(), awaited.get().valid(value)));
     }
 
-    boolean holds(byte[] bytes) { return algorithm.of(bytes).equals(value); }
+    boolean holds(byte[] bytes) {
+        return algorithm.of(bytes).equals(value);
+    }
 
     /** Says which one was verified. */
-    S3Answer told(S3Answer answer) { return answer.with(algorithm.header(), value).with("x-amz-checksum-type", "FULL_OBJECT"); }
+    S3Answer told(S3Answer answer) {
+        return answer.with(algorithm.header(), value).with("x-amz-checksum-type", "FULL_OBJECT");
+    }
 }

@@ -21,10 +21,12 @@ import lossydisk.Entry.Name;
 public final class Disk {
     /** The files by which the kit tests a disk; they do not count as activity. */
     private static final String PROBE = "/casebook-probe";
+
     private static final String POWER_PROBE = "not-fsynced";
     private final Kept kept;
     /** Files with bytes, or a size, that are not kept yet. */
     private final Set<Entry> dirty = new LinkedHashSet<>();
+
     private Entry root;
     private long cuts;
     private long used;
@@ -34,11 +36,13 @@ public final class Disk {
     private long writes;
     /** Writes that were refused, and questions for the free space, while that was limited. */
     private long shortages;
+
     private final AtomicLong begunSyncs = new AtomicLong();
     private volatile long slowMs;
     private final Moments moments = new Moments();
     /** Whether a name is kept only by an fsync of its file or its folder, and not by any. */
     private boolean strict;
+
     private boolean dark;
 
     public Disk(Path folder) throws IOException {
@@ -58,11 +62,17 @@ public final class Disk {
         for (Entry below : entry.names.values()) closeAll(below);
     }
 
-    private static long bytesIn(Entry entry) { return entry.size + entry.names.values().stream().mapToLong(Disk::bytesIn).sum(); }
+    private static long bytesIn(Entry entry) {
+        return entry.size
+                + entry.names.values().stream().mapToLong(Disk::bytesIn).sum();
+    }
 
     /** @return what was done, or what there is */
     public synchronized String command(String verb, long value) throws IOException {
-        String unsynced = dirty.stream().mapToLong(e -> (long) e.pages.size() * Entry.PAGE).sum() + " bytes of " + dirty.size() + " files, " + kept.waiting() + " changes of names and modes";
+        String unsynced = dirty.stream()
+                        .mapToLong(e -> (long) e.pages.size() * Entry.PAGE)
+                        .sum() + " bytes of " + dirty.size() + " files, " + kept.waiting()
+                + " changes of names and modes";
         switch (verb) {
             case "lose" -> {
                 cuts++;
@@ -73,9 +83,15 @@ public final class Disk {
                 return "lost " + unsynced;
             }
             case "strict" -> strict = true;
-            case "moments" -> { return moments.toString(); }
-            case "dark" -> { return String.valueOf(dark); }
-            case "activity" -> { return writes + " " + begunSyncs + " " + shortages; }
+            case "moments" -> {
+                return moments.toString();
+            }
+            case "dark" -> {
+                return String.valueOf(dark);
+            }
+            case "activity" -> {
+                return writes + " " + begunSyncs + " " + shortages;
+            }
             case "sync" -> {
                 writes = 0;
                 kept.keepAll();
@@ -85,8 +101,12 @@ public final class Disk {
             case "slow" -> slowMs = value;
             case "full" -> capacity = used + value;
             case "roomy" -> capacity = Long.MAX_VALUE;
-            case "status" -> { return "not fsynced: " + unsynced + "; fsyncs: " + syncs; }
-            default -> { return "refused: no command " + verb; }
+            case "status" -> {
+                return "not fsynced: " + unsynced + "; fsyncs: " + syncs;
+            }
+            default -> {
+                return "refused: no command " + verb;
+            }
         }
         return "done";
     }
@@ -97,9 +117,13 @@ public final class Disk {
     }
 
     /** The power is cut by itself at a moment, as {@link Moments#want} has it. */
-    public synchronized void cutAt(String moment) { moments.want(moment); }
+    public synchronized void cutAt(String moment) {
+        moments.want(moment);
+    }
 
-    private interface Deed { void run() throws IOException; }
+    private interface Deed {
+        void run() throws IOException;
+    }
 
     /** @param stays makes what was done part of what is kept */
     private void at(String kind, String path, Deed deed, Deed stays) throws IOException {
@@ -138,12 +162,16 @@ public final class Disk {
 
     private void sync(String path, Entry entry) throws IOException {
         syncs++;
-        at("fsync", path, () -> {
-            if (!strict) kept.keepAll();
-            else if (entry.isFile()) for (Name own : List.copyOf(entry.places)) kept.keep(own);
-            else kept.keep(entry);
-            if (entry.isFile()) store(entry);
-        }, () -> {});
+        at(
+                "fsync",
+                path,
+                () -> {
+                    if (!strict) kept.keepAll();
+                    else if (entry.isFile()) for (Name own : List.copyOf(entry.places)) kept.keep(own);
+                    else kept.keep(entry);
+                    if (entry.isFile()) store(entry);
+                },
+                () -> {});
     }
 
     // ---- the bytes of a file
@@ -159,7 +187,9 @@ public final class Disk {
         return find(path);
     }
 
-    synchronized int read(String path, long cut, ByteBuffer into, long offset, int count) throws IOException { return read(opened(path, cut), into, offset, count); }
+    synchronized int read(String path, long cut, ByteBuffer into, long offset, int count) throws IOException {
+        return read(opened(path, cut), into, offset, count);
+    }
 
     private int read(Entry file, ByteBuffer into, long offset, int count) throws IOException {
         int length = (int) Math.min(count, file.size - offset);
@@ -168,7 +198,9 @@ public final class Disk {
         if (into.hasRemaining()) kept.read(file, into, offset);
         into.limit(length);
         while (into.hasRemaining()) into.put((byte) 0);
-        for (var page : file.pages.subMap(offset / Entry.PAGE, true, (offset + length - 1) / Entry.PAGE, true).entrySet()) {
+        for (var page : file.pages
+                .subMap(offset / Entry.PAGE, true, (offset + length - 1) / Entry.PAGE, true)
+                .entrySet()) {
             long start = page.getKey() * Entry.PAGE;
             long from = Math.max(start, offset);
             long end = Math.min(start + Entry.PAGE, offset + length);
@@ -178,7 +210,8 @@ public final class Disk {
     }
 
     /** @param synced whether the program asked for each write to be on the disk when it returns */
-    synchronized void write(String path, long cut, ByteBuffer bytes, long offset, int count, boolean synced) throws IOException {
+    synchronized void write(String path, long cut, ByteBuffer bytes, long offset, int count, boolean synced)
+            throws IOException {
         Entry file = opened(path, cut);
         resize(file, Math.max(file.size, offset + count));
         int done = 0;
@@ -232,9 +265,13 @@ public final class Disk {
         dirty.add(file);
     }
 
-    synchronized void close(String path) throws IOException { Kept.close(find(path)); }
+    synchronized void close(String path) throws IOException {
+        Kept.close(find(path));
+    }
 
-    long size() { return kept.folder().toFile().getTotalSpace(); }
+    long size() {
+        return kept.folder().toFile().getTotalSpace();
+    }
 
     synchronized long free() {
         if (capacity != Long.MAX_VALUE) shortages++;
@@ -252,9 +289,13 @@ public final class Disk {
         return entry;
     }
 
-    synchronized Map<String, Entry> list(String path) { return new TreeMap<>(find(path).names); }
+    synchronized Map<String, Entry> list(String path) {
+        return new TreeMap<>(find(path).names);
+    }
 
-    private Name name(String path) { return new Name(find(path.substring(0, path.lastIndexOf('/'))), path.substring(path.lastIndexOf('/') + 1)); }
+    private Name name(String path) {
+        return new Name(find(path.substring(0, path.lastIndexOf('/'))), path.substring(path.lastIndexOf('/') + 1));
+    }
 
     /** Who asks is not told: what is new belongs to the owner of the disk. @param target of a symbolic link */
     synchronized long make(String path, int mode, String target) {
@@ -281,12 +322,16 @@ public final class Disk {
         Entry entry = find(path);
         Name from = name(path);
         if (!entry.names.isEmpty()) throw new Refused(Refused.NOT_EMPTY);
-        at("delete", path, () -> {
-            release(entry, from);
-            from.folder().names.remove(from.name());
-            from.folder().written = Instant.now();
-            kept.differs(from.folder());
-        }, () -> keep(from.folder()));
+        at(
+                "delete",
+                path,
+                () -> {
+                    release(entry, from);
+                    from.folder().names.remove(from.name());
+                    from.folder().written = Instant.now();
+                    kept.differs(from.folder());
+                },
+                () -> keep(from.folder()));
     }
 
     /** The changes of a folder get to a disk in their order, whatever else does not. */
@@ -312,16 +357,20 @@ public final class Disk {
         if (replaced != null && !replacing) throw new Refused(Refused.EXISTS);
         if (replaced == entry) return;
         boolean deleted = Kept.isDeleted(to.name());
-        at(deleted ? "delete" : "rename", deleted ? path : newPath, () -> {
-            if (replaced != null) release(replaced, to);
-            from.folder().names.remove(from.name());
-            to.folder().names.put(to.name(), entry);
-            entry.places.remove(from);
-            entry.places.add(to);
-            from.folder().written = to.folder().written = Instant.now();
-            kept.differs(from.folder());
-            kept.differs(to.folder());
-        }, () -> keep(from.folder(), to.folder()));
+        at(
+                deleted ? "delete" : "rename",
+                deleted ? path : newPath,
+                () -> {
+                    if (replaced != null) release(replaced, to);
+                    from.folder().names.remove(from.name());
+                    to.folder().names.put(to.name(), entry);
+                    entry.places.remove(from);
+                    entry.places.add(to);
+                    from.folder().written = to.folder().written = Instant.now();
+                    kept.differs(from.folder());
+                    kept.differs(to.folder());
+                },
+                () -> keep(from.folder(), to.folder()));
     }
 
     /** Both are there; each gets the name of the other one. */
@@ -330,16 +379,20 @@ public final class Disk {
         Entry other = find(another);
         Name from = name(path);
         Name to = name(another);
-        at("exchange", another, () -> {
-            for (Name name : List.of(from, to)) {
-                Entry now = name == from ? other : entry;
-                name.folder().names.put(name.name(), now);
-                now.places.remove(name == from ? to : from);
-                now.places.add(name);
-                name.folder().written = Instant.now();
-                kept.differs(name.folder());
-            }
-        }, () -> keep(from.folder(), to.folder()));
+        at(
+                "exchange",
+                another,
+                () -> {
+                    for (Name name : List.of(from, to)) {
+                        Entry now = name == from ? other : entry;
+                        name.folder().names.put(name.name(), now);
+                        now.places.remove(name == from ? to : from);
+                        now.places.add(name);
+                        name.folder().written = Instant.now();
+                        kept.differs(name.folder());
+                    }
+                },
+                () -> keep(from.folder(), to.folder()));
     }
 
     /** A hole in a file reads as zeros. */
@@ -351,7 +404,9 @@ public final class Disk {
         }
     }
 
-    synchronized Map<String, byte[]> notes(String path) { return new TreeMap<>(find(path).notes); }
+    synchronized Map<String, byte[]> notes(String path) {
+        return new TreeMap<>(find(path).notes);
+    }
 
     /** @param value null takes the note away */
     synchronized void note(String path, String name, byte[] value) throws IOException {

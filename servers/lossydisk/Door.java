@@ -35,11 +35,19 @@ final class Door implements FuseOperations {
     private static final String NOTES = "user.";
     private final Disk disk;
 
-    Door(Disk disk) { this.disk = disk; }
+    Door(Disk disk) {
+        this.disk = disk;
+    }
 
-    @FunctionalInterface private interface Work { int result() throws Exception; }
+    @FunctionalInterface
+    private interface Work {
+        int result() throws Exception;
+    }
 
-    @FunctionalInterface private interface Deed { void run() throws Exception; }
+    @FunctionalInterface
+    private interface Deed {
+        void run() throws Exception;
+    }
 
     /** An exception that left here would end the JVM. */
     private int answer(Work work) {
@@ -61,12 +69,38 @@ final class Door implements FuseOperations {
         });
     }
 
-    @Override public Errno errno() { return Fuse.builder().errno(); }
+    @Override
+    public Errno errno() {
+        return Fuse.builder().errno();
+    }
 
-    @Override public Set<Operation> supportedOperations() {
-        return EnumSet.of(Operation.GET_ATTR, Operation.CREATE, Operation.OPEN, Operation.READ, Operation.WRITE, Operation.RELEASE, Operation.TRUNCATE, Operation.FSYNC, Operation.FSYNCDIR,
-            Operation.MKDIR, Operation.READ_DIR, Operation.RMDIR, Operation.UNLINK, Operation.RENAME, Operation.SYMLINK, Operation.READLINK, Operation.CHMOD, Operation.CHOWN, Operation.UTIMENS, Operation.STATFS,
-            Operation.SET_XATTR, Operation.GET_XATTR, Operation.LIST_XATTR, Operation.REMOVE_XATTR);
+    @Override
+    public Set<Operation> supportedOperations() {
+        return EnumSet.of(
+                Operation.GET_ATTR,
+                Operation.CREATE,
+                Operation.OPEN,
+                Operation.READ,
+                Operation.WRITE,
+                Operation.RELEASE,
+                Operation.TRUNCATE,
+                Operation.FSYNC,
+                Operation.FSYNCDIR,
+                Operation.MKDIR,
+                Operation.READ_DIR,
+                Operation.RMDIR,
+                Operation.UNLINK,
+                Operation.RENAME,
+                Operation.SYMLINK,
+                Operation.READLINK,
+                Operation.CHMOD,
+                Operation.CHOWN,
+                Operation.UTIMENS,
+                Operation.STATFS,
+                Operation.SET_XATTR,
+                Operation.GET_XATTR,
+                Operation.LIST_XATTR,
+                Operation.REMOVE_XATTR);
     }
 
     private static void fill(Stat stat, Entry entry) {
@@ -78,45 +112,82 @@ final class Door implements FuseOperations {
         for (TimeSpec time : List.of(stat.aTime(), stat.mTime(), stat.cTime())) time.set(entry.written);
     }
 
-    @Override public int getattr(String path, Stat stat, FileInfo file) { return done(() -> fill(stat, disk.find(path))); }
+    @Override
+    public int getattr(String path, Stat stat, FileInfo file) {
+        return done(() -> fill(stat, disk.find(path)));
+    }
 
-    @Override public int create(String path, int mode, FileInfo file) { return done(() -> file.setFh(disk.make(path, Entry.file(mode), null))); }
+    @Override
+    public int create(String path, int mode, FileInfo file) {
+        return done(() -> file.setFh(disk.make(path, Entry.file(mode), null)));
+    }
 
-    @Override public int open(String path, FileInfo file) { return done(() -> file.setFh(disk.open(path, (file.getFlags() & TRUNCATED) != 0))); }
+    @Override
+    public int open(String path, FileInfo file) {
+        return done(() -> file.setFh(disk.open(path, (file.getFlags() & TRUNCATED) != 0)));
+    }
 
     /** Others that have it open open it again. */
-    @Override public int release(String path, FileInfo file) { return done(() -> disk.close(path)); }
+    @Override
+    public int release(String path, FileInfo file) {
+        return done(() -> disk.close(path));
+    }
 
-    @Override public int read(String path, ByteBuffer into, long count, long offset, FileInfo file) { return answer(() -> disk.read(path, file.getFh(), into, offset, (int) count)); }
+    @Override
+    public int read(String path, ByteBuffer into, long count, long offset, FileInfo file) {
+        return answer(() -> disk.read(path, file.getFh(), into, offset, (int) count));
+    }
 
-    @Override public int write(String path, ByteBuffer bytes, long count, long offset, FileInfo file) {
+    @Override
+    public int write(String path, ByteBuffer bytes, long count, long offset, FileInfo file) {
         return answer(() -> {
             disk.write(path, file.getFh(), bytes, offset, (int) count, (file.getFlags() & SYNCED) != 0);
             return (int) count;
         });
     }
 
-    @Override public int truncate(String path, long size, FileInfo file) { return done(() -> disk.truncate(path, size)); }
+    @Override
+    public int truncate(String path, long size, FileInfo file) {
+        return done(() -> disk.truncate(path, size));
+    }
 
-    @Override public int fsync(String path, int dataOnly, FileInfo file) { return done(() -> disk.fsync(path, Optional.of(file.getFh()))); }
+    @Override
+    public int fsync(String path, int dataOnly, FileInfo file) {
+        return done(() -> disk.fsync(path, Optional.of(file.getFh())));
+    }
 
-    @Override public int fsyncdir(String path, int dataOnly, FileInfo file) { return done(() -> disk.fsync(path, Optional.empty())); }
+    @Override
+    public int fsyncdir(String path, int dataOnly, FileInfo file) {
+        return done(() -> disk.fsync(path, Optional.empty()));
+    }
 
-    @Override public int mkdir(String path, int mode) { return done(() -> disk.make(path, Entry.folder(mode), null)); }
+    @Override
+    public int mkdir(String path, int mode) {
+        return done(() -> disk.make(path, Entry.folder(mode), null));
+    }
 
-    @Override public int readdir(String path, DirFiller filler, long offset, FileInfo file, int flags) {
+    @Override
+    public int readdir(String path, DirFiller filler, long offset, FileInfo file, int flags) {
         return done(() -> {
             filler.fill(".");
             filler.fill("..");
-            for (var entry : disk.list(path).entrySet()) filler.fill(entry.getKey(), stat -> fill(stat, entry.getValue()), 0, DirFiller.FUSE_FILL_DIR_PLUS);
+            for (var entry : disk.list(path).entrySet())
+                filler.fill(entry.getKey(), stat -> fill(stat, entry.getValue()), 0, DirFiller.FUSE_FILL_DIR_PLUS);
         });
     }
 
-    @Override public int rmdir(String path) { return unlink(path); }
+    @Override
+    public int rmdir(String path) {
+        return unlink(path);
+    }
 
-    @Override public int unlink(String path) { return done(() -> disk.delete(path)); }
+    @Override
+    public int unlink(String path) {
+        return done(() -> disk.delete(path));
+    }
 
-    @Override public int rename(String path, String newPath, int flags) {
+    @Override
+    public int rename(String path, String newPath, int flags) {
         return done(() -> {
             if (flags > EXCHANGED) throw new Refused(Refused.INVALID);
             if (flags == EXCHANGED) disk.exchange(path, newPath);
@@ -124,29 +195,44 @@ final class Door implements FuseOperations {
         });
     }
 
-    @Override public int symlink(String target, String path) { return done(() -> disk.make(path, Entry.LINK | 0777, target)); }
+    @Override
+    public int symlink(String target, String path) {
+        return done(() -> disk.make(path, Entry.LINK | 0777, target));
+    }
 
-    @Override public int readlink(String path, ByteBuffer into, long length) { return done(() -> into.put((disk.find(path).target + "\0").getBytes(StandardCharsets.UTF_8))); }
+    @Override
+    public int readlink(String path, ByteBuffer into, long length) {
+        return done(() -> into.put((disk.find(path).target + "\0").getBytes(StandardCharsets.UTF_8)));
+    }
 
-    @Override public int chmod(String path, int mode, FileInfo file) { return done(() -> disk.change(path, "unix:mode", mode & 07777, entry -> entry.permit(mode))); }
+    @Override
+    public int chmod(String path, int mode, FileInfo file) {
+        return done(() -> disk.change(path, "unix:mode", mode & 07777, entry -> entry.permit(mode)));
+    }
 
-    @Override public int chown(String path, int uid, int gid, FileInfo file) {
+    @Override
+    public int chown(String path, int uid, int gid, FileInfo file) {
         return done(() -> {
             own(path, "unix:uid", uid, entry -> entry.uid = uid);
             own(path, "unix:gid", gid, entry -> entry.gid = gid);
         });
     }
 
-    private void own(String path, String attribute, int id, Consumer<Entry> set) { if (id != UNCHANGED) disk.change(path, attribute, id, set); }
+    private void own(String path, String attribute, int id, Consumer<Entry> set) {
+        if (id != UNCHANGED) disk.change(path, attribute, id, set);
+    }
 
-    @Override public int utimens(String path, TimeSpec read, TimeSpec written, FileInfo file) {
+    @Override
+    public int utimens(String path, TimeSpec read, TimeSpec written, FileInfo file) {
         return done(() -> {
             Optional<Instant> time = written.getOptional();
-            if (time.isPresent()) disk.change(path, "lastModifiedTime", FileTime.from(time.get()), entry -> entry.written = time.get());
+            if (time.isPresent())
+                disk.change(path, "lastModifiedTime", FileTime.from(time.get()), entry -> entry.written = time.get());
         });
     }
 
-    @Override public int setxattr(String path, String name, ByteBuffer value, int flags) {
+    @Override
+    public int setxattr(String path, String name, ByteBuffer value, int flags) {
         return done(() -> {
             byte[] bytes = new byte[value.remaining()];
             value.get(bytes);
@@ -163,7 +249,8 @@ final class Door implements FuseOperations {
         return name.substring(NOTES.length());
     }
 
-    @Override public int getxattr(String path, String name, ByteBuffer into) {
+    @Override
+    public int getxattr(String path, String name, ByteBuffer into) {
         return answer(() -> {
             byte[] value = disk.notes(path).get(note(name));
             if (value == null) throw new Refused(Refused.NO_DATA);
@@ -171,8 +258,14 @@ final class Door implements FuseOperations {
         });
     }
 
-    @Override public int listxattr(String path, ByteBuffer into) {
-        return answer(() -> told(disk.notes(path).keySet().stream().map(name -> NOTES + name + "\0").collect(Collectors.joining()).getBytes(StandardCharsets.UTF_8), into));
+    @Override
+    public int listxattr(String path, ByteBuffer into) {
+        return answer(() -> told(
+                disk.notes(path).keySet().stream()
+                        .map(name -> NOTES + name + "\0")
+                        .collect(Collectors.joining())
+                        .getBytes(StandardCharsets.UTF_8),
+                into));
     }
 
     /** Who has no room asks how much he needs. */
@@ -182,9 +275,13 @@ final class Door implements FuseOperations {
         return value.length;
     }
 
-    @Override public int removexattr(String path, String name) { return done(() -> disk.note(path, note(name), null)); }
+    @Override
+    public int removexattr(String path, String name) {
+        return done(() -> disk.note(path, note(name), null));
+    }
 
-    @Override public int statfs(String path, Statvfs told) {
+    @Override
+    public int statfs(String path, Statvfs told) {
         return done(() -> {
             told.setBsize(Entry.PAGE);
             told.setFrsize(Entry.PAGE);
@@ -197,7 +294,9 @@ final class Door implements FuseOperations {
 
     // ---- what jfuse does not pass on: see Mount
 
-    int link(MemorySegment path, MemorySegment another) { return done(() -> disk.link(text(path), text(another))); }
+    int link(MemorySegment path, MemorySegment another) {
+        return done(() -> disk.link(text(path), text(another)));
+    }
 
     int allocate(MemorySegment path, int mode, long offset, long length, MemorySegment file) {
         return done(() -> {
@@ -210,5 +309,7 @@ final class Door implements FuseOperations {
         });
     }
 
-    private static String text(MemorySegment words) { return words.reinterpret(Long.MAX_VALUE).getString(0); }
+    private static String text(MemorySegment words) {
+        return words.reinterpret(Long.MAX_VALUE).getString(0);
+    }
 }

@@ -22,7 +22,10 @@ final class Entry {
     /** One of the names that it has, in a folder. */
     record Name(Entry folder, String name) {}
 
-    @FunctionalInterface interface Change { void apply() throws IOException; }
+    @FunctionalInterface
+    interface Change {
+        void apply() throws IOException;
+    }
 
     int mode;
     int uid;
@@ -35,6 +38,7 @@ final class Entry {
     final Map<String, byte[]> notes = new TreeMap<>();
     /** What is in a folder. */
     final Map<String, Entry> names = new TreeMap<>();
+
     long size;
     /** Written, and not fsynced, by the number of the page. */
     final NavigableMap<Long, byte[]> pages = new TreeMap<>();
@@ -60,17 +64,31 @@ final class Entry {
         this.gid = gid;
     }
 
-    static int file(int permissions) { return FILE | permissions & 07777; }
+    static int file(int permissions) {
+        return FILE | permissions & 07777;
+    }
 
-    static int folder(int permissions) { return FOLDER | permissions & 07777; }
+    static int folder(int permissions) {
+        return FOLDER | permissions & 07777;
+    }
 
-    boolean isFile() { return (mode & KIND) == FILE; }
+    boolean isFile() {
+        return (mode & KIND) == FILE;
+    }
 
-    boolean isFolder() { return (mode & KIND) == FOLDER; }
+    boolean isFolder() {
+        return (mode & KIND) == FOLDER;
+    }
 
-    boolean isLink() { return (mode & KIND) == LINK; }
+    boolean isLink() {
+        return (mode & KIND) == LINK;
+    }
 
-    int permissions() { return mode & 07777; }
+    int permissions() {
+        return mode & 07777;
+    }
 
-    void permit(int permissions) { mode = mode & KIND | permissions & 07777; }
+    void permit(int permissions) {
+        mode = mode & KIND | permissions & 07777;
+    }
 }

@@ -29,6 +29,7 @@ final class Kept {
     private static final String DELETED = ".fuse_hidden";
     /** Begins the name of what is on its way from one name to another. */
     private static final String NAMELESS = ".nameless-";
+
     private static final String NOTES = "user:";
     /** This process may always write there. */
     private static final int OURS = 0600;
@@ -36,12 +37,17 @@ final class Kept {
     private final Path folder;
     /** Folders whose names are not kept as they are seen, and whatever has another mode, owner, time or note. */
     private final Set<Entry> changed = new LinkedHashSet<>();
+
     private Entry root;
     private int nameless;
 
-    Kept(Path folder) { this.folder = folder; }
+    Kept(Path folder) {
+        this.folder = folder;
+    }
 
-    Path folder() { return folder; }
+    Path folder() {
+        return folder;
+    }
 
     /** What is there now. Changes that were still to come are forgotten. */
     Entry load() throws IOException {
@@ -50,7 +56,8 @@ final class Kept {
     }
 
     private static Entry load(Path path, Map<Object, Entry> linked) throws IOException {
-        Map<String, Object> told = Files.readAttributes(path, "unix:mode,uid,gid,size,nlink,fileKey,lastModifiedTime", LinkOption.NOFOLLOW_LINKS);
+        Map<String, Object> told = Files.readAttributes(
+                path, "unix:mode,uid,gid,size,nlink,fileKey,lastModifiedTime", LinkOption.NOFOLLOW_LINKS);
         var entry = new Entry((int) told.get("mode"), (int) told.get("uid"), (int) told.get("gid"));
         if (entry.isFile() && (int) told.get("nlink") > 1) {
             Entry known = linked.putIfAbsent(told.get("fileKey"), entry);
@@ -69,7 +76,9 @@ final class Kept {
         return Files.getFileStore(path).supportsFileAttributeView(UserDefinedFileAttributeView.class);
     }
 
-    boolean takesNotes() throws IOException { return takesNotes(folder); }
+    boolean takesNotes() throws IOException {
+        return takesNotes(folder);
+    }
 
     private static void loadAll(Path path, Entry folder, Map<Object, Entry> linked) throws IOException {
         try (var files = Files.newDirectoryStream(path)) {
@@ -88,12 +97,18 @@ final class Kept {
         }
     }
 
-    static boolean isDeleted(String name) { return name.startsWith(DELETED); }
+    static boolean isDeleted(String name) {
+        return name.startsWith(DELETED);
+    }
 
-    int waiting() { return changed.size(); }
+    int waiting() {
+        return changed.size();
+    }
 
     /** Its names are not those that are kept. */
-    void differs(Entry folder) { changed.add(folder); }
+    void differs(Entry folder) {
+        changed.add(folder);
+    }
 
     /** Comes to what is kept of the entry together with its names or bytes. */
     void later(Entry entry, Change change) {
@@ -102,7 +117,9 @@ final class Kept {
     }
 
     /** As ext4 does at each fsync: all names and modes. */
-    void keepAll() throws IOException { for (Entry entry : List.copyOf(changed)) keep(entry); }
+    void keepAll() throws IOException {
+        for (Entry entry : List.copyOf(changed)) keep(entry);
+    }
 
     /** The names in a folder, and where it is itself; of anything else its mode, owner, time and notes. */
     void keep(Entry entry) throws IOException {
@@ -117,10 +134,13 @@ final class Kept {
         if (entry == root || !entry.kept.isEmpty()) changeNow(entry);
     }
 
-    private static void changeNow(Entry entry) throws IOException { while (!entry.changes.isEmpty()) entry.changes.poll().apply(); }
+    private static void changeNow(Entry entry) throws IOException {
+        while (!entry.changes.isEmpty()) entry.changes.poll().apply();
+    }
 
     private void reach(Entry folder) throws IOException {
-        if (folder != root && folder.kept.isEmpty() && !folder.places.isEmpty()) keep(folder.places.iterator().next());
+        if (folder != root && folder.kept.isEmpty() && !folder.places.isEmpty())
+            keep(folder.places.iterator().next());
     }
 
     /**
@@ -155,7 +175,10 @@ final class Kept {
     }
 
     private void enter(Entry entry, Name name) throws IOException {
-        Name former = entry.kept.stream().filter(n -> n.folder().names.get(n.name()) != entry).findFirst().orElse(null);
+        Name former = entry.kept.stream()
+                .filter(n -> n.folder().names.get(n.name()) != entry)
+                .findFirst()
+                .orElse(null);
         if (former != null) {
             Files.move(path(former), path(name));
             entry.kept.remove(former);
@@ -169,14 +192,26 @@ final class Kept {
 
     private static void make(Entry entry, Path to) throws IOException {
         if (entry.isLink()) Files.createSymbolicLink(to, Path.of(entry.target));
-        else Files.setAttribute(entry.isFolder() ? Files.createDirectory(to) : Files.createFile(to), "unix:mode", entry.permissions() | OURS);
-        Files.setAttribute(to, "unix:uid", entry.uid, LinkOption.NOFOLLOW_LINKS); // root can have a disk whose owner is another one
+        else
+            Files.setAttribute(
+                    entry.isFolder() ? Files.createDirectory(to) : Files.createFile(to),
+                    "unix:mode",
+                    entry.permissions() | OURS);
+        Files.setAttribute(
+                to,
+                "unix:uid",
+                entry.uid,
+                LinkOption.NOFOLLOW_LINKS); // root can have a disk whose owner is another one
         Files.setAttribute(to, "unix:gid", entry.gid, LinkOption.NOFOLLOW_LINKS);
     }
 
-    private Path path(Entry entry) { return entry == root ? folder : path(entry.kept.iterator().next()); }
+    private Path path(Entry entry) {
+        return entry == root ? folder : path(entry.kept.iterator().next());
+    }
 
-    private Path path(Name name) { return path(name.folder()).resolve(name.name()); }
+    private Path path(Name name) {
+        return path(name.folder()).resolve(name.name());
+    }
 
     /** @param attribute such as {@code unix:uid} */
     void set(Entry entry, String attribute, Object value) throws IOException {
@@ -186,7 +221,9 @@ final class Kept {
     /** @param value null for none any more */
     void note(Entry entry, String name, byte[] value) throws IOException {
         if (value != null) Files.setAttribute(path(entry), NOTES + name, ByteBuffer.wrap(value));
-        else Files.getFileAttributeView(path(entry), UserDefinedFileAttributeView.class).delete(name);
+        else
+            Files.getFileAttributeView(path(entry), UserDefinedFileAttributeView.class)
+                    .delete(name);
     }
 
     /** The bytes of a file that was fsynced, and whose name is kept. One that was deleted is not. */
@@ -214,13 +251,19 @@ final class Kept {
 
     /** Fills the buffer as far as there are kept bytes that count. */
     void read(Entry file, ByteBuffer into, long offset) throws IOException {
-        while (into.hasRemaining() && channel(file).read(into, offset + into.position()) >= 0) { /* goes on */ }
+        while (into.hasRemaining() && channel(file).read(into, offset + into.position()) >= 0) {
+            /* goes on */
+        }
     }
 
     private FileChannel channel(Entry file) throws IOException {
         if (file.channel != null) return file.channel;
         Path path = path(file);
-        return file.channel = FileChannel.open(path, Files.isWritable(path) ? Set.of(StandardOpenOption.READ, StandardOpenOption.WRITE) : Set.of(StandardOpenOption.READ));
+        return file.channel = FileChannel.open(
+                path,
+                Files.isWritable(path)
+                        ? Set.of(StandardOpenOption.READ, StandardOpenOption.WRITE)
+                        : Set.of(StandardOpenOption.READ));
     }
 
     /** It is opened again when somebody reads or stores it. */

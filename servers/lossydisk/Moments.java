@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 final class Moments {
     /** Such as {@code rename:/data/#.log}, in their order. */
     private final Map<String, Integer> seen = new LinkedHashMap<>();
+
     private String wanted = "";
     private boolean after;
 
@@ -27,7 +28,9 @@ final class Moments {
     }
 
     /** The power has gone before the moment came: the next start must not meet it. */
-    void cancel() { wanted = ""; }
+    void cancel() {
+        wanted = "";
+    }
 
     /** Counts it, and says whether the power is to be cut there. */
     boolean isWanted(String kind, String path) {
@@ -36,10 +39,15 @@ final class Moments {
     }
 
     /** Whether that is once it took effect. */
-    boolean after() { return after; }
+    boolean after() {
+        return after;
+    }
 
     /** Each with how often it came, between spaces. */
-    @Override public String toString() {
-        return seen.entrySet().stream().map(e -> e.getKey() + ":" + e.getValue()).collect(Collectors.joining(" "));
+    @Override
+    public String toString() {
+        return seen.entrySet().stream()
+                .map(e -> e.getKey() + ":" + e.getValue())
+                .collect(Collectors.joining(" "));
     }
 }

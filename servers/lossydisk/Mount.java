@@ -17,7 +17,8 @@ import org.cryptomator.jfuse.api.FuseMountFailedException;
 
 /** Lets Linux show a disk as a folder, by libfuse3. */
 public final class Mount {
-    private static final List<String> FOLDERS = List.of("/usr/lib", "/usr/lib64", "/lib64", "/usr/lib/x86_64-linux-gnu", "/usr/lib/aarch64-linux-gnu");
+    private static final List<String> FOLDERS =
+            List.of("/usr/lib", "/usr/lib64", "/lib64", "/usr/lib/x86_64-linux-gnu", "/usr/lib/aarch64-linux-gnu");
     private static final List<String> LIBRARIES = List.of("libfuse3.so.3", "libfuse3.so.4");
     private static final int LINK = 8;
     private static final int ALLOCATE = 39;
@@ -27,17 +28,38 @@ public final class Mount {
     private Mount() {}
 
     /** Until this JVM ends. */
-    public static void at(Path folder, Disk disk) throws IOException, ReflectiveOperationException, FuseMountFailedException {
+    public static void at(Path folder, Disk disk)
+            throws IOException, ReflectiveOperationException, FuseMountFailedException {
         var builder = Fuse.builder();
-        FOLDERS.stream().flatMap(in -> LIBRARIES.stream().map(name -> Path.of(in, name))).filter(Files::exists).findFirst().map(Path::toString).ifPresent(builder::setLibraryPath); // jfuse knows libfuse3.so only
+        FOLDERS.stream()
+                .flatMap(in -> LIBRARIES.stream().map(name -> Path.of(in, name)))
+                .filter(Files::exists)
+                .findFirst()
+                .map(Path::toString)
+                .ifPresent(builder::setLibraryPath); // jfuse knows libfuse3.so only
         var door = new Door(disk);
         Fuse fuse = builder.build(door);
         bind(fuse, door, LINK, "link", ValueLayout.ADDRESS, ValueLayout.ADDRESS);
-        bind(fuse, door, ALLOCATE, "allocate", ValueLayout.ADDRESS, ValueLayout.JAVA_INT, ValueLayout.JAVA_LONG, ValueLayout.JAVA_LONG, ValueLayout.ADDRESS);
-        // a power cut changes files, so Linux may not remember their attributes. Root lets others in, such as a server that refuses to run as root; others need auto_unmount, by which
+        bind(
+                fuse,
+                door,
+                ALLOCATE,
+                "allocate",
+                ValueLayout.ADDRESS,
+                ValueLayout.JAVA_INT,
+                ValueLayout.JAVA_LONG,
+                ValueLayout.JAVA_LONG,
+                ValueLayout.ADDRESS);
+        // a power cut changes files, so Linux may not remember their attributes. Root lets others in, such as a server
+        // that refuses to run as root; others need auto_unmount, by which
         // libfuse leaves the device to fusermount3
         boolean root = (int) Files.getAttribute(Path.of("/proc/self"), "unix:uid") == ROOT;
-        fuse.mount("lossydisk", folder, "-o", "fsname=lossydisk,default_permissions,attr_timeout=0,entry_timeout=0," + (root ? "allow_other" : "auto_unmount"));
+        fuse.mount(
+                "lossydisk",
+                folder,
+                "-o",
+                "fsname=lossydisk,default_permissions,attr_timeout=0,entry_timeout=0,"
+                        + (root ? "allow_other" : "auto_unmount"));
         Runtime.getRuntime().addShutdownHook(new Thread(() -> unmount(fuse), "unmount"));
     }
 
@@ -58,11 +80,14 @@ public final class Mount {
     }
 
     /** jfuse 0.7.3 declares link and fallocate, and does not pass them to libfuse; this fills their places in its struct fuse_operations. */
-    private static void bind(Fuse fuse, Door door, int place, String method, MemoryLayout... types) throws ReflectiveOperationException {
+    private static void bind(Fuse fuse, Door door, int place, String method, MemoryLayout... types)
+            throws ReflectiveOperationException {
         var struct = Fuse.class.getDeclaredField("fuseOperationsStruct");
         struct.setAccessible(true);
         var function = FunctionDescriptor.of(ValueLayout.JAVA_INT, types);
-        var stub = Linker.nativeLinker().upcallStub(MethodHandles.lookup().bind(door, method, function.toMethodType()), function, Arena.global());
+        var stub = Linker.nativeLinker()
+                .upcallStub(
+                        MethodHandles.lookup().bind(door, method, function.toMethodType()), function, Arena.global());
         ((MemorySegment) struct.get(fuse)).setAtIndex(ValueLayout.ADDRESS, place, stub);
     }
 }

@@ -32,6 +32,7 @@ public final class StartTimes {
     private final Program python;
     /** Rimio's own scripts, if the binary lies in the tree in which it was built. */
     private final Path scripts;
+
     private final Map<String, List<Time>> rows = new LinkedHashMap<>();
 
     private StartTimes(Path binary, List<String> python) {
@@ -58,7 +59,8 @@ public final class StartTimes {
 
     private void oneCase(String redis) throws IOException, InterruptedException {
         endWaitingJvm(jbang()); // first, as its idle work would count for Python
-        Time script = Time.of(python(ROOT.resolve("tests/bench/s3_gateway_basic.py").toString(), binary, redis));
+        Time script =
+                Time.of(python(ROOT.resolve("tests/bench/s3_gateway_basic.py").toString(), binary, redis));
         for (String row : List.of("013, first start", "013, second start", "013, third start"))
             add(row, script, jbang("cases/" + CASE, "--binary", binary, "--redis-url", redis));
         Path edited = Files.createDirectories(ROOT.resolve("runs")).resolve(CASE); // finds the kit as cases/ does
@@ -82,8 +84,10 @@ public final class StartTimes {
     private Time pythonSuite() throws IOException, InterruptedException {
         try (Port port = Port.free()) {
             port.release();
-            Process redis = Lifeline.get().start(ChildProcess.of("redis-server", "--bind", "127.0.0.1", "--port",
-                "" + port.number(), "--save", "").redirectOutput(ProcessBuilder.Redirect.DISCARD));
+            Process redis = Lifeline.get()
+                    .start(ChildProcess.of(
+                                    "redis-server", "--bind", "127.0.0.1", "--port", "" + port.number(), "--save", "")
+                            .redirectOutput(ProcessBuilder.Redirect.DISCARD));
             try {
                 if (!Patience.lastWhile(up -> !up, REDIS_START, () -> Port.answers(port.address(), REDIS_START)))
                     throw new SetupError("redis-server does not listen on " + port.address());
@@ -137,7 +141,9 @@ public final class StartTimes {
         Time.of(place.command("./jbang", "run_all.java", "--help"));
     }
 
-    private ProcessBuilder python(String... words) { return new ProcessBuilder(python.with(List.of(words))); }
+    private ProcessBuilder python(String... words) {
+        return new ProcessBuilder(python.with(List.of(words)));
+    }
 
     private static ProcessBuilder jbang(String... words) {
         return new ProcessBuilder(new Program(List.of("./jbang")).with(List.of(words))).directory(ROOT.toFile());

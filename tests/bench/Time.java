@@ -31,14 +31,23 @@ record Time(double seconds, double processors) {
     /** Columns 4 and 5 are idle time. */
     private static double busySeconds() throws IOException {
         String[] ticks = TextFile.of(Path.of("/proc/stat")).split("\\s+", 9);
-        return IntStream.of(1, 2, 3, 6, 7).mapToLong(i -> Long.parseLong(ticks[i])).sum() / TICKS_PER_SECOND;
+        return IntStream.of(1, 2, 3, 6, 7)
+                        .mapToLong(i -> Long.parseLong(ticks[i]))
+                        .sum()
+                / TICKS_PER_SECOND;
     }
 
-    Time plus(Time other) { return new Time(seconds + other.seconds, processors + other.processors); }
+    Time plus(Time other) {
+        return new Time(seconds + other.seconds, processors + other.processors);
+    }
 
-    Time over(Time other) { return new Time(seconds / other.seconds, processors / other.processors); }
+    Time over(Time other) {
+        return new Time(seconds / other.seconds, processors / other.processors);
+    }
 
-    static Time median(List<Time> all) { return new Time(median(all, Time::seconds), median(all, Time::processors)); }
+    static Time median(List<Time> all) {
+        return new Time(median(all, Time::seconds), median(all, Time::processors));
+    }
 
     private static double median(List<Time> all, ToDoubleFunction<Time> part) {
         return all.stream().mapToDouble(part).sorted().toArray()[all.size() / 2];

@@ -20,8 +20,11 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A program lists its classes in ordinary runs, and later starts from an archive of them. */
 class ClassCacheTest {
-    private static final String JAVA = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-    @TempDir private Path folder;
+    private static final String JAVA =
+            Path.of(System.getProperty("java.home"), "bin", "java").toString();
+
+    @TempDir
+    private Path folder;
 
     private static ChildProcess.Said run(List<String> options) throws IOException {
         List<String> line = new ArrayList<>(List.of(JAVA, "-Xshare:on", "-version"));
@@ -29,7 +32,8 @@ class ClassCacheTest {
         return ChildProcess.run(ChildProcess.of(line));
     }
 
-    @Test void theArchiveWaitsForEnoughUsesAndACompleteList() throws IOException {
+    @Test
+    void theArchiveWaitsForEnoughUsesAndACompleteList() throws IOException {
         var cache = new ClassCache(folder.resolve("server.jsa"));
         for (int use = 0; use < 2; use++) run(cache.use(List.of(JAVA), 2));
         Path growing = folder.resolve("pid" + ProcessHandle.current().pid() + ".classes");
@@ -42,7 +46,8 @@ class ClassCacheTest {
         assertThat("the JVM accepts it", run(cache.options()).exitCode(), is(0));
     }
 
-    @Test void aJvmThatWaitsMakesItOnceForAServerInUse() throws IOException {
+    @Test
+    void aJvmThatWaitsMakesItOnceForAServerInUse() throws IOException {
         var cache = new ClassCache(folder.resolve("server.jsa"));
         run(cache.use(List.of(JAVA), 9));
         assertThat("used once", cache.writeIfUsedSince(0, List.of(), List.of(JAVA)), is(false));
@@ -54,7 +59,8 @@ class ClassCacheTest {
         assertThat("made already", cache.writeIfUsedSince(0, List.of(), List.of(JAVA)), is(false));
     }
 
-    @Test void theArchiveHasTheLambdasOfAllRunsThoughTheyWereKilled() throws IOException {
+    @Test
+    void theArchiveHasTheLambdasOfAllRunsThoughTheyWereKilled() throws IOException {
         Path source = Files.writeString(folder.resolve("Killed.java"), """
             class One { static Runnable work = () -> {}; }
             class Two { static Runnable work = () -> {}; }
@@ -63,20 +69,26 @@ class ClassCacheTest {
                     for (String name : names) Class.forName(name);
                     new ProcessBuilder("sh", "-c", "kill -9 " + ProcessHandle.current().pid()).start().waitFor();
                 }
-            }""");
+            }\
+            """);
         Path classes = Javac.SHARED.compile(Source.all(List.of(source)), "", folder.resolve("classes"));
         String jar = folder.resolve("killed.jar").toString();
         ToolProvider.findFirst("jar").orElseThrow().run(System.out, System.err, "cf", jar, "-C", "" + classes, ".");
-        var script = new Script(List.of(JAVA, "-Xlog:class+load", "-cp", jar, "Killed"),
-            new ClassCache(folder.resolve("server.jsa")));
+        var script = new Script(
+                List.of(JAVA, "-Xlog:class+load", "-cp", jar, "Killed"), new ClassCache(folder.resolve("server.jsa")));
         String said = "";
         for (var names : List.of(List.of("One"), List.of("Two"), List.of("One", "Two")))
-            said = ChildProcess.run(ChildProcess.of(new Program(script.command(2)).with(names))).text();
-        assertThat(said.lines().filter(line -> line.matches(".* (One|Two)\\$\\$Lambda.*")).toList(),
-            contains(endsWith("shared objects file"), endsWith("shared objects file")));
+            said = ChildProcess.run(ChildProcess.of(new Program(script.command(2)).with(names)))
+                    .text();
+        assertThat(
+                said.lines()
+                        .filter(line -> line.matches(".* (One|Two)\\$\\$Lambda.*"))
+                        .toList(),
+                contains(endsWith("shared objects file"), endsWith("shared objects file")));
     }
 
-    @Test void aWriterThatACommandEndsWasNoAttempt() throws Exception {
+    @Test
+    void aWriterThatACommandEndsWasNoAttempt() throws Exception {
         var cache = new ClassCache(folder.resolve("server.jsa"));
         for (int use = 0; use < 2; use++) run(cache.use(List.of(JAVA), 9));
         List<String> sleep = List.of("sh", "-c", "exec sleep 60");

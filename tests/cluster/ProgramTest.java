@@ -17,7 +17,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Every flag that names a program is read by one rule. */
 class ProgramTest {
-    @TempDir Path temp;
+    @TempDir
+    Path temp;
 
     @ParameterizedTest
     @CsvSource({"none, ': no such file'", "folder, ' is a folder'", "plain, ' is not executable'"})
@@ -29,12 +30,14 @@ class ProgramTest {
         assertThat(refusal.getMessage(), is("--iggy-binary " + file + cause));
     }
 
-    @Test void aRelativePathBecomesAWholeOne() {
+    @Test
+    void aRelativePathBecomesAWholeOne() {
         Path relative = Path.of("").toAbsolutePath().relativize(Path.of("/bin/sh"));
         assertThat(Program.executable("--binary", relative).normalize(), is(Path.of("/bin/sh")));
     }
 
-    @Test void aFolderOnThePathIsNoProgram() {
+    @Test
+    void aFolderOnThePathIsNoProgram() {
         assertThat(OperatingSystem.onPath("."), is(Optional.empty()));
     }
 }

@@ -19,14 +19,17 @@ import org.junit.jupiter.api.io.TempDir;
 /** People start servers by scripts without exec, and some go on in the background: what is done to the node is done to the server. */
 class ServerBehindScriptTest {
     private static final Duration LIMIT = Duration.ofSeconds(20);
-    @TempDir Path temp;
+
+    @TempDir
+    Path temp;
 
     /** A server that ends by SIGTERM with an exit code of its own. */
     static final class Listening {
         private Listening() {}
 
         public static void main(String[] args) throws Exception {
-            Runtime.getRuntime().addShutdownHook(new Thread(() -> Runtime.getRuntime().halt(23)));
+            Runtime.getRuntime()
+                    .addShutdownHook(new Thread(() -> Runtime.getRuntime().halt(23)));
             try (var server = new ServerSocket()) {
                 server.bind(new InetSocketAddress("127.0.0.1", Integer.parseInt(args[0])));
                 while (true) server.accept().close();
@@ -37,25 +40,55 @@ class ServerBehindScriptTest {
     /** @param script in which SERVER stands for the server's command line */
     private Node node(Port port, String script) {
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        String classes = Listening.class.getProtectionDomain().getCodeSource().getLocation().getPath();
-        String server = "'" + java + "' -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -cp '" + classes + "' '" + Listening.class.getName() + "' " + port.number();
-        return new Node("n1", List.of(port), List.of("sh", "-c", script.replace("SERVER", server)), Map.of(), temp.resolve("n1.log"), TestTrail.in(temp));
+        String classes = Listening.class
+                .getProtectionDomain()
+                .getCodeSource()
+                .getLocation()
+                .getPath();
+        String server = "'" + java + "' -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -cp '" + classes + "' '"
+                + Listening.class.getName() + "' " + port.number();
+        return new Node(
+                "n1",
+                List.of(port),
+                List.of("sh", "-c", script.replace("SERVER", server)),
+                Map.of(),
+                temp.resolve("n1.log"),
+                TestTrail.in(temp));
     }
 
     /** Starts it and returns the server's own pid. */
     private static long served(Node node) {
         node.start();
-        return Wait.until("it listens", LIMIT, node::requireAlive, () -> Port.answers(node.address(), Duration.ofSeconds(1)) ? Wait.Seen.done(node.pid()) : Wait.Seen.notYet("nobody"));
+        return Wait.until(
+                "it listens",
+                LIMIT,
+                node::requireAlive,
+                () -> Port.answers(node.address(), Duration.ofSeconds(1))
+                        ? Wait.Seen.done(node.pid())
+                        : Wait.Seen.notYet("nobody"));
     }
 
-    private static String nameOf(long pid) { return ProcessHandle.of(pid).flatMap(p -> p.info().command()).map(c -> Path.of(c).getFileName().toString()).orElse("none"); }
+    private static String nameOf(long pid) {
+        return ProcessHandle.of(pid)
+                .flatMap(p -> p.info().command())
+                .map(c -> Path.of(c).getFileName().toString())
+                .orElse("none");
+    }
 
-    @Test void aSignalIsForTheServerAndItsExitCodeCounts() {
-        try (var port = Port.free(); var node = node(port, "SERVER; exit $?")) {
+    @Test
+    void aSignalIsForTheServerAndItsExitCodeCounts() {
+        try (var port = Port.free();
+                var node = node(port, "SERVER; exit $?")) {
             long server = served(node);
             assertThat(nameOf(server), is("java"));
             node.pause();
-            assertThat(Wait.until("it is stopped", LIMIT, () -> {}, () -> ProcessTable.state(server).equals("T") ? Wait.Seen.done("T") : Wait.Seen.notYet("")), is("T"));
+            assertThat(
+                    Wait.until(
+                            "it is stopped",
+                            LIMIT,
+                            () -> {},
+                            () -> ProcessTable.state(server).equals("T") ? Wait.Seen.done("T") : Wait.Seen.notYet("")),
+                    is("T"));
             node.stop();
             assertThat(node.exitCode(), is(23));
             long next = served(node);
@@ -64,10 +97,14 @@ class ServerBehindScriptTest {
         }
     }
 
-    @Test void aServerInTheBackgroundIsTheNode() {
-        try (var port = Port.free(); var node = node(port, "setsid SERVER & exit 0")) {
+    @Test
+    void aServerInTheBackgroundIsTheNode() {
+        try (var port = Port.free();
+                var node = node(port, "setsid SERVER & exit 0")) {
             long server = served(node);
-            assertThat(List.of(node.isAlive(), node.endedByItself(), nameOf(server).equals("java")), is(List.of(true, false, true)));
+            assertThat(
+                    List.of(node.isAlive(), node.endedByItself(), nameOf(server).equals("java")),
+                    is(List.of(true, false, true)));
             node.kill();
             assertThat(ProcessTable.state(server), is(ProcessTable.GONE));
             assertThat(node.isAlive(), is(false));
@@ -75,11 +112,16 @@ class ServerBehindScriptTest {
     }
 
     /** As one in a container, of which only the client is a process of ours. */
-    @Test void aServerThatNoSignalReachesIsNotCalledDead() throws Exception {
-        try (var port = Port.free(); var node = node(port, "sleep 60"); var elsewhere = new ServerSocket()) {
+    @Test
+    void aServerThatNoSignalReachesIsNotCalledDead() throws Exception {
+        try (var port = Port.free();
+                var node = node(port, "sleep 60");
+                var elsewhere = new ServerSocket()) {
             node.start();
             elsewhere.bind(new InetSocketAddress("127.0.0.1", port.number()));
-            assertThat(assertThrows(SetupError.class, node::kill).getMessage(), containsString("a process still listens on 127.0.0.1:" + port.number()));
+            assertThat(
+                    assertThrows(SetupError.class, node::kill).getMessage(),
+                    containsString("a process still listens on 127.0.0.1:" + port.number()));
         }
     }
 }

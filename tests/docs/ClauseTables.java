@@ -28,7 +28,9 @@ public final class ClauseTables {
 
     ClauseTables(Repository repository) {
         this.repository = repository;
-        ofEveryCase = sources(repository.root().resolve("lib")).flatMap(f -> OF_EVERY_CASE.matcher(read(f)).results()).toList();
+        ofEveryCase = sources(repository.root().resolve("lib"))
+                .flatMap(f -> OF_EVERY_CASE.matcher(read(f)).results())
+                .toList();
     }
 
     /** Writes all tables anew and tells which files changed. */
@@ -38,7 +40,8 @@ public final class ClauseTables {
             String text = read(contract.file());
             String now = tables.upToDate(contract);
             if (!text.equals(now)) tables.save(contract.file(), now);
-            System.out.println((text.equals(now) ? "as it was: " : "written:   ") + tables.repository.shown(contract.file()));
+            System.out.println(
+                    (text.equals(now) ? "as it was: " : "written:   ") + tables.repository.shown(contract.file()));
         }
     }
 
@@ -46,7 +49,8 @@ public final class ClauseTables {
     String upToDate(Contract contract) {
         String text = read(contract.file());
         var begin = Contract.MARKER.matcher(text);
-        if (!begin.find() || text.indexOf(END, begin.end()) < 0) throw new IllegalStateException(contract.file().getFileName() + " has no line " + END);
+        if (!begin.find() || text.indexOf(END, begin.end()) < 0)
+            throw new IllegalStateException(contract.file().getFileName() + " has no line " + END);
         return text.substring(0, begin.end()) + "\n" + table(contract) + text.substring(text.indexOf(END, begin.end()));
     }
 
@@ -58,26 +62,50 @@ public final class ClauseTables {
             | clause | checks |
             | --- | --- |
             """);
-        judges(contract).forEach((clause, checks) -> rows.append("| ").append(contract.clauses().get(clause).name()).append(" | ")
-            .append(checks.stream().map(c -> "`" + c + "`").collect(Collectors.joining(", "))).append(" |\n"));
+        judges(contract)
+                .forEach((clause, checks) -> rows.append("| ")
+                        .append(contract.clauses().get(clause).name())
+                        .append(" | ")
+                        .append(checks.stream().map(c -> "`" + c + "`").collect(Collectors.joining(", ")))
+                        .append(" |\n"));
         return rows.toString();
     }
 
     /** For each clause the checks that judge it, as {@code 013/get.whole-object-is-200}; a case where it names none. */
     Map<Integer, List<String>> judges(Contract contract) {
         Map<Integer, List<String>> judges = new TreeMap<>();
-        contract.clauses().keySet().forEach(n -> ofEveryCase(contract.clauses().get(n).name()).forEach(id -> judges.computeIfAbsent(n, k -> new ArrayList<>()).add("*/" + id)));
+        contract.clauses()
+                .keySet()
+                .forEach(n -> ofEveryCase(contract.clauses().get(n).name())
+                        .forEach(id -> judges.computeIfAbsent(n, k -> new ArrayList<>())
+                                .add("*/" + id)));
         for (Header h : repository.headers()) {
             if (!h.system().equals(contract.system())) continue;
-            h.clauses().stream().filter(n -> !contract.clauses().containsKey(n)).findFirst().ifPresent(n -> { throw new IllegalStateException(h.name() + " names clause " + n + ", which " + contract.file().getFileName() + " does not have"); });
-            h.judged().forEach((clause, checks) -> judges.computeIfAbsent(clause, k -> new ArrayList<>())
-                .addAll(checks.isEmpty() ? List.of(h.id()) : checks.stream().map(c -> h.id() + "/" + c).toList()));
+            h.clauses().stream()
+                    .filter(n -> !contract.clauses().containsKey(n))
+                    .findFirst()
+                    .ifPresent(n -> {
+                        throw new IllegalStateException(h.name() + " names clause " + n + ", which "
+                                + contract.file().getFileName() + " does not have");
+                    });
+            h.judged()
+                    .forEach((clause, checks) -> judges.computeIfAbsent(clause, k -> new ArrayList<>())
+                            .addAll(
+                                    checks.isEmpty()
+                                            ? List.of(h.id())
+                                            : checks.stream()
+                                                    .map(c -> h.id() + "/" + c)
+                                                    .toList()));
         }
         return judges;
     }
 
     private List<String> ofEveryCase(String clause) {
-        return ofEveryCase.stream().filter(m -> clause.equalsIgnoreCase(m.group(2) + m.group(3))).map(m -> m.group(1)).distinct().toList();
+        return ofEveryCase.stream()
+                .filter(m -> clause.equalsIgnoreCase(m.group(2) + m.group(3)))
+                .map(m -> m.group(1))
+                .distinct()
+                .toList();
     }
 
     /** All Java files below a folder, by name. */

@@ -20,7 +20,9 @@ public final class GeneratedTables {
 
     private GeneratedTables() {}
 
-    public static void write() { pages().forEach((page, text) -> Unchecked.run(() -> Files.writeString(page, text))); }
+    public static void write() {
+        pages().forEach((page, text) -> Unchecked.run(() -> Files.writeString(page, text)));
+    }
 
     /** The text that each page should have. */
     static Map<Path, String> pages() {
@@ -36,27 +38,32 @@ public final class GeneratedTables {
     private static String options() {
         var spec = new RunOptions().commandLine().getCommandSpec();
         spec.remove(spec.findOption("--depth")); // belongs to a system that only the tests have
-        return spec.options().stream().filter(o -> !o.hidden())
-            .map(o -> "| `" + String.join("`, `", o.names()) + (o.arity().max() == 0 ? "" : " " + o.paramLabel())
-                + "` | " + String.join(" ", o.description()).replaceAll("[<|*]", "\\\\$0") + " |\n")
-            .collect(Collectors.joining("", "| option | meaning |\n| --- | --- |\n", ""));
+        return spec.options().stream()
+                .filter(o -> !o.hidden())
+                .map(o -> "| `" + String.join("`, `", o.names()) + (o.arity().max() == 0 ? "" : " " + o.paramLabel())
+                        + "` | " + String.join(" ", o.description()).replaceAll("[<|*]", "\\\\$0") + " |\n")
+                .collect(Collectors.joining("", "| option | meaning |\n| --- | --- |\n", ""));
     }
 
     private static String ledgers() {
-        return Stream.of("drivers", "expected").flatMap(f -> Leftovers.entries(ROOT.resolve(f)).stream().sorted())
-            .filter(f -> f.toString().endsWith(".yaml")).map(GeneratedTables::ledger).collect(
-                Collectors.joining("", "| ledger | broken clauses | known failures |\n| --- | --- | --- |\n", ""));
+        return Stream.of("drivers", "expected")
+                .flatMap(f -> Leftovers.entries(ROOT.resolve(f)).stream().sorted())
+                .filter(f -> f.toString().endsWith(".yaml"))
+                .map(GeneratedTables::ledger)
+                .collect(Collectors.joining(
+                        "", "| ledger | broken clauses | known failures |\n| --- | --- | --- |\n", ""));
     }
 
     private static String ledger(Path file) {
         String target = file.getFileName().toString().replace(".yaml", "");
         var rows = Ledger.read(file, target).rows().values();
-        return "| [%s](../%s) | %s | %s |\n".formatted(target, ROOT.relativize(file),
-            ordered(rows.stream().map(Ledger.Row::clause)), rows.size());
+        return "| [%s](../%s) | %s | %s |\n"
+                .formatted(target, ROOT.relativize(file), ordered(rows.stream().map(Ledger.Row::clause)), rows.size());
     }
 
     private static String ordered(Stream<String> names) {
-        return names.distinct().sorted(Comparator.comparingInt(String::length).thenComparing(name -> name))
-            .collect(Collectors.joining(" ", "`", "`"));
+        return names.distinct()
+                .sorted(Comparator.comparingInt(String::length).thenComparing(name -> name))
+                .collect(Collectors.joining(" ", "`", "`"));
     }
 }

@@ -8,9 +8,12 @@ import org.junit.jupiter.api.Test;
 
 /** The generated tables match the options and ledgers of this checkout. */
 class GeneratedTablesTest {
-    @Test void theyAreUpToDate() {
+    @Test
+    void theyAreUpToDate() {
         var stale = GeneratedTables.pages().entrySet().stream()
-            .filter(page -> !ClauseTables.read(page.getKey()).equals(page.getValue())).map(Map.Entry::getKey).toList();
+                .filter(page -> !ClauseTables.read(page.getKey()).equals(page.getValue()))
+                .map(Map.Entry::getKey)
+                .toList();
         assertThat("run " + ClauseTables.COMMAND, stale, is(empty()));
     }
 }

@@ -20,37 +20,73 @@ import runner.Contract;
 class MentionsTest {
     private final Repository repository = Repository.find();
 
-    @Test void everyMentionLeadsSomewhere() throws Exception {
-        Set<String> clauses = Contract.all(repository).stream().flatMap(k -> k.clauses().values().stream()).flatMap(k -> Stream.of(k.name(), k.name().replaceFirst("^[A-Z]", ""))).collect(Collectors.toSet()); // headers leave the letter out
+    @Test
+    void everyMentionLeadsSomewhere() throws Exception {
+        Set<String> clauses = Contract.all(repository).stream()
+                .flatMap(k -> k.clauses().values().stream())
+                .flatMap(k -> Stream.of(k.name(), k.name().replaceFirst("^[A-Z]", "")))
+                .collect(Collectors.toSet()); // headers leave the letter out
         List<String> lost = new ArrayList<>();
         for (Path file : files()) {
             String text = ClauseTables.read(file);
-            Stream<String> documents = found("(?<!\\w)(?:docs/(?:contracts/)?|contracts/)[\\w-]+\\.md(?:#[\\w-]+(?:, #[\\w-]+)*)?", text).map(MatchResult::group).filter(m -> !leads(m));
-            Stream<String> named = found("(?<![\\w.:-])[KPR]\\d{1,2}(?![\\w-]|\\.\\w)", text).map(MatchResult::group).filter(m -> !clauses.contains(m));
-            Stream<String> numbered = found("(?i)\\bclauses?:? \"?\\d+(?:(?:, | and | to |-)\\d+)*", text).map(MatchResult::group).filter(m -> !found("\\d+", m).allMatch(n -> clauses.contains(n.group()) || n.group().length() == 3)); // a ledger may name a case, for what it asserts beyond its clauses
-            Stream.of(documents, named, numbered).flatMap(s -> s).forEach(m -> lost.add(repository.shown(file) + ": " + m));
+            Stream<String> documents = found(
+                            "(?<!\\w)(?:docs/(?:contracts/)?|contracts/)[\\w-]+\\.md(?:#[\\w-]+(?:, #[\\w-]+)*)?", text)
+                    .map(MatchResult::group)
+                    .filter(m -> !leads(m));
+            Stream<String> named = found("(?<![\\w.:-])[KPR]\\d{1,2}(?![\\w-]|\\.\\w)", text)
+                    .map(MatchResult::group)
+                    .filter(m -> !clauses.contains(m));
+            Stream<String> numbered = found("(?i)\\bclauses?:? \"?\\d+(?:(?:, | and | to |-)\\d+)*", text)
+                    .map(MatchResult::group)
+                    .filter(m -> !found("\\d+", m)
+                            .allMatch(n -> clauses.contains(n.group())
+                                    || n.group().length()
+                                            == 3)); // a ledger may name a case, for what it asserts beyond its clauses
+            Stream.of(documents, named, numbered)
+                    .flatMap(s -> s)
+                    .forEach(m -> lost.add(repository.shown(file) + ": " + m));
         }
         assertThat(lost, is(empty()));
     }
 
-    @Test void aLostMentionIsSeen() throws Exception {
-        assertThat(Stream.of("docs/contracts/log.md", "contracts/log.md#bounds", "docs/contracts/pipeline.md#manifest, #operators", "docs/testing.md#random-runs").filter(m -> !leads(m)).toList(), is(empty()));
-        assertThat(Stream.of("contracts/lag.md", "docs/contracts/log.md#bound", "docs/contracts/pipeline.md#manifest, #nobody").filter(this::leads).toList(), is(empty()));
+    @Test
+    void aLostMentionIsSeen() throws Exception {
+        assertThat(
+                Stream.of(
+                                "docs/contracts/log.md",
+                                "contracts/log.md#bounds",
+                                "docs/contracts/pipeline.md#manifest, #operators",
+                                "docs/testing.md#random-runs")
+                        .filter(m -> !leads(m))
+                        .toList(),
+                is(empty()));
+        assertThat(
+                Stream.of(
+                                "contracts/lag.md",
+                                "docs/contracts/log.md#bound",
+                                "docs/contracts/pipeline.md#manifest, #nobody")
+                        .filter(this::leads)
+                        .toList(),
+                is(empty()));
     }
 
-    private static Stream<MatchResult> found(String pattern, String text) { return Pattern.compile(pattern).matcher(text).results(); }
+    private static Stream<MatchResult> found(String pattern, String text) {
+        return Pattern.compile(pattern).matcher(text).results();
+    }
 
     private boolean leads(String mention) {
         String[] parts = mention.split("(, )?#");
         Path document = repository.root().resolve(parts[0].startsWith("docs/") ? parts[0] : "docs/" + parts[0]);
-        return Files.exists(document) && DocumentsTest.anchors(document).containsAll(List.of(parts).subList(1, parts.length));
+        return Files.exists(document)
+                && DocumentsTest.anchors(document).containsAll(List.of(parts).subList(1, parts.length));
     }
 
     private List<Path> files() throws Exception {
         List<Path> files = new ArrayList<>(List.of(repository.root().resolve("README.md")));
         for (String folder : List.of("cases", "docs", "drivers", "expected", "lib", "reference", "servers", "tests")) {
             try (Stream<Path> all = Files.walk(repository.root().resolve(folder))) {
-                all.filter(f -> f.toString().matches(".*\\.(java|md|tla|yaml)") && !f.endsWith("MentionsTest.java")).forEach(files::add);
+                all.filter(f -> f.toString().matches(".*\\.(java|md|tla|yaml)") && !f.endsWith("MentionsTest.java"))
+                        .forEach(files::add);
             }
         }
         return files;

@@ -12,6 +12,7 @@ final class Prose {
     private static final Pattern END = Pattern.compile("(?<=[.!?])[)\"*]*\\s+|(?<=:)\\s+(?=[A-Z])");
     /** Where a link leads, said apart from it. */
     private static final Pattern LINK = Pattern.compile("\\[[^\\]]+]: https?://\\S+");
+
     private final List<String> blocks = new ArrayList<>();
     private final StringBuilder block = new StringBuilder();
 
@@ -23,13 +24,21 @@ final class Prose {
     }
 
     static long words(String sentence) {
-        return Stream.of(sentence.replaceAll("`[^`]*`", "code").replaceAll("]\\([^)]*\\)", "]").split("\\s+")).filter(w -> w.matches(".*\\w.*")).count();
+        return Stream.of(sentence.replaceAll("`[^`]*`", "code")
+                        .replaceAll("]\\([^)]*\\)", "]")
+                        .split("\\s+"))
+                .filter(w -> w.matches(".*\\w.*"))
+                .count();
     }
 
     private void add(String line) {
         if (LINK.matcher(line).matches()) return;
         boolean example = line.startsWith("    ") && !ITEM.matcher(block).matches();
-        if (line.isBlank() || line.startsWith("#") || line.startsWith("|") || example || ITEM.matcher(line).matches()) endBlock();
+        if (line.isBlank()
+                || line.startsWith("#")
+                || line.startsWith("|")
+                || example
+                || ITEM.matcher(line).matches()) endBlock();
         if (line.startsWith("|")) blocks.addAll(List.of(line.substring(1).split(" \\| ")));
         else if (!line.startsWith("#") && !example) block.append(line.strip()).append(' ');
     }

@@ -17,11 +17,14 @@ class SourcesTest {
         return source.isBlank() || REFERENCE.matcher(source).results().anyMatch(r -> !page.contains(r.group() + ": "));
     }
 
-    @Test void eachClauseHasASourceAndEachReferenceAnAddress() {
+    @Test
+    void eachClauseHasASourceAndEachReferenceAnAddress() {
         for (Contract contract : Contract.all(Repository.find())) {
             String page = ClauseTables.read(contract.file());
-            List<String> lost = contract.clauses().values().stream().filter(clause -> isLost(clause.source(), page))
-                .map(Contract.Clause::name).toList();
+            List<String> lost = contract.clauses().values().stream()
+                    .filter(clause -> isLost(clause.source(), page))
+                    .map(Contract.Clause::name)
+                    .toList();
             assertThat(contract.system(), lost, is(empty()));
         }
     }

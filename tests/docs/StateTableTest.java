@@ -21,19 +21,33 @@ class StateTableTest {
     /** Its rows, each with its cells; the first one has the names of the operations. */
     private static List<List<String>> table(String text) {
         String section = text.split("### Each operation in each state\n", 2)[1].split("\n#", 2)[0];
-        return section.lines().filter(line -> line.startsWith("| ") && !line.startsWith("| ---")).map(line -> Arrays.stream(line.substring(1).split("\\|", -1)).map(String::strip).toList()).map(cells -> cells.subList(0, cells.size() - 1)).toList();
+        return section.lines()
+                .filter(line -> line.startsWith("| ") && !line.startsWith("| ---"))
+                .map(line -> Arrays.stream(line.substring(1).split("\\|", -1))
+                        .map(String::strip)
+                        .toList())
+                .map(cells -> cells.subList(0, cells.size() - 1))
+                .toList();
     }
 
     private List<String> missing(String text) {
-        var kit = new CheckIds(CheckIds.literals(ClauseTables.sources(repository.root().resolve("lib"))));
+        var kit = new CheckIds(
+                CheckIds.literals(ClauseTables.sources(repository.root().resolve("lib"))));
         List<Header> headers = repository.headers();
         List<String> missing = new ArrayList<>();
-        for (List<String> row : table(text)) for (String cell : row) CHECK.matcher(cell).results()
-            .filter(id -> headers.stream().noneMatch(h -> h.id().equals(id.group(1)) && kit.made(id.group(2), CheckIds.literals(Stream.of(h.file()))))).forEach(id -> missing.add(id.group()));
+        for (List<String> row : table(text))
+            for (String cell : row)
+                CHECK.matcher(cell)
+                        .results()
+                        .filter(id -> headers.stream()
+                                .noneMatch(h -> h.id().equals(id.group(1))
+                                        && kit.made(id.group(2), CheckIds.literals(Stream.of(h.file())))))
+                        .forEach(id -> missing.add(id.group()));
         return missing;
     }
 
-    @Test void everyCellHasAChecksNameOrAReason() {
+    @Test
+    void everyCellHasAChecksNameOrAReason() {
         List<List<String>> rows = table(contract);
         assertThat(rows, hasSize(9));
         for (List<String> row : rows) {
@@ -42,8 +56,12 @@ class StateTableTest {
         }
     }
 
-    @Test void theChecksExist() {
+    @Test
+    void theChecksExist() {
         assertThat(missing(contract), is(empty()));
-        assertThat("a renamed check is missed", missing(contract.replace("055/deleted.get-is-right", "055/deleted.get-is-410")), is(List.of("`055/deleted.get-is-410`")));
+        assertThat(
+                "a renamed check is missed",
+                missing(contract.replace("055/deleted.get-is-right", "055/deleted.get-is-410")),
+                is(List.of("`055/deleted.get-is-410`")));
     }
 }

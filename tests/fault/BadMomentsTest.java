@@ -30,12 +30,16 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class BadMomentsTest {
     private static final int LOOKS = 1000;
-    @TempDir private Path temp;
+
+    @TempDir
+    private Path temp;
 
     private Optional<String> search(String writing) {
         var found = new AtomicReference<Optional<String>>();
-        var result = TestCase.run(temp, List.of("--minutes", "1"),
-            c -> found.set(new BadMoments(c).search(trial -> replace(c, trial, writing))));
+        var result = TestCase.run(
+                temp,
+                List.of("--minutes", "1"),
+                c -> found.set(new BadMoments(c).search(trial -> replace(c, trial, writing))));
         assumeTrue(result.verdict() != Verdict.SKIP, String.valueOf(result.reason()));
         assertThat(result.reason(), found.get(), is(notNullValue()));
         return found.get();
@@ -53,12 +57,14 @@ class BadMomentsTest {
         String script = "echo new | dd of=state.1 " + writing + "; mv state.1 state; echo moved; exec sleep 60";
         Path log = c.workspace().file("nodes/" + name + ".log");
         var node = c.closeAtEnd(
-            new Node(name, List.of(Port.free()), List.of("sh", "-c", script), Map.of(), log, c.trail()));
+                new Node(name, List.of(Port.free()), List.of("sh", "-c", script), Map.of(), log, c.trail()));
         node.worksIn(folder);
-        trial.during(() -> {
-            node.start();
-            for (int i = 0; i < LOOKS && node.isAlive() && !said(node).contains("moved"); i++) Thread.sleep(5);
-        }, () -> new BreakableNode(c, node, () -> true).losePower());
+        trial.during(
+                () -> {
+                    node.start();
+                    for (int i = 0; i < LOOKS && node.isAlive() && !said(node).contains("moved"); i++) Thread.sleep(5);
+                },
+                () -> new BreakableNode(c, node, () -> true).losePower());
         c.check("state.is-whole", Files.readString(file), is(oneOf("old\n", "new\n")));
     }
 
@@ -66,16 +72,25 @@ class BadMomentsTest {
         return Files.exists(node.log()) ? Files.readString(node.log()) : "";
     }
 
-    @Test void theMomentAfterARenameIsFound() {
+    @Test
+    void theMomentAfterARenameIsFound() {
         assertThat(search("").orElse("nothing"), is("1:after:rename:/state:1 fails 999/state.is-whole"));
     }
 
     /** Such as on a machine without FUSE. */
-    @Test void stepsThatAreSkippedSkipTheSearch() {
-        var result = TestCase.run(temp, c -> new BadMoments(c).search(_ -> { throw new Skipped("no disk"); }));
+    @Test
+    void stepsThatAreSkippedSkipTheSearch() {
+        var result = TestCase.run(
+                temp,
+                c -> new BadMoments(c).search(_ -> {
+                    throw new Skipped("no disk");
+                }));
         assertThat(result.verdict(), is(Verdict.SKIP));
         assertThat(result.reason(), is("no disk"));
     }
 
-    @Test void aFileThatWasFsyncedFirstIsAlwaysWhole() { assertThat(search("conv=fsync"), is(Optional.empty())); }
+    @Test
+    void aFileThatWasFsyncedFirstIsAlwaysWhole() {
+        assertThat(search("conv=fsync"), is(Optional.empty()));
+    }
 }

@@ -27,7 +27,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Disks that lose power, run full and are slow, as a case has them; each of these faults has a witness. */
 class DiskFaultTest {
-    @TempDir private Path temp;
+    @TempDir
+    private Path temp;
 
     /** On a machine that has FUSE. */
     private Result run(Case.Body body) {
@@ -53,12 +54,19 @@ class DiskFaultTest {
         }
     }
 
-    @Test void aPowerLossTakesTheProcessAndWhatItDidNotFsync() {
+    @Test
+    void aPowerLossTakesTheProcessAndWhatItDidNotFsync() {
         var result = run(c -> {
             LossyDisks.under(c, List.of("n1", "n2"));
             Path folder = LossyDisks.of(c, "n1").folder();
             Path beside = LossyDisks.of(c, "n2").folder();
-            var node = c.closeAtEnd(new Node("n1", List.of(Port.free()), List.of("sleep", "60"), Map.of(), c.workspace().file("nodes/n1.log"), c.trail()));
+            var node = c.closeAtEnd(new Node(
+                    "n1",
+                    List.of(Port.free()),
+                    List.of("sleep", "60"),
+                    Map.of(),
+                    c.workspace().file("nodes/n1.log"),
+                    c.trail()));
             node.start();
             write(folder.resolve("kept"), "kept", true);
             write(folder.resolve("lost"), "lost", false);
@@ -69,14 +77,18 @@ class DiskFaultTest {
             c.check("power.the-rest-is-not", Files.exists(folder.resolve("lost")), is(false));
             c.check("power.another-disk-is-as-it-was", Files.readString(beside.resolve("another-s")), is("another's"));
         });
-        assertThat(result.faults().getFirst().witness(), matchesPattern("pid \\d+ is gone; its disk lost \\d+ bytes of [23] files, .*"));
+        assertThat(
+                result.faults().getFirst().witness(),
+                matchesPattern("pid \\d+ is gone; its disk lost \\d+ bytes of [23] files, .*"));
     }
 
-    @Test void aFullDiskTakesNothingAndASlowOneTakesItsTime() {
+    @Test
+    void aFullDiskTakesNothingAndASlowOneTakesItsTime() {
         var result = run(c -> {
             LossyDisks.under(c, List.of("n1"));
             LossyDisk disk = LossyDisks.of(c, "n1");
-            try (var full = new FullDisk(disk, 0).in(c); var slow = new SlowDisk(disk, Duration.ofMillis(300)).in(c)) {
+            try (var full = new FullDisk(disk, 0).in(c);
+                    var slow = new SlowDisk(disk, Duration.ofMillis(300)).in(c)) {
                 assertThrows(IOException.class, () -> write(disk.folder().resolve("data"), "x", true));
                 write(disk.folder().resolve("empty"), "", true);
                 c.check("disk.is-full", DiskFile.triedIn(disk.folder(), 1).isPresent(), is(true));

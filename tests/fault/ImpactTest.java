@@ -42,6 +42,7 @@ class ImpactTest {
                 self.send_response(200); self.end_headers()
         http.server.ThreadingHTTPServer(('127.0.0.1', int(port)), Handler).serve_forever()
         """;
+
     private static final String SUPERVISOR = """
         import os, signal, socket, sys
         workers = set()
@@ -56,7 +57,9 @@ class ImpactTest {
                 workers.add(pid)
             workers.discard(os.wait()[0])
         """;
-    @TempDir Path temp;
+
+    @TempDir
+    Path temp;
 
     /** The reason is null for a PASS. */
     private void assertMiss(String reason, Case.Body body) {
@@ -76,13 +79,17 @@ class ImpactTest {
         });
     }
 
-    @ParameterizedTest @CsvSource(delimiter = '|', textBlock = """
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
         dial(peer).close()                            |
         dial(direct).close()                          | no node used these links
-        kept.append(dial(direct)); dial(peer).close() | have a direct connection""")
+        kept.append(dial(direct)); dial(peer).close() | have a direct connection\
+        """)
     void linksMustCarryTheTraffic(String statement, String reason) {
-        List<Function<ServiceCluster, Injected>> faults = List.of(service -> service.cut(2),
-            service -> service.cut(CutMode.BLACKHOLE, 2), service -> service.delay(Duration.ofMillis(20), 2));
+        List<Function<ServiceCluster, Injected>> faults = List.of(
+                service -> service.cut(2),
+                service -> service.cut(CutMode.BLACKHOLE, 2),
+                service -> service.delay(Duration.ofMillis(20), 2));
         faults.forEach(fault -> assertMiss(reason, c -> {
             var service = running(c, statement).nodes(2).start();
             try (var _ = fault.apply(service)) {
@@ -91,23 +98,32 @@ class ImpactTest {
         }));
     }
 
-    @ParameterizedTest @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
         store('data')                                                           |
         store(os.getenv('TMPDIR') + '/data')                                    | it wrote nothing to its disk
-        open('log', 'a').write('x'); kept.append(open(os.getenv('TMPDIR') + '/data', 'a')) | and writes to /""")
+        open('log', 'a').write('x'); kept.append(open(os.getenv('TMPDIR') + '/data', 'a')) | and writes to /\
+        """)
     void theDataMustBeOnTheDisk(String statement, String reason) {
         assertMiss(reason, c -> {
             var node = running(c, statement).onLossyDisks().start().node(1);
-            try (var _ = node.slowDisk(Duration.ofMillis(300))) { node.get("/work"); }
-            if (!statement.contains("log")) try (var _ = node.fillDisk()) { node.get("/work"); }
+            try (var _ = node.slowDisk(Duration.ofMillis(300))) {
+                node.get("/work");
+            }
+            if (!statement.contains("log"))
+                try (var _ = node.fillDisk()) {
+                    node.get("/work");
+                }
             node.losePower();
         });
     }
 
-    @ParameterizedTest @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
         time.time()                                              |
         os.wait() if os.fork() else (time.sleep(1), os._exit(0)) |
-        subprocess.run(['sleep', '0.3'])                         | it started short-lived programs""")
+        subprocess.run(['sleep', '0.3'])                         | it started short-lived programs\
+        """)
     void allProgramsMustReadTheClock(String statement, String reason) {
         assertMiss(reason, c -> {
             var node = running(c, statement).start().node(1);
@@ -117,22 +133,31 @@ class ImpactTest {
         });
     }
 
-    @Test void aPauseMustReachTheProcessThatListens() {
+    @Test
+    void aPauseMustReachTheProcessThatListens() {
         assertMiss("a process that the case did not start", c -> {
-            var client = Service.of(c).command(_ -> List.of("sleep", "600")).ready(ServiceNode::isAlive)
-                .start().node(1);
+            var client = Service.of(c)
+                    .command(_ -> List.of("sleep", "600"))
+                    .ready(ServiceNode::isAlive)
+                    .start()
+                    .node(1);
             String port = "" + Sockets.address(client.address()).getPort();
-            Service.of(c, "engine").command(_ -> List.of("python3", "-c", SERVER, port, "", "", ""))
-                .ready(_ -> client.accepts()).start();
+            Service.of(c, "engine")
+                    .command(_ -> List.of("python3", "-c", SERVER, port, "", "", ""))
+                    .ready(_ -> client.accepts())
+                    .start();
             client.pause().undo();
         });
     }
 
-    @ParameterizedTest @ValueSource(strings = {"1", "2"})
+    @ParameterizedTest
+    @ValueSource(strings = {"1", "2"})
     void aStopReachesTheSupervisorOfWorkers(String workers) {
         assertMiss(null, c -> {
-            var node = Service.of(c).command(n -> List.of("python3", "-c", SUPERVISOR, "" + n.port(), workers))
-                .start().node(1);
+            var node = Service.of(c)
+                    .command(n -> List.of("python3", "-c", SUPERVISOR, "" + n.port(), workers))
+                    .start()
+                    .node(1);
             node.stop();
             c.check("stop.needs-no-kill", node.endedInTime(), is(true));
         });

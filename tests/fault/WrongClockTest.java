@@ -27,9 +27,11 @@ import org.junit.jupiter.api.io.TempDir;
 /** A node whose clock is wrong prints what it reads, and a process that it started does, too. */
 class WrongClockTest {
     private static final String TELLS =
-        "$|=1; fork; while(1){print time,' ',$$,\"\\n\"; select undef,undef,undef,0.05}";
+            "$|=1; fork; while(1){print time,' ',$$,\"\\n\"; select undef,undef,undef,0.05}";
     private static final long HOUR = 3600;
-    @TempDir private Path temp;
+
+    @TempDir
+    private Path temp;
 
     private Result run(Case.Body body) {
         Result result = TestCase.run(temp, body);
@@ -61,20 +63,30 @@ class WrongClockTest {
         });
     }
 
-    @Test void aNodeReadsItsOwnClockForTheBlockAlsoAfterAStart() {
+    @Test
+    void aNodeReadsItsOwnClockForTheBlockAlsoAfterAStart() {
         var result = run(c -> {
             var node = node(c, "sh", "-c", "perl -e '" + TELLS.replace("'", "\"") + "'; true");
             var breakable = new BreakableNode(c, node, () -> true);
             c.check("clock.before", next(node), is(both(greaterThan(-5L)).and(lessThan(5L))));
             try (var ahead = breakable.clock(Duration.ofHours(1), 0)) {
-                c.check("clock.ahead", next(node), is(both(greaterThan(HOUR - 5)).and(lessThan(HOUR + 5))));
+                c.check(
+                        "clock.ahead",
+                        next(node),
+                        is(both(greaterThan(HOUR - 5)).and(lessThan(HOUR + 5))));
                 try (var behind = breakable.clock(Duration.ofHours(-1), 0)) {
-                    c.check("clock.behind", next(node), is(both(greaterThan(-HOUR - 5)).and(lessThan(-HOUR + 5))));
+                    c.check(
+                            "clock.behind",
+                            next(node),
+                            is(both(greaterThan(-HOUR - 5)).and(lessThan(-HOUR + 5))));
                 }
                 breakable.kill();
                 node.start();
-                c.checkWithin(Node.STOP_LIMIT, "clock.after-a-start", () -> Unchecked.get(() -> next(node)),
-                    is(both(greaterThan(HOUR - 5)).and(lessThan(HOUR + 5))));
+                c.checkWithin(
+                        Node.STOP_LIMIT,
+                        "clock.after-a-start",
+                        () -> Unchecked.get(() -> next(node)),
+                        is(both(greaterThan(HOUR - 5)).and(lessThan(HOUR + 5))));
             }
             c.check("clock.afterwards", next(node), is(both(greaterThan(-5L)).and(lessThan(5L))));
         });
@@ -84,7 +96,8 @@ class WrongClockTest {
         assertThat(undone[3], is(undone[7]));
     }
 
-    @Test void aFastClockGains() {
+    @Test
+    void aFastClockGains() {
         var result = run(c -> {
             var node = node(c, "perl", "-e", TELLS);
             try (var fast = new BreakableNode(c, node, () -> true).clock(Duration.ZERO, 100)) {
@@ -95,7 +108,8 @@ class WrongClockTest {
         assertThat(result.reason(), result.verdict(), is(Verdict.PASS));
     }
 
-    @Test void aProcessThatNeverAsksForTheTimeProvesNothing() {
+    @Test
+    void aProcessThatNeverAsksForTheTimeProvesNothing() {
         var result = run(c -> {
             c.check("case.began", true, is(true));
             new BreakableNode(c, node(c, "sleep", "60"), () -> true).clock(Duration.ofHours(1), 0);

@@ -32,7 +32,10 @@ import org.junit.jupiter.api.io.TempDir;
 class LearnerTest {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final Duration SOME_HEARTBEATS = Duration.ofSeconds(2);
-    @TempDir private Path temp;
+
+    @TempDir
+    private Path temp;
+
     private RaftNode leader;
     private RaftNode learner;
 
@@ -43,15 +46,21 @@ class LearnerTest {
     }
 
     private static List<RaftPeer> peer(RaftNode node, RaftPeerRole role) {
-        var peer = RaftPeer.newBuilder().setId(node.server().getId()).setAddress(node.address().toString());
-        return List.of(peer.setAdminAddress(node.url()).setClientAddress(node.url()).setStartupRole(role).build());
+        var peer = RaftPeer.newBuilder()
+                .setId(node.server().getId())
+                .setAddress(node.address().toString());
+        return List.of(peer.setAdminAddress(node.url())
+                .setClientAddress(node.url())
+                .setStartupRole(role)
+                .build());
     }
 
     private static void await(Supplier<Boolean> done) {
         assertThat(Patience.lastWhile(yet -> !yet, LIMIT, done), is(true));
     }
 
-    @BeforeEach void addTheLearner() throws Exception {
+    @BeforeEach
+    void addTheLearner() throws Exception {
         leader = node(76);
         learner = node(77);
         leader.found(peer(leader, RaftPeerRole.FOLLOWER));
@@ -61,27 +70,41 @@ class LearnerTest {
     }
 
     private boolean learnersBecome(List<RaftPeer> learners) throws Exception {
-        return leader.configure(new SetConfigurationRequest(leader.client(), leader.server().getId(), RaftNode.GROUP,
-            leader.nextCall(), peer(leader, RaftPeerRole.FOLLOWER), learners)).get().isSuccess();
+        return leader.configure(new SetConfigurationRequest(
+                        leader.client(),
+                        leader.server().getId(),
+                        RaftNode.GROUP,
+                        leader.nextCall(),
+                        peer(leader, RaftPeerRole.FOLLOWER),
+                        learners))
+                .get()
+                .isSuccess();
     }
 
-    @AfterEach void stop() throws IOException {
+    @AfterEach
+    void stop() throws IOException {
         learner.stop();
         leader.stop();
     }
 
     /** Ratis can deadlock when it promotes a learner whose election timer runs. */
-    @Test void theLeaderStartsNoNewTimerInIt() throws Exception {
+    @Test
+    void theLeaderStartsNoNewTimerInIt() throws Exception {
         await(() -> Listeners.settle(learner.division()));
         Listeners.settled(leader.division());
         Thread.sleep(SOME_HEARTBEATS);
-        List<String> threads = Thread.getAllStackTraces().keySet().stream().map(Thread::getName).toList();
+        List<String> threads = Thread.getAllStackTraces().keySet().stream()
+                .map(Thread::getName)
+                .toList();
         assertThat(threads, not(hasItem(matchesPattern("77@.*-FollowerState"))));
     }
 
-    @Test void itGetsTheLogStillAfterAnotherNewcomerWasGivenUp() throws Exception {
+    @Test
+    void itGetsTheLogStillAfterAnotherNewcomerWasGivenUp() throws Exception {
         RaftNode gone = node(78);
-        var both = Stream.of(learner, gone).flatMap(node -> peer(node, RaftPeerRole.LISTENER).stream()).toList();
+        var both = Stream.of(learner, gone)
+                .flatMap(node -> peer(node, RaftPeerRole.LISTENER).stream())
+                .toList();
         gone.stop();
         var failure = assertThrows(ExecutionException.class, () -> learnersBecome(both));
         assertThat(failure.getCause(), instanceOf(ReconfigurationTimeoutException.class));

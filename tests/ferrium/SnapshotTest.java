@@ -26,7 +26,9 @@ import org.junit.platform.commons.support.ReflectionSupport;
 
 /** A node lives through the steps by which Ratis takes up a leader's snapshot, however long each of them takes. */
 class SnapshotTest {
-    @TempDir private Path data;
+    @TempDir
+    private Path data;
+
     private RaftNode node;
     private RaftPeer self;
 
@@ -35,17 +37,27 @@ class SnapshotTest {
         node = RaftNode.start(Config.of(Toml.parse(text, Defects.NONE)), new Parameters(), Defects.NONE);
     }
 
-    @BeforeEach void leadAlone() throws IOException {
+    @BeforeEach
+    void leadAlone() throws IOException {
         start();
-        self = RaftPeer.newBuilder().setId(node.server().getId()).setAddress(node.address().toString()).build();
+        self = RaftPeer.newBuilder()
+                .setId(node.server().getId())
+                .setAddress(node.address().toString())
+                .build();
         node.found(List.of(self));
-        Patience.lastWhile(at -> at < 0, Duration.ofSeconds(60),
-            () -> node.machine().getLastAppliedTermIndex().getIndex());
+        Patience.lastWhile(
+                at -> at < 0,
+                Duration.ofSeconds(60),
+                () -> node.machine().getLastAppliedTermIndex().getIndex());
     }
 
-    @AfterEach void stop() throws IOException { node.stop(); }
+    @AfterEach
+    void stop() throws IOException {
+        node.stop();
+    }
 
-    @Test void itWritesNoSnapshotWhileTheFolderOfSnapshotsIsSwapped() throws IOException {
+    @Test
+    void itWritesNoSnapshotWhileTheFolderOfSnapshotsIsSwapped() throws IOException {
         node.machine().pause();
         assertThat(node.machine().takeSnapshot(), is(RaftLog.INVALID_LOG_INDEX));
         node.machine().reinitialize();
@@ -59,20 +71,27 @@ class SnapshotTest {
         return division.getRaftConf().getCurrentPeers();
     }
 
-    @Test void afterARestartItStaysAMember() throws Exception {
+    @Test
+    void afterARestartItStaysAMember() throws Exception {
         node.stop();
         start();
         assertThat(votersWhileTheConfigurationIsDropped(), contains(self));
     }
 
-    @Test void alsoIfItEndedInTheMiddleOfAPromotion() throws Exception {
+    @Test
+    void alsoIfItEndedInTheMiddleOfAPromotion() throws Exception {
         var other = RaftPeer.newBuilder(self).setId("2").build();
-        var joint = RaftConfigurationProto.newBuilder().addOldPeers(self.getRaftPeerProto())
-            .addOldListeners(other.getRaftPeerProto())
-            .addPeers(self.getRaftPeerProto()).addPeers(other.getRaftPeerProto());
+        var joint = RaftConfigurationProto.newBuilder()
+                .addOldPeers(self.getRaftPeerProto())
+                .addOldListeners(other.getRaftPeerProto())
+                .addPeers(self.getRaftPeerProto())
+                .addPeers(other.getRaftPeerProto());
         var storage = (RaftStorageImpl) node.division().getRaftStorage();
         node.stop();
-        storage.writeRaftConfiguration(LogEntryProto.newBuilder().setIndex(9).setConfigurationEntry(joint).build());
+        storage.writeRaftConfiguration(LogEntryProto.newBuilder()
+                .setIndex(9)
+                .setConfigurationEntry(joint)
+                .build());
         start();
         assertThat(votersWhileTheConfigurationIsDropped(), containsInAnyOrder(self, other));
     }

@@ -12,12 +12,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** A record is lost once a later one was read, or the end of the log; until then its reader may be slow. */
 class ReadHorizonTest {
-    @ParameterizedTest @CsvSource({"0, 3, LIVENESS", "0, -1, LIVENESS", "2, 9, SAFETY", "0, 1, SAFETY"})
+    @ParameterizedTest
+    @CsvSource({"0, 3, LIVENESS", "0, -1, LIVENESS", "2, 9, SAFETY", "0, 1, SAFETY"})
     void aMissingRecordAtOffsetOne(long lastRead, long reportedEnd, FailureKind kind) {
         var acked = new Append("p", 1, "t-0", "d", Append.Outcome.ACKED, 1);
         var reads = Map.of("t-0", List.of(new Entry(lastRead, "p/9", "d", 1)));
-        var history = new LogHistory(List.of(acked), List.of(), List.of(), reads,
-            Map.of("t-0", Map.of(1, reportedEnd)), Map.of(), Map.of());
+        var history = new LogHistory(
+                List.of(acked), List.of(), List.of(), reads, Map.of("t-0", Map.of(1, reportedEnd)), Map.of(), Map.of());
         assertThat(LogRule.R9.violations(history), hasSize(1));
         assertThat(LogRule.R9.kind(history), is(kind));
     }

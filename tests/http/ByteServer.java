@@ -21,18 +21,22 @@ abstract class ByteServer {
     static final String OK = "HTTP/1.1 200 OK\r\ncontent-length: 2\r\n\r\nok";
 
     /** What a connection does; it is closed afterwards. */
-    interface Script { void play(Socket socket, InputStream in) throws Exception; }
+    interface Script {
+        void play(Socket socket, InputStream in) throws Exception;
+    }
 
     final List<String> asked = Collections.synchronizedList(new ArrayList<>());
     final AtomicInteger connections = new AtomicInteger();
     /** Who plays on which. */
     private final Map<Socket, Thread> playing = new ConcurrentHashMap<>();
+
     private Thread accepting;
     ServerSocket server;
     Http client;
     Script script;
 
-    @BeforeEach void start() throws Exception {
+    @BeforeEach
+    void start() throws Exception {
         listen(0);
         client = new Http("n1", "http://127.0.0.1:" + server.getLocalPort(), Duration.ofSeconds(5), Listener.NONE);
     }
@@ -74,7 +78,8 @@ abstract class ByteServer {
         }
     }
 
-    @AfterEach void stop() throws Exception {
+    @AfterEach
+    void stop() throws Exception {
         client.close();
         server.close();
     }
@@ -98,7 +103,8 @@ abstract class ByteServer {
             text.append((char) b);
         }
         var length = java.util.regex.Pattern.compile("content-length: (\\d+)").matcher(text);
-        if (length.find()) text.append(new String(in.readNBytes(Integer.parseInt(length.group(1))), StandardCharsets.ISO_8859_1));
+        if (length.find())
+            text.append(new String(in.readNBytes(Integer.parseInt(length.group(1))), StandardCharsets.ISO_8859_1));
         return text.toString();
     }
 }

@@ -27,14 +27,16 @@ class GoneServerTest {
         }
     }
 
-    @Test void aRefusedRepeatIsTheLastAttempt() throws IOException {
+    @Test
+    void aRefusedRepeatIsTheLastAttempt() throws IOException {
         try (var server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-             var http = new Http("n1", "http://127.0.0.1:" + server.getLocalPort(), Duration.ofMinutes(1),
-                 Listener.NONE)) {
+                var http = new Http(
+                        "n1", "http://127.0.0.1:" + server.getLocalPort(), Duration.ofMinutes(1), Listener.NONE)) {
             Thread.ofVirtual().start(() -> Unchecked.run(() -> answerOnceAndEnd(server)));
             http.get("/").send();
-            NoAnswer none = assertTimeoutPreemptively(Duration.ofSeconds(10),
-                () -> assertThrows(NoAnswer.class, () -> http.get("/").send()));
+            NoAnswer none = assertTimeoutPreemptively(
+                    Duration.ofSeconds(10),
+                    () -> assertThrows(NoAnswer.class, () -> http.get("/").send()));
             assertThat(none.getMessage(), containsString("refused"));
             assertThat("the first attempt was sent", RequestOutcome.of(none), is(RequestOutcome.UNKNOWN));
         }

@@ -16,7 +16,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 class InstallTest {
     private static final Repository CHECKOUT = Repository.find();
-    @TempDir Path temp;
+
+    @TempDir
+    Path temp;
 
     private String typed(Path command, Path folder, String... words) throws Exception {
         var builder = new ProcessBuilder().directory(folder.toFile()).redirectErrorStream(true);
@@ -28,38 +30,58 @@ class InstallTest {
         return said + "exit " + started.waitFor();
     }
 
-    @Test void theCommandRunsFromAnyFolderAndGoesWithoutATrace() throws Exception {
+    @Test
+    void theCommandRunsFromAnyFolderAndGoesWithoutATrace() throws Exception {
         var place = new Place(temp.resolve("it's here"));
         place.install(CHECKOUT.root());
         assertThat(place.tried(), is("casebook " + CHECKOUT.version()));
         Path folder = Files.createDirectories(temp.resolve("my work"));
-        assertThat(typed(place.command(), folder, "new", "rimio", "first", "It answers."), containsString("001_first.java\nrun it: casebook 001_first.java\nexit 0"));
-        assertThat(typed(place.command(), folder, "new", "service", "held"),
-            containsString("held.java\nrun it: casebook held.java\nexit 0"));
+        assertThat(
+                typed(place.command(), folder, "new", "rimio", "first", "It answers."),
+                containsString("001_first.java\nrun it: casebook 001_first.java\nexit 0"));
+        assertThat(
+                typed(place.command(), folder, "new", "service", "held"),
+                containsString("held.java\nrun it: casebook held.java\nexit 0"));
         String listed = typed(place.command(), folder, "--list", "001_first.java", "held.java", "001");
-        assertThat(listed, allOf(containsString("001_first  first"),
-            containsString("held"), containsString("cluster_bootstrap"), endsWith("exit 0")));
+        assertThat(
+                listed,
+                allOf(
+                        containsString("001_first  first"),
+                        containsString("held"),
+                        containsString("cluster_bootstrap"),
+                        endsWith("exit 0")));
         assertThat(place.remove(), contains(place.collection(), place.command()));
         assertThat(place.prefix().resolve("bin").toFile().list(), is(emptyArray()));
         assertThat(place.prefix().resolve("share").toFile().list(), is(emptyArray()));
     }
 
-    @Test void whatIsNotOursStays() throws IOException {
+    @Test
+    void whatIsNotOursStays() throws IOException {
         var place = new Place(temp);
         Files.createDirectories(place.command().getParent());
         Files.writeString(place.command(), "#!/bin/sh\necho another\n");
-        assertThat(assertThrows(UsageError.class, () -> place.install(CHECKOUT.root())).getMessage(), containsString("is there, and is another program"));
+        assertThat(
+                assertThrows(UsageError.class, () -> place.install(CHECKOUT.root()))
+                        .getMessage(),
+                containsString("is there, and is another program"));
         assertThat(place.remove(), is(empty()));
         assertThat(Files.readString(place.command()), containsString("another"));
     }
 
-    @Test void theKitInMavensRepositoryKnowsItsCollection() throws IOException {
+    @Test
+    void theKitInMavensRepositoryKnowsItsCollection() throws IOException {
         Path jar = MavenKit.install(CHECKOUT.root(), temp);
-        assertThat(jar.toString(), endsWith("casebook/casebook/" + CHECKOUT.version() + "/casebook-" + CHECKOUT.version() + ".jar"));
+        assertThat(
+                jar.toString(),
+                endsWith("casebook/casebook/" + CHECKOUT.version() + "/casebook-" + CHECKOUT.version() + ".jar"));
         try (var inside = FileSystems.newFileSystem(jar)) {
-            assertThat(Files.readString(inside.getPath(Repository.HOME)), is(CHECKOUT.root().toString()));
+            assertThat(
+                    Files.readString(inside.getPath(Repository.HOME)),
+                    is(CHECKOUT.root().toString()));
             assertThat(Files.exists(inside.getPath("META-INF/jbang-integration.list")), is(true));
         }
-        assertThat(Files.readString(jar.resolveSibling(jar.getFileName().toString().replace(".jar", ".pom"))), containsString("okhttp"));
+        assertThat(
+                Files.readString(jar.resolveSibling(jar.getFileName().toString().replace(".jar", ".pom"))),
+                containsString("okhttp"));
     }
 }

@@ -15,16 +15,19 @@ class OnTest {
         return assertThrows(UsageError.class, () -> On.parse(word, yes)).getMessage();
     }
 
-    @Test void hostsKeepTheirUsersAndPorts() {
+    @Test
+    void hostsKeepTheirUsersAndPorts() {
         assertThat(On.parse("ssh:me@a:2222,b", true).where(), contains("me@a:2222", "b"));
     }
 
-    @Test void otherMachinesNeedConsent() {
+    @Test
+    void otherMachinesNeedConsent() {
         for (String word : List.of("ssh:a,b,c", "kubernetes:tests/sts/kv"))
             assertThat(refusal(word, false), endsWith("add --yes if they may"));
     }
 
-    @Test void mistakesAreNamed() {
+    @Test
+    void mistakesAreNamed() {
         for (String word : List.of("a,b", "ssh:", "ssh:-v", "ssh:a b", "kubernetes:deployment/kv", "docker:x"))
             assertThat(refusal(word, true), containsString("not of the form"));
         assertThat(refusal("ssh:a,b,a", true), endsWith("a node is named twice"));

@@ -23,7 +23,8 @@ class PatienceTest {
         return nanos.get() / 1_000_000;
     }
 
-    @Test void aStarvedMachineHasMoreTime() {
+    @Test
+    void aStarvedMachineHasMoreTime() {
         assertThat(waitedMs(() -> 0.5), is(300L));
         assertThat(waitedMs(() -> 2), is(600L));
         assertThat(waitedMs(() -> 100), is(2400L));
@@ -38,23 +39,29 @@ class PatienceTest {
         return ms;
     }
 
-    @Test void aSlowMomentDelaysAnAlarmOnlyByItself() {
+    @Test
+    void aSlowMomentDelaysAnAlarmOnlyByItself() {
         var looks = new AtomicInteger();
         assertThat(waitedMs(() -> looks.getAndIncrement() == 0 ? 4 : 1), is(375L));
         assertThat("slow throughout", alarmedMs(LIMIT, () -> 4), greaterThanOrEqualTo(1200L));
         var rang = new CompletableFuture<Boolean>();
         var alarm = new Patience(LIMIT.negated(), () -> 1, () -> 0).whenOver(() -> rang.complete(true));
-        assertThat("over already, on a stopped clock", rang.orTimeout(1, TimeUnit.MINUTES).join(), is(true));
+        assertThat(
+                "over already, on a stopped clock",
+                rang.orTimeout(1, TimeUnit.MINUTES).join(),
+                is(true));
         alarm.cancel(false);
     }
 
-    @Test void aStarvedServerIsAskedLessOften() {
+    @Test
+    void aStarvedServerIsAskedLessOften() {
         long start = System.nanoTime();
         Patience.of(LIMIT, () -> 4).pause(Duration.ofMillis(100));
         assertThat((System.nanoTime() - start) / 1_000_000, greaterThanOrEqualTo(400L));
     }
 
-    @Test void aWaitForAProcessEndsWithItOrWithTheLimit() throws Exception {
+    @Test
+    void aWaitForAProcessEndsWithItOrWithTheLimit() throws Exception {
         Process process = new ProcessBuilder("sleep", "60").start();
         boolean endedBefore = Patience.ends(process, LIMIT);
         process.destroy();
@@ -62,5 +69,8 @@ class PatienceTest {
         assertThat(Patience.ends(process, Duration.ofSeconds(30)), is(true));
     }
 
-    @Test void whereTheSystemTellsNothingTimeIsTime() { assertThat(waitedMs(() -> -1), is(300L)); }
+    @Test
+    void whereTheSystemTellsNothingTimeIsTime() {
+        assertThat(waitedMs(() -> -1), is(300L));
+    }
 }

@@ -21,25 +21,31 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The results of a run stay for as long as it goes on, and until thirty others have come after it. */
 class RunFoldersTest {
-    @TempDir Path runs;
+    @TempDir
+    Path runs;
 
-    private List<String> names() { return List.of(runs.toFile().list()); }
+    private List<String> names() {
+        return List.of(runs.toFile().list());
+    }
 
     private void thirtyOf(LocalDate day) throws IOException {
         String date = day.format(DateTimeFormatter.BASIC_ISO_DATE);
         for (int i = 10; i < 40; i++) Files.createDirectory(runs.resolve(date + "-0000" + i));
     }
 
-    @Test void aNewRunIsTheNewestWhateverTheClockSays() throws IOException {
+    @Test
+    void aNewRunIsTheNewestWhateverTheClockSays() throws IOException {
         thirtyOf(LocalDate.now().plusDays(1));
         List<String> made = new ArrayList<>();
-        for (int i = 0; i < 3; i++) made.add(RunFolders.begin(runs).getFileName().toString());
+        for (int i = 0; i < 3; i++)
+            made.add(RunFolders.begin(runs).getFileName().toString());
         RunFolders.prune(runs);
         assertThat(made, is(made.stream().sorted().toList()));
         assertThat(names(), hasItems(made.toArray(String[]::new)));
     }
 
-    @Test void runsThatBeginTogetherHaveFoldersOfTheirOwn() throws Exception {
+    @Test
+    void runsThatBeginTogetherHaveFoldersOfTheirOwn() throws Exception {
         List<Callable<Path>> together = new ArrayList<>();
         for (int i = 0; i < 8; i++) together.add(() -> RunFolders.begin(runs));
         List<Path> made = new ArrayList<>();
@@ -49,7 +55,8 @@ class RunFoldersTest {
         assertThat(made.stream().distinct().toList(), hasSize(8));
     }
 
-    @Test void theOldestGoUnlessTheyGoOnOrAreNoRuns() throws IOException {
+    @Test
+    void theOldestGoUnlessTheyGoOnOrAreNoRuns() throws IOException {
         thirtyOf(LocalDate.of(2020, 2, 2));
         Files.createDirectory(runs.resolve("20200101-000000"));
         Path goesOn = Files.createDirectory(runs.resolve("20200101-000001"));
@@ -64,7 +71,8 @@ class RunFoldersTest {
     }
 
     /** A file in the place of its folder stands for a disk that cannot be written. */
-    @Test void aResultWaitsUntilItsDiskCanBeWritten() throws Exception {
+    @Test
+    void aResultWaitsUntilItsDiskCanBeWritten() throws Exception {
         Path folder = Files.writeString(runs.resolve("disk"), "");
         Thread owner = Thread.startVirtualThread(() -> {
             LockSupport.parkNanos(500_000_000);

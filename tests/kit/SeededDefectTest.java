@@ -9,15 +9,22 @@ import org.junit.jupiter.api.Test;
 
 /** Constants of an enum are named on the command line as they are listed. */
 class SeededDefectTest {
-    private enum Planted { READS_NOTHING, LATE }
-
-    @Test void isNamedAsItIsListed() {
-        SeededDefect listed = SeededDefect.of("own", Planted.READS_NOTHING, "3", "nothing is read");
-        assertThat(listed, is(new SeededDefect("own", "reads-nothing", "3", "nothing is read")));
-        assertThat(SeededDefect.named(Planted.class, List.of("late", listed.name())), is(List.of(Planted.LATE, Planted.READS_NOTHING)));
+    private enum Planted {
+        READS_NOTHING,
+        LATE
     }
 
-    @Test void anUnknownNameIsAnsweredWithAll() {
+    @Test
+    void isNamedAsItIsListed() {
+        SeededDefect listed = SeededDefect.of("own", Planted.READS_NOTHING, "3", "nothing is read");
+        assertThat(listed, is(new SeededDefect("own", "reads-nothing", "3", "nothing is read")));
+        assertThat(
+                SeededDefect.named(Planted.class, List.of("late", listed.name())),
+                is(List.of(Planted.LATE, Planted.READS_NOTHING)));
+    }
+
+    @Test
+    void anUnknownNameIsAnsweredWithAll() {
         var unknown = assertThrows(UsageError.class, () -> SeededDefect.named(Planted.class, List.of("early")));
         assertThat(unknown.getMessage(), is("--defect early: there is [reads-nothing, late]"));
     }

@@ -28,11 +28,15 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** On a starved machine a missed time proves nothing, and a wrong answer all that it ever did. */
 class StarvedTest {
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
-    private Result on(double slowdown, Case.Body body) { return TestCase.run(folder, List.of(), slowdown, body); }
+    private Result on(double slowdown, Case.Body body) {
+        return TestCase.run(folder, List.of(), slowdown, body);
+    }
 
-    @ParameterizedTest @CsvSource(delimiter = '|', textBlock = """
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
         back.same-leader      | 2                                              | INCONCLUSIVE
         latency.slowest-put-ms | 5200                                          | INCONCLUSIVE
         search.finds-a-rate   | 0.0                                            | INCONCLUSIVE
@@ -45,14 +49,16 @@ class StarvedTest {
         join.is-refused       | runs on                                        | INCONCLUSIVE
         zeros.is-refused      | silence                                        | INCONCLUSIVE
         get.last-value        | value 503                                      | FAIL
-        members.all-there     | 2 of 3                                         | FAIL""")
+        members.all-there     | 2 of 3                                         | FAIL\
+        """)
     void onlyWhatTimeExplainsIsUndecided(String check, String got, Verdict starved) {
         Case.Body body = c -> c.check(check, got, is("as it should be"));
         assertThat(on(1, body).verdict(), is(Verdict.FAIL));
         assertThat(on(5, body).verdict(), is(starved));
     }
 
-    @Test void theResultOfAFailedRequestIsUndecidedWhateverItsText() {
+    @Test
+    void theResultOfAFailedRequestIsUndecidedWhateverItsText() {
         for (Object result : List.of("any words", List.of("acked", "any words"), 503, Append.Outcome.UNKNOWN)) {
             Case.Body body = c -> {
                 c.trail().failed(RequestOutcome.UNAVAILABLE, "put -> busy", "any words", 503);
@@ -64,7 +70,8 @@ class StarvedTest {
         }
     }
 
-    @Test void aSafetyFailureCountsAfterAnyTimeOut() {
+    @Test
+    void aSafetyFailureCountsAfterAnyTimeOut() {
         Result result = on(8, c -> {
             timesOut(c);
             c.checkWithin(Duration.ZERO, "node.follows", () -> false, is(true));
@@ -73,7 +80,8 @@ class StarvedTest {
         assertThat(result.verdict() + " " + result.reason(), is("FAIL 999/none.lost"));
     }
 
-    @Test void timeOutsOfABackgroundWorkloadExcuseNothing() {
+    @Test
+    void timeOutsOfABackgroundWorkloadExcuseNothing() {
         Result result = on(8, c -> {
             Thread.startVirtualThread(ClientThreads.workload(() -> timesOut(c))).join();
             c.check("get.last-value", "old", is("new"));
@@ -81,29 +89,38 @@ class StarvedTest {
         assertThat(result.verdict(), is(Verdict.FAIL));
     }
 
-    @Test void aCaseThatStopsByItIsInconclusive() {
+    @Test
+    void aCaseThatStopsByItIsInconclusive() {
         Result result = on(5, c -> c.require("back.same-leader", 2, is(1)));
         assertThat(result.verdict(), is(Verdict.INCONCLUSIVE));
-        assertThat(result.reason(), allOf(containsString("999/back.same-leader: expected is <1>, got was <2>"),
-            containsString("starved machine")));
+        assertThat(
+                result.reason(),
+                allOf(
+                        containsString("999/back.same-leader: expected is <1>, got was <2>"),
+                        containsString("starved machine")));
         assertThat(result.notes(), hasItem(containsString("slowed the servers down up to 5 times")));
     }
 
-    @Test void whatDidNotComeWithinItsLimitIsUndecided() {
+    @Test
+    void whatDidNotComeWithinItsLimitIsUndecided() {
         Case.Body body = c -> c.checkWithin(Duration.ZERO, "node.follows", () -> "not yet", is("follows"));
         assertThat(on(1, body).verdict(), is(Verdict.FAIL));
         assertThat(on(5, body).verdict(), is(Verdict.INCONCLUSIVE));
     }
 
-    @Test void aSetUpThatTookTooLongIsUndecided() {
+    @Test
+    void aSetUpThatTookTooLongIsUndecided() {
         Case.Body late = c -> Wait.until("node1 serves", Duration.ZERO, () -> {}, () -> Wait.Seen.notYet("not ready"));
-        Case.Body missing = c -> { throw new SetupError("there is no program locks"); };
+        Case.Body missing = c -> {
+            throw new SetupError("there is no program locks");
+        };
         assertThat(on(1, late).verdict(), is(Verdict.ERROR));
         assertThat(on(5, late).verdict(), is(Verdict.INCONCLUSIVE));
         assertThat(on(5, missing).verdict(), is(Verdict.ERROR));
     }
 
-    @Test void aWrongAnswerOutweighsALateOne() {
+    @Test
+    void aWrongAnswerOutweighsALateOne() {
         Result result = on(5, c -> {
             c.check("back.same-leader", 2, is(1));
             c.check("get.last-value", "old", is("new"));
@@ -112,7 +129,8 @@ class StarvedTest {
         assertThat(result.reason(), is("999/get.last-value"));
     }
 
-    @Test void whatFollowsAnUnansweredWriteIsUndecidedAndWhatCameBeforeIsNot() {
+    @Test
+    void whatFollowsAnUnansweredWriteIsUndecidedAndWhatCameBeforeIsNot() {
         Case.Body unanswered = c -> {
             c.check("set.acks", systems.kv.Answer.unknown("reset"), is(systems.kv.Answer.ok()));
             c.check("get.last-value", "absent", is("new"));
@@ -126,7 +144,8 @@ class StarvedTest {
         assertThat(wrongBefore.reason(), is("999/get.first-value"));
     }
 
-    @Test void aCountIsUndecidedWhereARequestOfItsStepTimedOut() {
+    @Test
+    void aCountIsUndecidedWhereARequestOfItsStepTimedOut() {
         Case.Body body = c -> c.step("writes", () -> {
             Together.atOnce(2, _ -> timesOut(c));
             c.setUp(() -> {});
@@ -136,21 +155,27 @@ class StarvedTest {
         assertThat(on(5, body).verdict(), is(Verdict.INCONCLUSIVE));
     }
 
-    @ParameterizedTest @CsvSource(textBlock = """
+    @ParameterizedTest
+    @CsvSource(textBlock = """
         504, gateway,         INCONCLUSIVE
         500, write timed out, FAIL
         500, ask the leader,  FAIL
-        200, timeout=5,       FAIL""")
+        200, timeout=5,       FAIL\
+        """)
     void aTimeOutInTheServerCountsByItsStatusAlone(int status, String said, Verdict starved) {
         var headers = HttpHeaders.of(Map.of("content-type", List.of("text/plain")), (_, _) -> true);
         var reply = new Reply("PUT /deadline", status, headers, said.getBytes(UTF_8), 1);
-        assertThat(on(5, c -> {
-            c.trail().answered("n1", reply);
-            c.check("writes.all-there", 38, is(40));
-        }).verdict(), is(starved));
+        assertThat(
+                on(5, c -> {
+                            c.trail().answered("n1", reply);
+                            c.check("writes.all-there", 38, is(40));
+                        })
+                        .verdict(),
+                is(starved));
     }
 
-    @Test void requestsOfASetUpOrAnEarlierStepExplainNothing() {
+    @Test
+    void requestsOfASetUpOrAnEarlierStepExplainNothing() {
         Result result = on(5, c -> {
             c.step("a node is down", () -> timesOut(c));
             c.step("it is back", () -> {
@@ -170,7 +195,8 @@ class StarvedTest {
     }
 
     /** Threads that wait for each other alone on a machine are as fast as they can be there. */
-    @Test void slownessIsWhatOthersTake() {
+    @Test
+    void slownessIsWhatOthersTake() {
         assertThat(Processors.slowdown(new Spent(2, 6), 1, 2), is(1.0));
         assertThat(Processors.slowdown(new Spent(0.5, 1.5), 1, 2), is(4.0));
         assertThat(Processors.slowdown(new Spent(0.1, 0), 1, 2), is(1.0));
@@ -179,14 +205,17 @@ class StarvedTest {
         assertThat("idle", Processors.slowdown(new Spent(0.001, 0.1), 1, 2), is(1.0));
     }
 
-    @ParameterizedTest @CsvSource(delimiter = '|', textBlock = """
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
         1 1 1 1     | 3000
         8 8 1 1 1 1 | 3000
         1 4 1 1     | 2437
         4 4 4 4     | 750
-        40 40       | 375""")
+        40 40       | 375\
+        """)
     void aSlowSecondExcusesOnlyItself(String slowdowns, long quietMs) {
-        var periods = new ArrayDeque<>(Stream.of(slowdowns.split(" ")).map(Double::valueOf).toList());
+        var periods = new ArrayDeque<>(
+                Stream.of(slowdowns.split(" ")).map(Double::valueOf).toList());
         assertThat(Processors.unstretched(Duration.ofSeconds(3), periods).toMillis(), is(quietMs));
     }
 }

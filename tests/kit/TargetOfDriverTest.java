@@ -16,7 +16,8 @@ class TargetOfDriverTest {
         return options;
     }
 
-    @Test void mongodbIsJudgedByItsDriverAndItsLedger() {
+    @Test
+    void mongodbIsJudgedByItsDriverAndItsLedger() {
         Options options = options("--target", "mongodb");
         Path drivers = Repository.find().root().resolve("drivers");
         assertThat(options.driver(), is(Optional.of(drivers.resolve("MongoReplicaSet.java"))));
@@ -24,11 +25,15 @@ class TargetOfDriverTest {
         assertThat(ledger, is(drivers.resolve("MongoReplicaSet.yaml")));
     }
 
-    @Test void aDriverOfOnesOwnWins() {
+    @Test
+    void aDriverOfOnesOwnWins() {
         Options options = options("--target", "mongodb", "--driver", "Mine.java");
         assertThat(options.driver(), is(Optional.of(Path.of("Mine.java"))));
         assertThat(options.target(), is("mongodb"));
     }
 
-    @Test void otherTargetsHaveNoDriver() { assertThat(options("--target", "etcd").driver(), is(Optional.empty())); }
+    @Test
+    void otherTargetsHaveNoDriver() {
+        assertThat(options("--target", "etcd").driver(), is(Optional.empty()));
+    }
 }

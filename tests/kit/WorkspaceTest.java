@@ -9,11 +9,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class WorkspaceTest {
-    @Test void aStoreOfArtifactsTakesEveryName(@TempDir Path run) {
+    @Test
+    void aStoreOfArtifactsTakesEveryName(@TempDir Path run) {
         TestCase.run(run, c -> {
             c.check("it.holds", 1, is(1));
             Files.writeString(c.workspace().file("nodes").resolve("tls: on?.log"), "x");
-            Files.writeString(Files.createDirectory(c.workspace().file("a \"b\"")).resolve("1<2|3*.txt"), "y");
+            Files.writeString(
+                    Files.createDirectory(c.workspace().file("a \"b\"")).resolve("1<2|3*.txt"), "y");
         });
         Path folder = run.resolve("999_test");
         assertThat(Leftovers.entries(folder.resolve("nodes")), hasItem(folder.resolve("nodes/tls_ on_.log")));

@@ -16,11 +16,16 @@ import org.junit.jupiter.api.io.TempDir;
 /** Every linted file is formatted. */
 @Tag("long")
 class FormatTest {
-    @Test void lintedFilesAreFormatted() throws IOException {
-        assertThat("./jbang run_tests.java --format fixes these", SourceFormat.run(SourceFiles.linted(), false), is(empty()));
+    @Test
+    void lintedFilesAreFormatted() throws IOException {
+        assertThat(
+                "./jbang run_tests.java --format fixes these",
+                SourceFormat.run(SourceFiles.linted(), false),
+                is(empty()));
     }
 
-    @Test void theBodyIsFormattedAndTheJbangHeaderIsKept(@TempDir Path folder) throws IOException {
+    @Test
+    void theBodyIsFormattedAndTheJbangHeaderIsKept(@TempDir Path folder) throws IOException {
         String header = "///usr/bin/env jbang\n//DESCRIPTION " + "long ".repeat(40) + "line\n//DEPS a:b:1\n\n";
         Path file = Files.writeString(folder.resolve("Planted.java"), header + "class Planted { int x; }");
         assertThat(SourceFormat.run(List.of(file), false), contains(file.toString()));

@@ -19,16 +19,20 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 class LintTest {
     private static final Path ROOT = Repository.find().root();
-    @TempDir private Path scratch;
 
-    @Test void newerFilesHaveNoKnownMistake() throws Exception {
+    @TempDir
+    private Path scratch;
+
+    @Test
+    void newerFilesHaveNoKnownMistake() throws Exception {
         List<Path> newer = SourceFiles.linted();
         assertThat("this file is newer", newer, hasItem(Path.of("tests/lint/LintTest.java")));
         List<String> findings = ErrorProne.findings(ROOT, newer, jarsOf(newer), scratch);
         assertThat("\n" + String.join("\n", findings) + "\n", findings, is(empty()));
     }
 
-    @Test void aMistakeIsNamedWithFileLineAndRule() throws Exception {
+    @Test
+    void aMistakeIsNamedWithFileLineAndRule() throws Exception {
         Path file = Files.writeString(scratch.resolve("Planted.java"), """
             class Planted {
                 static boolean isTitle(String word) { return word.toLowerCase().equals("title"); }
@@ -36,24 +40,41 @@ class LintTest {
                 static void shorten(String word) { word.trim(); }
             }
             """);
-        assertThat(ErrorProne.findings(ROOT, List.of(file), List.of(), scratch), containsInAnyOrder(
-            startsWith(file + ":2: warning: [StringCaseLocaleUsage]"), startsWith(file + ":4: error: [ReturnValueIgnored]")));
+        assertThat(
+                ErrorProne.findings(ROOT, List.of(file), List.of(), scratch),
+                containsInAnyOrder(
+                        startsWith(file + ":2: warning: [StringCaseLocaleUsage]"),
+                        startsWith(file + ":4: error: [ReturnValueIgnored]")));
     }
 
-    @Test void everyExemptFileExists() throws IOException {
-        assertThat(SourceFiles.exempt().stream().filter(file -> file.endsWith(".java") && !Files.exists(ROOT.resolve(file))).toList(), is(empty()));
+    @Test
+    void everyExemptFileExists() throws IOException {
+        assertThat(
+                SourceFiles.exempt().stream()
+                        .filter(file -> file.endsWith(".java") && !Files.exists(ROOT.resolve(file)))
+                        .toList(),
+                is(empty()));
     }
 
     /** Libraries that scripts name for themselves. JBang knows where they are, and is asked once for all: each start of it computes for two seconds. */
     private List<String> jarsOf(List<Path> files) throws IOException, InterruptedException {
         Set<String> libraries = new TreeSet<>();
         for (Path file : files)
-            if (!file.startsWith("lib")) Files.readAllLines(ROOT.resolve(file)).stream().filter(l -> l.startsWith("//DEPS ") && !l.endsWith("lib/Casebook.java")).forEach(libraries::add);
+            if (!file.startsWith("lib"))
+                Files.readAllLines(ROOT.resolve(file)).stream()
+                        .filter(l -> l.startsWith("//DEPS ") && !l.endsWith("lib/Casebook.java"))
+                        .forEach(libraries::add);
         if (libraries.isEmpty()) return List.of();
-        Path all = Files.write(scratch.resolve("Libraries.java"), Stream.concat(libraries.stream(), Stream.of("class Libraries {}")).toList());
+        Path all = Files.write(
+                scratch.resolve("Libraries.java"),
+                Stream.concat(libraries.stream(), Stream.of("class Libraries {}"))
+                        .toList());
         Path answer = scratch.resolve("jars");
-        Process jbang = new ProcessBuilder(Repository.find().jbang().toString(), "info", "classpath", all.toString()).directory(ROOT.toFile())
-            .redirectOutput(answer.toFile()).redirectError(ProcessBuilder.Redirect.INHERIT).start();
+        Process jbang = new ProcessBuilder(Repository.find().jbang().toString(), "info", "classpath", all.toString())
+                .directory(ROOT.toFile())
+                .redirectOutput(answer.toFile())
+                .redirectError(ProcessBuilder.Redirect.INHERIT)
+                .start();
         assertThat("libraries of " + libraries, jbang.waitFor(), is(0));
         return List.of(Files.readString(answer).strip());
     }

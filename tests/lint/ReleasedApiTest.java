@@ -22,10 +22,16 @@ import org.junit.jupiter.api.io.TempDir;
 /** Programs that were written against a release keep compiling and linking. */
 @Tag("long")
 class ReleasedApiTest {
-    @TempDir private Path scratch;
+    @TempDir
+    private Path scratch;
 
-    @Test void theKitKeepsTheReleasedApi() throws Exception {
-        boolean hasHistory = Unchecked.orElse(false, RuntimeException.class, () -> ReleasedApi.git("cat-file", "-e", ReleasedApi.RELEASES.getFirst()).isEmpty());
+    @Test
+    void theKitKeepsTheReleasedApi() throws Exception {
+        boolean hasHistory = Unchecked.orElse(
+                false,
+                RuntimeException.class,
+                () -> ReleasedApi.git("cat-file", "-e", ReleasedApi.RELEASES.getFirst())
+                        .isEmpty());
         assumeTrue(hasHistory, "the releases are not in this clone: git fetch --unshallow");
         ReleasedApi api = ReleasedApi.load();
         assertThat(api.types(), hasItems("kit.Case", "driver.Place", "systems.log.LinkFaults"));
@@ -33,7 +39,8 @@ class ReleasedApiTest {
         assertThat(String.join("\n", broken), broken, is(empty()));
     }
 
-    @Test void aRemovedMethodCountsOnlyInATypeThatProgramsCanReach() throws IOException {
+    @Test
+    void aRemovedMethodCountsOnlyInATypeThatProgramsCanReach() throws IOException {
         var api = ReleasedApi.reachableFrom(jar("old", "public void gone() {}"), Set.of("planted.Entry"));
         assertThat(api.brokenBy(jar("new", "")), contains("planted.Reachable.gone: METHOD_REMOVED"));
     }
@@ -42,7 +49,9 @@ class ReleasedApiTest {
         Path folder = Files.createDirectory(scratch.resolve(name));
         var bodies = Map.of("Entry", "public java.util.List<Reachable> all;", "Reachable", member, "Internal", member);
         for (var type : bodies.entrySet())
-            Files.writeString(folder.resolve(type.getKey() + ".java"), "package planted; public class %s { %s }".formatted(type.getKey(), type.getValue()));
+            Files.writeString(
+                    folder.resolve(type.getKey() + ".java"),
+                    "package planted; public class %s { %s }".formatted(type.getKey(), type.getValue()));
         return ReleasedApi.compile(folder);
     }
 }

@@ -19,9 +19,15 @@ final class SourceFiles {
     /** All files that {@code older-files.txt} does not exempt, relative to the root. */
     static List<Path> linted() throws IOException {
         Set<String> exempt = Set.copyOf(exempt());
-        return Stream.concat(Leftovers.entries(ROOT).stream(), FOLDERS.stream().map(ROOT::resolve).flatMap(Leftovers::tree))
-            .filter(file -> file.toString().endsWith(".java") && !file.getFileName().toString().startsWith("."))
-            .map(ROOT::relativize).filter(file -> !exempt.contains(file.toString().replace('\\', '/'))).sorted().toList();
+        return Stream.concat(
+                        Leftovers.entries(ROOT).stream(),
+                        FOLDERS.stream().map(ROOT::resolve).flatMap(Leftovers::tree))
+                .filter(file -> file.toString().endsWith(".java")
+                        && !file.getFileName().toString().startsWith("."))
+                .map(ROOT::relativize)
+                .filter(file -> !exempt.contains(file.toString().replace('\\', '/')))
+                .sorted()
+                .toList();
     }
 
     static List<String> exempt() throws IOException {

@@ -37,7 +37,15 @@ class DiskTest {
     private static final int LONGEST = 10_000;
     private static final int NOBODY = 65534;
 
-    enum Deed { WRITE, TRUNCATE, FSYNC, SYNC_FOLDER, RENAME, DELETE, LOSE }
+    enum Deed {
+        WRITE,
+        TRUNCATE,
+        FSYNC,
+        SYNC_FOLDER,
+        RENAME,
+        DELETE,
+        LOSE
+    }
 
     record Step(Deed deed, String name, String other, int at, int length, byte value) {}
 
@@ -47,16 +55,22 @@ class DiskTest {
         byte[] kept = new byte[0];
     }
 
-    private static String folder(String name) { return name.substring(0, Math.max(1, name.lastIndexOf('/'))); }
+    private static String folder(String name) {
+        return name.substring(0, Math.max(1, name.lastIndexOf('/')));
+    }
 
     /** What a disk is. */
     private static class Model {
         Map<String, Content> names = new TreeMap<>();
         Map<String, Content> kept = new TreeMap<>();
 
-        void syncFile(String name) { kept = new TreeMap<>(names); }
+        void syncFile(String name) {
+            kept = new TreeMap<>(names);
+        }
 
-        void syncFolder(String folder) { syncFile(folder); }
+        void syncFolder(String folder) {
+            syncFile(folder);
+        }
 
         void take(Step s) {
             Content file = names.get(s.name);
@@ -66,14 +80,18 @@ class DiskTest {
                     written.seen = Arrays.copyOf(written.seen, Math.max(written.seen.length, s.at + s.length));
                     Arrays.fill(written.seen, s.at, s.at + s.length, s.value);
                 }
-                case TRUNCATE -> { if (file != null) file.seen = Arrays.copyOf(file.seen, s.length); }
+                case TRUNCATE -> {
+                    if (file != null) file.seen = Arrays.copyOf(file.seen, s.length);
+                }
                 case FSYNC -> {
                     if (file == null) return;
                     file.kept = file.seen.clone();
                     syncFile(s.name);
                 }
                 case SYNC_FOLDER -> syncFolder(folder(s.name));
-                case RENAME -> { if (file != null) names.put(s.other, names.remove(s.name)); }
+                case RENAME -> {
+                    if (file != null) names.put(s.other, names.remove(s.name));
+                }
                 case DELETE -> names.remove(s.name);
                 case LOSE -> {
                     names = new TreeMap<>(kept);
@@ -88,9 +106,15 @@ class DiskTest {
      * nor there twice.
      */
     private static final class StrictModel extends Model {
-        @Override void syncFile(String name) { keep(name); }
+        @Override
+        void syncFile(String name) {
+            keep(name);
+        }
 
-        @Override void syncFolder(String folder) { NAMES.stream().filter(name -> folder(name).equals(folder)).forEach(this::keep); }
+        @Override
+        void syncFolder(String folder) {
+            NAMES.stream().filter(name -> folder(name).equals(folder)).forEach(this::keep);
+        }
 
         private void keep(String name) {
             Content now = names.get(name);
@@ -99,21 +123,36 @@ class DiskTest {
                 kept.values().remove(now);
                 kept.put(name, now);
             }
-            if (before != null && before != now) names.entrySet().stream().filter(e -> e.getValue() == before).findFirst().ifPresent(e -> keep(e.getKey()));
+            if (before != null && before != now)
+                names.entrySet().stream()
+                        .filter(e -> e.getValue() == before)
+                        .findFirst()
+                        .ifPresent(e -> keep(e.getKey()));
         }
     }
 
-    @Provide Arbitrary<Step> steps() {
+    @Provide
+    Arbitrary<Step> steps() {
         Arbitrary<String> names = Arbitraries.of(NAMES);
-        return Combinators.combine(Arbitraries.of(Deed.class), names, names, Arbitraries.integers().between(0, LONGEST), Arbitraries.integers().between(1, LONGEST), Arbitraries.bytes()).as(Step::new);
+        return Combinators.combine(
+                        Arbitraries.of(Deed.class),
+                        names,
+                        names,
+                        Arbitraries.integers().between(0, LONGEST),
+                        Arbitraries.integers().between(1, LONGEST),
+                        Arbitraries.bytes())
+                .as(Step::new);
     }
 
-    @Property(tries = 300, seed = "7") void isWhatAFewLinesSay(@ForAll("steps") Step first, @ForAll List<@net.jqwik.api.From("steps") Step> more) throws IOException {
+    @Property(tries = 300, seed = "7")
+    void isWhatAFewLinesSay(@ForAll("steps") Step first, @ForAll List<@net.jqwik.api.From("steps") Step> more)
+            throws IOException {
         same(first, more, new Model());
     }
 
-    @Property(tries = 300, seed = "7") void isThatWhereFoldersMustBeSynced(@ForAll("steps") Step first, @ForAll List<@net.jqwik.api.From("steps") Step> more)
-            throws IOException {
+    @Property(tries = 300, seed = "7")
+    void isThatWhereFoldersMustBeSynced(
+            @ForAll("steps") Step first, @ForAll List<@net.jqwik.api.From("steps") Step> more) throws IOException {
         same(first, more, new StrictModel());
     }
 
@@ -123,10 +162,16 @@ class DiskTest {
             Files.createDirectory(folder.resolve("in"));
             var disk = new Disk(folder);
             if (model instanceof StrictModel) disk.command("strict", 0);
-            for (Step s : java.util.stream.Stream.concat(java.util.stream.Stream.of(first), more.stream()).toList()) {
+            for (Step s : java.util.stream.Stream.concat(java.util.stream.Stream.of(first), more.stream())
+                    .toList()) {
                 model.take(s);
                 take(disk, s);
-                for (String name : NAMES) assertThat(name + " after " + s, bytes(disk, name), is(Optional.ofNullable(model.names.get(name)).map(content -> ByteBuffer.wrap(content.seen))));
+                for (String name : NAMES)
+                    assertThat(
+                            name + " after " + s,
+                            bytes(disk, name),
+                            is(Optional.ofNullable(model.names.get(name))
+                                    .map(content -> ByteBuffer.wrap(content.seen))));
             }
         } finally {
             Leftovers.deleteTree(folder);
@@ -137,7 +182,9 @@ class DiskTest {
      * The power goes at the second rename to a numbered file: before it, or once the new name is kept. The bytes were
      * never fsynced.
      */
-    @ParameterizedTest @CsvSource({"before, /log.1", "after, /log.2"}) void thePowerGoesAtAMoment(String when, String there, @TempDir Path folder) throws Exception {
+    @ParameterizedTest
+    @CsvSource({"before, /log.1", "after, /log.2"})
+    void thePowerGoesAtAMoment(String when, String there, @TempDir Path folder) throws Exception {
         var disk = new Disk(folder);
         disk.make("/log.0", Entry.file(0644), null);
         disk.cutAt(when + ":rename:/log.#:2");
@@ -151,12 +198,14 @@ class DiskTest {
         for (int i = 0; i < 1000 && disk.command("dark", 0).equals("false"); i++) Thread.sleep(5);
         assertThat("no answer", server.isDone(), is(false));
         disk.command("lose", 0);
-        assertThat(assertThrows(ExecutionException.class, server::get).getCause(), hasToString(containsString("errno 5")));
+        assertThat(
+                assertThrows(ExecutionException.class, server::get).getCause(), hasToString(containsString("errno 5")));
         assertThat(disk.list("/").keySet(), contains(there.substring(1)));
         assertThat(disk.command("moments", 0), is("rename:/log.#:2 fsync:/:1"));
     }
 
-    @Test void aMomentThatDidNotComeBeforeTheLossDoesNotComeAfterIt(@TempDir Path folder) throws Exception {
+    @Test
+    void aMomentThatDidNotComeBeforeTheLossDoesNotComeAfterIt(@TempDir Path folder) throws Exception {
         var disk = new Disk(folder);
         disk.cutAt("before:fsync:/:1");
         disk.command("lose", 0);
@@ -164,7 +213,8 @@ class DiskTest {
         assertThat(disk.command("dark", 0), is("false"));
     }
 
-    @Test void whatIsNewStaysItsOwners(@TempDir Path folder) throws IOException {
+    @Test
+    void whatIsNewStaysItsOwners(@TempDir Path folder) throws IOException {
         assumeTrue(Files.getAttribute(folder, "unix:uid").equals(0), "only root can have a disk for somebody else");
         var disk = new Disk(folder);
         disk.change("/", "unix:uid", NOBODY, root -> root.uid = NOBODY);
@@ -174,7 +224,8 @@ class DiskTest {
         assertThat(disk.find("/a").uid, is(NOBODY));
     }
 
-    @Test void namesAreExchangedAndHolesReadAsZeros(@TempDir Path folder) throws IOException {
+    @Test
+    void namesAreExchangedAndHolesReadAsZeros(@TempDir Path folder) throws IOException {
         var disk = new Disk(folder);
         for (String name : List.of("/a", "/b")) {
             long cut = disk.make(name, Entry.file(0644), null);
@@ -190,7 +241,8 @@ class DiskTest {
     }
 
     /** NATS empties a stream in this way. */
-    @Test void aFileMovesToTheFolderThatReplacesItsOwn(@TempDir Path folder) throws IOException {
+    @Test
+    void aFileMovesToTheFolderThatReplacesItsOwn(@TempDir Path folder) throws IOException {
         var disk = new Disk(folder);
         disk.make("/in", Entry.folder(0700), null);
         disk.make("/in/c", Entry.file(0600), null);
@@ -205,7 +257,8 @@ class DiskTest {
         assertThat(disk.list("/in").keySet(), contains("d"));
     }
 
-    @Test void notesAreKeptAsNamesAre(@TempDir Path folder) throws IOException {
+    @Test
+    void notesAreKeptAsNamesAre(@TempDir Path folder) throws IOException {
         var disk = new Disk(folder);
         disk.make("/a", Entry.file(0600), null);
         disk.note("/a", "type", "text/plain".getBytes(UTF_8));
@@ -229,10 +282,18 @@ class DiskTest {
             }
             case SYNC_FOLDER -> disk.fsync(folder(s.name), Optional.empty());
             case LOSE -> disk.command("lose", 0);
-            case TRUNCATE -> { if (there) disk.truncate(s.name, s.length); }
-            case FSYNC -> { if (there) disk.fsync(s.name, Optional.of(disk.open(s.name, false))); }
-            case RENAME -> { if (there) disk.rename(s.name, s.other, true); }
-            case DELETE -> { if (there) disk.delete(s.name); }
+            case TRUNCATE -> {
+                if (there) disk.truncate(s.name, s.length);
+            }
+            case FSYNC -> {
+                if (there) disk.fsync(s.name, Optional.of(disk.open(s.name, false)));
+            }
+            case RENAME -> {
+                if (there) disk.rename(s.name, s.other, true);
+            }
+            case DELETE -> {
+                if (there) disk.delete(s.name);
+            }
         }
     }
 

@@ -26,16 +26,27 @@ class ReportScriptTest {
         const chosen = shown();
         document.querySelector('.span').click();
         document.body.textContent = `from ${chosen[0]} to ${chosen.at(-1)}, then ${all - shown().length} hidden`;
-        </script>""";
-    @TempDir private Path temp;
+        </script>\
+        """;
 
-    @Test void aSpanOfTheTimelineFiltersTheLogs() throws Exception {
+    @TempDir
+    private Path temp;
+
+    @Test
+    void aSpanOfTheTimelineFiltersTheLogs() throws Exception {
         assumeTrue(OperatingSystem.onPath("chromium").isPresent(), "no chromium on the PATH");
         var run = new SampleRun(temp)
-            .add("001_x", Verdict.FAIL, "x", SampleRun.missed("001/a.c", Verdict.FAIL, "GET /", "1", "2"));
-        Path page = Files.writeString(temp.resolve("report.html"), HtmlReport.of(run.logs(900, "x").run()) + DRAG);
-        var browser = ChildProcess.of("chromium", "--headless", "--no-sandbox", "--host-resolver-rules=MAP * ~NOTFOUND",
-            "--user-data-dir=" + temp.resolve("profile"), "--dump-dom", page.toUri().toString());
+                .add("001_x", Verdict.FAIL, "x", SampleRun.missed("001/a.c", Verdict.FAIL, "GET /", "1", "2"));
+        Path page = Files.writeString(
+                temp.resolve("report.html"), HtmlReport.of(run.logs(900, "x").run()) + DRAG);
+        var browser = ChildProcess.of(
+                "chromium",
+                "--headless",
+                "--no-sandbox",
+                "--host-resolver-rules=MAP * ~NOTFOUND",
+                "--user-data-dir=" + temp.resolve("profile"),
+                "--dump-dom",
+                page.toUri().toString());
         assertThat(ChildProcess.run(browser).text(), containsString("from 4150 to 4220, then 0 hidden"));
     }
 }

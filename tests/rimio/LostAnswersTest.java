@@ -22,7 +22,8 @@ class LostAnswersTest {
     private static final String STATE = "{\"current_node\": \"n1\"}";
     private String stored;
 
-    @Test void ofEtcd() throws IOException {
+    @Test
+    void ofEtcd() throws IOException {
         var server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/v3/kv/txn", exchange -> {
             exchange.getRequestBody().readAllBytes();
@@ -32,7 +33,8 @@ class LostAnswersTest {
             exchange.close();
         });
         String value = Base64.getEncoder().encodeToString(STATE.getBytes(UTF_8));
-        server.createContext("/v3/kv/range", exchange -> answer(exchange, "{\"kvs\": [{\"value\": \"" + value + "\"}]}"));
+        server.createContext(
+                "/v3/kv/range", exchange -> answer(exchange, "{\"kvs\": [{\"value\": \"" + value + "\"}]}"));
         server.start();
         String address = "127.0.0.1:" + server.getAddress().getPort();
         try (var registry = new EtcdRegistry(List.of(address, address), "rimio", "main", Defects.NONE)) {
@@ -49,12 +51,19 @@ class LostAnswersTest {
         exchange.close();
     }
 
-    @Test void ofRedis() throws IOException {
+    @Test
+    void ofRedis() throws IOException {
         try (var door = new ServerSocket(0, 0, InetAddress.getLoopbackAddress())) {
             Thread.ofVirtual().start(() -> {
-                while (!door.isClosed()) try (Socket client = door.accept()) { redis(client); } catch (IOException e) { /* the next one */ }
+                while (!door.isClosed())
+                    try (Socket client = door.accept()) {
+                        redis(client);
+                    } catch (IOException e) {
+                        /* the next one */
+                    }
             });
-            try (var registry = new RedisRegistry("redis://127.0.0.1:" + door.getLocalPort(), "rimio", "main", Defects.NONE)) {
+            try (var registry =
+                    new RedisRegistry("redis://127.0.0.1:" + door.getLocalPort(), "rimio", "main", Defects.NONE)) {
                 assertThat(registry.bootstrap(), is(nullValue())); // so that its connection is not a fresh one
                 assertThat(registry.createBootstrap(STATE), is(true));
                 assertThat("the state of another node", registry.createBootstrap("{}"), is(false));
@@ -77,8 +86,10 @@ class LostAnswersTest {
                 return;
             }
             String none = "$-1\r\n";
-            String answer = command.equals("SET") || stored == null ? none : "$" + stored.length() + "\r\n" + stored + "\r\n";
-            client.getOutputStream().write((command.equals("SET") || command.equals("GET") ? answer : "+OK\r\n").getBytes(UTF_8));
+            String answer =
+                    command.equals("SET") || stored == null ? none : "$" + stored.length() + "\r\n" + stored + "\r\n";
+            client.getOutputStream()
+                    .write((command.equals("SET") || command.equals("GET") ? answer : "+OK\r\n").getBytes(UTF_8));
         }
     }
 }

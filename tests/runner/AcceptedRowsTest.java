@@ -11,83 +11,127 @@ import org.junit.jupiter.api.Test;
 
 /** A new server shows many red checks at once; once they are accepted, only what is new is red. */
 class AcceptedRowsTest {
-    private static final String CHECKS = "c.check(\"it.holds\", 1, is(1)); c.check(\"it.fails\", \"%s after \" + (3 + c.seed() %% 90) + \" ms\", is(\"right\"));";
+    private static final String CHECKS =
+            "c.check(\"it.holds\", 1, is(1)); c.check(\"it.fails\", \"%s after \" + (3 + c.seed() %% 90) + \" ms\","
+                    + " is(\"right\"));";
     private SyntheticRepository repository;
     private Path ledger;
 
-    @BeforeEach void make() throws Exception {
+    @BeforeEach
+    void make() throws Exception {
         repository = new SyntheticRepository().with("001_new", "//CLAUSES 7", CHECKS.formatted("wrong"));
         ledger = repository.root.resolve("expected/reference.yaml");
     }
 
-    @AfterEach void delete() { repository.close(); }
+    @AfterEach
+    void delete() {
+        repository.close();
+    }
 
-    @Test void whatIsAcceptedIsKnownAndWhatComesNewIsRed() throws Exception {
+    @Test
+    void whatIsAcceptedIsKnownAndWhatComesNewIsRed() throws Exception {
         var first = repository.run("--accept");
         assertThat(first.verdicts().get("001_new"), is("FAIL"));
         assertThat(first.lastLine(), startsWith("reference.yaml: 1 rows are new, 0 know more answers"));
-        assertThat(Files.readString(ledger), allOf(containsString("  - check: 001/it.fails\n    clause: \"7\"\n"), containsString("    got: \"was \\\"wrong after {number} ms\\\"\"\n"), containsString("./jbang cases/001_new.java --seed ")));
+        assertThat(
+                Files.readString(ledger),
+                allOf(
+                        containsString("  - check: 001/it.fails\n    clause: \"7\"\n"),
+                        containsString("    got: \"was \\\"wrong after {number} ms\\\"\"\n"),
+                        containsString("./jbang cases/001_new.java --seed ")));
         assertThat("also by another seed", repository.run().verdicts().get("001_new"), is("XFAIL"));
         repository.with("001_new", "//CLAUSES 7", CHECKS.formatted("worse"));
         var worse = repository.run();
         assertThat(worse.verdicts().get("001_new"), is("FAIL"));
-        assertThat(worse.output(), containsString("or what the ledger reference.yaml knows: 'was \"wrong after {number} ms\"'"));
+        assertThat(
+                worse.output(),
+                containsString("or what the ledger reference.yaml knows: 'was \"wrong after {number} ms\"'"));
         repository.run("--accept");
         assertThat(repository.run().verdicts().get("001_new"), is("XFAIL"));
     }
 
     /** What it gets names a node, a key and the order of calls, all by chance, and every second time it holds. */
-    @Test void aLedgerIsSettledAtOnce() throws Exception {
-        String count = "var file = c.repository().root().resolve(\"count\"); int n = java.nio.file.Files.exists(file) ? Integer.parseInt(java.nio.file.Files.readString(file)) : 0;"
-            + " java.nio.file.Files.writeString(file, \"\" + (n + 1)); String at = \"set \\\"k001/\" + c.seed() % 7 + \"b\\\" on node \" + (1 + c.seed() % 3);";
-        repository.with("001_new", "//CLAUSES 7", count + "c.check(\"key.is-right\", at + \" lost\", is(\"right\")); c.check(\"calls.none-succeeds\", java.util.Collections.nCopies(1 + n, at), is(empty()));"
-            + " c.check(\"race.is-won\", n % 2 == 0 ? \"lost\" : \"won\", is(\"won\"));");
+    @Test
+    void aLedgerIsSettledAtOnce() throws Exception {
+        String count = "var file = c.repository().root().resolve(\"count\"); int n = java.nio.file.Files.exists(file) ?"
+                + " Integer.parseInt(java.nio.file.Files.readString(file)) : 0;"
+                + " java.nio.file.Files.writeString(file, \"\" + (n + 1)); String at = \"set \\\"k001/\" +"
+                + " c.seed() % 7 + \"b\\\" on node \" + (1 + c.seed() % 3);";
+        repository.with(
+                "001_new",
+                "//CLAUSES 7",
+                count
+                        + "c.check(\"key.is-right\", at + \" lost\", is(\"right\")); c.check(\"calls.none-succeeds\","
+                        + " java.util.Collections.nCopies(1 + n, at), is(empty())); c.check(\"race.is-won\", n % 2 =="
+                        + " 0 ? \"lost\" : \"won\", is(\"won\"));");
         repository.run("--accept");
-        for (int run = 0; run < 3; run++) assertThat(Files.readString(ledger), repository.run().verdicts().get("001_new"), is("XFAIL"));
+        for (int run = 0; run < 3; run++)
+            assertThat(Files.readString(ledger), repository.run().verdicts().get("001_new"), is("XFAIL"));
         assertThat(Files.readString(ledger), containsString("sometimes: true"));
     }
 
     /** A result keeps five failures of a check, and no pattern knows what a server makes of drawn values. */
-    @Test void answersThatCannotBeListedAreSettledToo() throws Exception {
+    @Test
+    void answersThatCannotBeListedAreSettledToo() throws Exception {
         repository.with("001_new", "//CLAUSES 7", """
             for (int i = 0; i < 30; i++) c.check("many.are-right", "cut " + i, is("right"));
             for (int i = 0; i < 30; i++) c.check("alike.are-right", "lost", is("right"));
-            c.check("drawn.is-right", "z" + Long.toString(System.nanoTime(), 36), is("right"));""");
+            c.check("drawn.is-right", "z" + Long.toString(System.nanoTime(), 36), is("right"));\
+            """);
         repository.run("--accept");
         String accepted = Files.readString(ledger);
         assertThat(accepted, repository.run("--accept").verdicts().get("001_new"), is("XFAIL"));
         assertThat(Files.readString(ledger), allOf(is(accepted), containsString("got: \"was \\\"lost")));
     }
 
-    @Test void aBrokenHistoryIsKnownByItsName() throws Exception {
+    @Test
+    void aBrokenHistoryIsKnownByItsName() throws Exception {
         repository.with("001_new", "//CLAUSES 7", """
             record Broken(String picture, long client) implements kit.Pictured {
                 public String toString() { return "stale read of k001/a b:\\n  A  get = \\"x\\" by c" + client; }
             }
-            c.check("history.holds", new Broken("<svg/>", System.nanoTime()), nullValue());""");
+            c.check("history.holds", new Broken("<svg/>", System.nanoTime()), nullValue());\
+            """);
         repository.run("--accept");
         assertThat(Files.readString(ledger), containsString("got: \"was <stale read of {text}\"\n"));
     }
 
-    @Test void aRaceThatIsLostEveryTimeIsTold() throws Exception {
-        Files.writeString(ledger, "rows:\n  - {check: 001/it.fails, clause: '7', seen: a, since: '1', reproduce: b, sometimes: true}\n");
-        for (int run = 1; run < 5; run++) assertThat(repository.run().output(), not(containsString("is there as 'sometimes'")));
-        assertThat(repository.run().output(), containsString("reference.yaml: 001/it.fails is there as 'sometimes', and failed in each of the last 5 runs"));
+    @Test
+    void aRaceThatIsLostEveryTimeIsTold() throws Exception {
+        Files.writeString(
+                ledger,
+                "rows:\n  - {check: 001/it.fails, clause: '7', seen: a, since: '1', reproduce: b, sometimes: true}\n");
+        for (int run = 1; run < 5; run++)
+            assertThat(repository.run().output(), not(containsString("is there as 'sometimes'")));
+        assertThat(
+                repository.run().output(),
+                containsString(
+                        "reference.yaml: 001/it.fails is there as 'sometimes', and failed in each of the last 5 runs"));
     }
 
-    @Test void aRowWithAShareIsToldOnlyAboveIt() throws Exception {
+    @Test
+    void aRowWithAShareIsToldOnlyAboveIt() throws Exception {
         repository.with("001_new", "//CLAUSES 7", """
             for (int i = 0; i < 4; i++) c.check("within.holds", i, not(0));
-            for (int i = 0; i < 4; i++) c.check("above.holds", i, is(0));""");
+            for (int i = 0; i < 4; i++) c.check("above.holds", i, is(0));\
+            """);
         String row = "- {check: 001/%s, clause: '7', seen: a, since: '1', reproduce: b, sometimes: true, about: 0.5}\n";
         Files.writeString(ledger, "rows:\n" + row.formatted("within.holds") + row.formatted("above.holds"));
         for (int run = 1; run < 5; run++) repository.run();
-        assertThat(repository.run().output(),
-            allOf(containsString("above.holds is there as"), not(containsString("within.holds is there as"))));
+        assertThat(
+                repository.run().output(),
+                allOf(containsString("above.holds is there as"), not(containsString("within.holds is there as"))));
     }
 
-    @Test void aRowOfOldGetsItsAnswerAndKeepsTheRest() throws Exception {
-        String old = "# ours\nrows:\n  - check: 001/it.fails\n    clause: '7'\n    seen: it is wrong # really\n    since: '1.20'\n    reproduce: run it\n";
+    @Test
+    void aRowOfOldGetsItsAnswerAndKeepsTheRest() throws Exception {
+        String old = "# ours\n"
+                + "rows:\n"
+                + "  - check: 001/it.fails\n"
+                + "    clause: '7'\n"
+                + "    seen: it is wrong # really\n"
+                + "    since: '1.20'\n"
+                + "    reproduce: run it\n";
         Files.writeString(ledger, old);
         assertThat(repository.run().verdicts().get("001_new"), is("XFAIL"));
         repository.run("--accept");

@@ -25,6 +25,7 @@ class AloneAgainTest {
         Thread.sleep(2000);
         c.check("it.holds", busy.toFile().delete(), is(true));
         """;
+
     private static final String UNDECIDED = FILES + """
         boolean first = !attempts.toFile().exists();
         while (first && !busy.toFile().exists()) Thread.sleep(20);
@@ -35,31 +36,45 @@ class AloneAgainTest {
     private static final String STARVES = "kit.TestCase.starve(c)";
     private SyntheticRepository repository;
 
-    @BeforeEach void make() throws IOException { repository = new SyntheticRepository(); }
+    @BeforeEach
+    void make() throws IOException {
+        repository = new SyntheticRepository();
+    }
 
-    @AfterEach void remove() { repository.close(); }
+    @AfterEach
+    void remove() {
+        repository.close();
+    }
 
     private SyntheticRepository.Ended run(String when, String ending) throws Exception {
         repository.with("001_neighbour", "", NEIGHBOUR).with("002_starved", "", UNDECIDED.formatted(when, ending));
         return repository.run("--jobs", "2");
     }
 
-    private int attempts() throws IOException { return Files.readString(repository.root.resolve("attempts")).length(); }
+    private int attempts() throws IOException {
+        return Files.readString(repository.root.resolve("attempts")).length();
+    }
 
-    @Test void theSecondAttemptDecides() throws Exception {
+    @Test
+    void theSecondAttemptDecides() throws Exception {
         var ended = run("first", STARVES);
         assertThat(ended.output(), ended.verdicts(), is(Map.of("001_neighbour", "PASS", "002_starved", "FLAKY")));
         assertThat(ended.output(), containsString("it is run again, alone"));
     }
 
-    @Test void thereIsNoThirdOne() throws Exception {
+    @Test
+    void thereIsNoThirdOne() throws Exception {
         assertThat(run("true", STARVES).verdicts().get("002_starved"), is("INCONCLUSIVE"));
         assertThat(attempts(), is(2));
     }
 
-    @Test void aFaultThatDidNotStrikeIsNotTriedAgain() throws Exception {
-        assertThat(run("first", "throw new kit.NoWitness(kit.Starved.WORDS)").verdicts().get("002_starved"),
-            is("INCONCLUSIVE"));
+    @Test
+    void aFaultThatDidNotStrikeIsNotTriedAgain() throws Exception {
+        assertThat(
+                run("first", "throw new kit.NoWitness(kit.Starved.WORDS)")
+                        .verdicts()
+                        .get("002_starved"),
+                is("INCONCLUSIVE"));
         assertThat(attempts(), is(1));
     }
 }

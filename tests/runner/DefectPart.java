@@ -11,12 +11,14 @@ record DefectPart(int number, int count) {
         int at = arguments.indexOf(Proof.PART);
         if (at < 0) return new DefectPart(1, 1);
         arguments.remove(at);
-        var value = Pattern.compile("([1-9]\\d?)/([1-9]\\d?)")
-            .matcher(at < arguments.size() ? arguments.remove(at) : "");
+        var value =
+                Pattern.compile("([1-9]\\d?)/([1-9]\\d?)").matcher(at < arguments.size() ? arguments.remove(at) : "");
         if (!value.matches() || Integer.parseInt(value.group(1)) > Integer.parseInt(value.group(2)))
             throw new UsageError(Proof.PART + " takes K/N, such as 3/14");
         return new DefectPart(Integer.parseInt(value.group(1)), Integer.parseInt(value.group(2)));
     }
 
-    <T> List<T> of(List<T> all) { return all.subList(all.size() * (number - 1) / count, all.size() * number / count); }
+    <T> List<T> of(List<T> all) {
+        return all.subList(all.size() * (number - 1) / count, all.size() * number / count);
+    }
 }

@@ -10,6 +10,7 @@ import kit.Unchecked;
 final class EarlyStop implements AutoCloseable {
     /** A stopped case takes its worker with it, and a new one costs about this much. */
     static final Duration GRACE = Duration.ofSeconds(4);
+
     private static final Duration LOOK = Duration.ofMillis(500);
     private final Thread watch;
 
@@ -23,10 +24,11 @@ final class EarlyStop implements AutoCloseable {
 
     private static boolean hasFailure(Path caseLog) {
         return Unchecked.orElse(List.<String>of(), () -> TextFile.lines(caseLog)).stream()
-            .anyMatch(line -> line.startsWith("FAILED ", line.indexOf(' ') + 1));
+                .anyMatch(line -> line.startsWith("FAILED ", line.indexOf(' ') + 1));
     }
 
-    @Override public void close() {
+    @Override
+    public void close() {
         watch.interrupt();
         Unchecked.await(watch::join);
     }

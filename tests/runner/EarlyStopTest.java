@@ -15,11 +15,14 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A trial is stopped by a failed check, and by no other line of its log. */
 class EarlyStopTest {
-    @TempDir private Path temp;
+    @TempDir
+    private Path temp;
 
-    @Test void onlyAFailedCheckStopsIt() throws IOException, InterruptedException {
-        Path log = Files.writeString(temp.resolve("case.log"),
-            "12:00:00.001 UNDECIDED 201/get.value: no answer\n12:00:00.002 GET /k -> 500 FAILED to read\n");
+    @Test
+    void onlyAFailedCheckStopsIt() throws IOException, InterruptedException {
+        Path log = Files.writeString(
+                temp.resolve("case.log"),
+                "12:00:00.001 UNDECIDED 201/get.value: no answer\n12:00:00.002 GET /k -> 500 FAILED to read\n");
         var stopped = new CountDownLatch(1);
         try (var _ = new EarlyStop(log, Duration.ZERO, stopped::countDown)) {
             assertThat(stopped.await(1, SECONDS), is(false));

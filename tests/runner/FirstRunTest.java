@@ -19,18 +19,29 @@ import org.junit.jupiter.api.Test;
 class FirstRunTest {
     private SyntheticRepository repository;
 
-    @BeforeEach void make() throws IOException { repository = new SyntheticRepository(); }
+    @BeforeEach
+    void make() throws IOException {
+        repository = new SyntheticRepository();
+    }
 
-    @AfterEach void remove() { repository.close(); }
+    @AfterEach
+    void remove() {
+        repository.close();
+    }
 
     private List<String> told() throws Exception {
         var ended = repository.run();
         assertThat(ended.output(), ended.exitCode(), is(0));
-        return ended.output().lines().filter(line -> line.matches("\\[001] [a-z].*")).toList();
+        return ended.output()
+                .lines()
+                .filter(line -> line.matches("\\[001] [a-z].*"))
+                .toList();
     }
 
-    @Test void theBuildOfAServerIsToldOnce() throws Exception {
-        Files.createSymbolicLink(repository.root.resolve("jbang"), Repository.find().jbang());
+    @Test
+    void theBuildOfAServerIsToldOnce() throws Exception {
+        Files.createSymbolicLink(
+                repository.root.resolve("jbang"), Repository.find().jbang());
         Files.writeString(repository.root.resolve("Idle.java"), "//JAVA 25+\nclass Idle { void main() {} }");
         repository.with("001_server", "", """
             var script = cluster.Script.of("Idle.java", c.repository(), java.util.Map.of());
@@ -40,7 +51,8 @@ class FirstRunTest {
         assertThat(told(), is(empty()));
     }
 
-    @Test void aWaitIsToldBeforeItEnds() throws Exception {
+    @Test
+    void aWaitIsToldBeforeItEnds() throws Exception {
         repository.with("001_server", "", """
             var folder = cluster.KeptFolder.of(c.repository().root().resolve("programs"), f -> f.toFile().mkdir());
             c.check("folder.is-made", folder.toFile().exists(), is(true));

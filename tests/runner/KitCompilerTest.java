@@ -14,13 +14,15 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** An edit of the kit is compiled alone only while other classes see no difference. */
 class KitCompilerTest {
-    @TempDir private Path lib;
+    @TempDir
+    private Path lib;
 
     private Set<Path> saved(String name, String members) throws IOException {
         return Set.of(Files.writeString(lib.resolve(name + ".java"), "package p; class " + name + "{" + members + "}"));
     }
 
-    @Test void onlyChangedDeclarationsReachOtherFiles() throws IOException {
+    @Test
+    void onlyChangedDeclarationsReachOtherFiles() throws IOException {
         var kit = new KitCompiler(lib);
         saved("User", "int n = Used.N;");
         assertThat("a new class", kit.compile(saved("Used", "static final int N = 1; class In {}")), is(true));

@@ -9,6 +9,9 @@ public final class NewDriverProcess {
 
     /** Returns the exit code. */
     public static int write(Path file, String... flags) {
-        return NewDriver.execute(Stream.concat(Stream.of(flags), Stream.of(file.toString())).toArray(String[]::new), System.out, System.err);
+        return NewDriver.execute(
+                Stream.concat(Stream.of(flags), Stream.of(file.toString())).toArray(String[]::new),
+                System.out,
+                System.err);
     }
 }

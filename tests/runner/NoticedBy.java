@@ -21,26 +21,32 @@ final class NoticedBy {
 
     NoticedBy(Path file) {
         this.file = file;
-        if (Files.exists(file)) for (String line : Unchecked.get(() -> TextFile.lines(file))) {
-            int gap = line.lastIndexOf(' ');
-            if (gap > 0) cases.put(line.substring(0, gap), line.substring(gap + 1));
-        }
+        if (Files.exists(file))
+            for (String line : Unchecked.get(() -> TextFile.lines(file))) {
+                int gap = line.lastIndexOf(' ');
+                if (gap > 0) cases.put(line.substring(0, gap), line.substring(gap + 1));
+            }
     }
 
     /** Two systems may have defects of the same name. */
-    static String key(SeededDefect defect) { return defect.system() + " " + defect.name(); }
+    static String key(SeededDefect defect) {
+        return defect.system() + " " + defect.name();
+    }
 
     /** The case that noticed it comes first, and the others keep their order. */
     synchronized List<CaseFile> order(SeededDefect defect, List<CaseFile> all) {
-        return all.stream().sorted(Comparator.comparing(f -> !f.id().equals(cases.get(key(defect))))).toList();
+        return all.stream()
+                .sorted(Comparator.comparing(f -> !f.id().equals(cases.get(key(defect)))))
+                .toList();
     }
 
     /** A defect that survived keeps its line: its case may not have been selected. */
     synchronized void add(SeededDefect defect, Trial.Outcome outcome) {
         if (!outcome.noticed()) return;
         cases.put(key(defect), outcome.trial().file().id());
-        String lines = cases.entrySet().stream().map(row -> row.getKey() + " " + row.getValue() + "\n")
-            .collect(Collectors.joining());
+        String lines = cases.entrySet().stream()
+                .map(row -> row.getKey() + " " + row.getValue() + "\n")
+                .collect(Collectors.joining());
         ResultFile.tryReplace(file, lines.getBytes(UTF_8));
     }
 }

@@ -19,8 +19,11 @@ import org.junit.jupiter.api.io.TempDir;
 class NoticedByTest {
     private static final SeededDefect DEFECT = new SeededDefect("rimio", "loses-writes", "3", "a write is lost");
     private static final List<CaseFile> CASES = Stream.of("003_a", "001_b", "002_c")
-        .map(name -> new CaseFile(Path.of(name + ".java"), Optional.empty(), Optional.empty())).toList();
-    @TempDir private Path temp;
+            .map(name -> new CaseFile(Path.of(name + ".java"), Optional.empty(), Optional.empty()))
+            .toList();
+
+    @TempDir
+    private Path temp;
 
     private static Trial.Outcome outcome(int index, Verdict verdict, String... red) {
         var trial = Trial.defect(CASES.get(index), DEFECT);
@@ -28,16 +31,19 @@ class NoticedByTest {
     }
 
     private List<String> order(SeededDefect defect) {
-        return new NoticedBy(temp.resolve("noticed.txt")).order(defect, CASES).stream().map(CaseFile::id).toList();
+        return new NoticedBy(temp.resolve("noticed.txt"))
+                .order(defect, CASES).stream().map(CaseFile::id).toList();
     }
 
-    @Test void theNextProofTriesThatCaseFirst() {
+    @Test
+    void theNextProofTriesThatCaseFirst() {
         new NoticedBy(temp.resolve("noticed.txt")).add(DEFECT, outcome(2, Verdict.FAIL, "002/get.value"));
         assertThat(order(DEFECT), contains("002", "003", "001"));
         assertThat(order(new SeededDefect("ferrium", "loses-writes", "3", "")), contains("003", "001", "002"));
     }
 
-    @Test void aCaseThatPassedOrStayedUndecidedChangesNothing() throws IOException {
+    @Test
+    void aCaseThatPassedOrStayedUndecidedChangesNothing() throws IOException {
         Path file = Files.writeString(temp.resolve("noticed.txt"), "rimio loses-writes 001\r\n\r\n");
         var noticed = new NoticedBy(file);
         noticed.add(DEFECT, outcome(2, Verdict.PASS));

@@ -24,6 +24,7 @@ import kit.Lifeline;
 final class Premises {
     /** The last one that was left comes first: its JVM is the one that has run before. */
     private static final Deque<Premises> FREE = new ConcurrentLinkedDeque<>();
+
     final Path root;
     private Process jvm;
     private PrintWriter orders;
@@ -50,7 +51,8 @@ final class Premises {
     }
 
     /** Returns the exit code. @param start of the JVM, if there is none */
-    int run(ProcessBuilder start, int limitSeconds, String... arguments) throws IOException, InterruptedException, TimeoutException {
+    int run(ProcessBuilder start, int limitSeconds, String... arguments)
+            throws IOException, InterruptedException, TimeoutException {
         if (jvm == null) {
             jvm = start.start();
             orders = new PrintWriter(jvm.getOutputStream(), true, StandardCharsets.UTF_8);
@@ -58,7 +60,9 @@ final class Premises {
         }
         orders.println(new ObjectMapper().writeValueAsString(arguments));
         try {
-            return CompletableFuture.supplyAsync(this::exitCode, Thread.ofPlatform().daemon()::start).get(limitSeconds, TimeUnit.SECONDS);
+            return CompletableFuture.supplyAsync(
+                            this::exitCode, Thread.ofPlatform().daemon()::start)
+                    .get(limitSeconds, TimeUnit.SECONDS);
         } catch (ExecutionException e) {
             throw new IOException(e);
         } catch (TimeoutException e) {
@@ -70,7 +74,8 @@ final class Premises {
     private int exitCode() {
         try {
             for (String line = answers.readLine(); line != null; line = answers.readLine())
-                if (line.startsWith(RunAllAgain.ENDED)) return Integer.parseInt(line.substring(RunAllAgain.ENDED.length()));
+                if (line.startsWith(RunAllAgain.ENDED))
+                    return Integer.parseInt(line.substring(RunAllAgain.ENDED.length()));
         } catch (IOException e) {
             // the same as its end
         }

@@ -19,6 +19,7 @@ final class RunAllAgain {
     static final String ENDED = "@ended ";
     /** In the working directory: what the last run said. */
     static final String OUTPUT = "output";
+
     private static final int BROKEN = 1; // as of a JVM whose main method throws
 
     private RunAllAgain() {}

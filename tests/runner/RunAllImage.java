@@ -17,8 +17,12 @@ import kit.Repository;
  * others go without until it is there, and so do all where none can be made, as of classes in folders.
  */
 public final class RunAllImage {
-    private static final Path FOLDER = Repository.find().cache().resolve("synthetic/run_all").resolve(
-        Digests.sha256((System.getProperty("java.class.path") + Runtime.version()).getBytes(StandardCharsets.UTF_8)).substring(0, 16));
+    private static final Path FOLDER = Repository.find()
+            .cache()
+            .resolve("synthetic/run_all")
+            .resolve(Digests.sha256((System.getProperty("java.class.path") + Runtime.version())
+                            .getBytes(StandardCharsets.UTF_8))
+                    .substring(0, 16));
     private static final Duration LIMIT = Duration.ofMinutes(10); // it takes seconds, unless others need the processors
 
     private RunAllImage() {}
@@ -31,7 +35,13 @@ public final class RunAllImage {
             forgetOthers();
             train(image);
         }
-        return Files.exists(image) ? List.of("-XX:AOTCache=" + image, "-XX:+UnlockDiagnosticVMOptions", "-XX:-AOTReplayTraining", "-Xlog:disable") : List.of();
+        return Files.exists(image)
+                ? List.of(
+                        "-XX:AOTCache=" + image,
+                        "-XX:+UnlockDiagnosticVMOptions",
+                        "-XX:-AOTReplayTraining",
+                        "-Xlog:disable")
+                : List.of();
     }
 
     /** Each edit of lib/ or a test leaves one of 40 MB. */
@@ -44,8 +54,12 @@ public final class RunAllImage {
     /** A run with a good case, a bad one and one that is no Java has most of what other runs need. */
     private static void train(Path image) throws IOException, InterruptedException {
         Path fresh = FOLDER.resolve("training.aot");
-        try (var repository = new SyntheticRepository().with("001_passes", "", "c.check(\"it.holds\", 1, is(1));").with("002_fails", "", "c.check(\"it.holds\", 2, is(1));").with("003_is_no_java", "", "int x = y;")) {
-            Process run = repository.java(List.of("-XX:AOTCacheOutput=" + fresh), Map.of(), RunAllProcess.class.getName());
+        try (var repository = new SyntheticRepository()
+                .with("001_passes", "", "c.check(\"it.holds\", 1, is(1));")
+                .with("002_fails", "", "c.check(\"it.holds\", 2, is(1));")
+                .with("003_is_no_java", "", "int x = y;")) {
+            Process run =
+                    repository.java(List.of("-XX:AOTCacheOutput=" + fresh), Map.of(), RunAllProcess.class.getName());
             if (!run.waitFor(LIMIT)) run.destroyForcibly().waitFor();
             else if (Files.exists(fresh)) Files.move(fresh, image, StandardCopyOption.ATOMIC_MOVE);
         }

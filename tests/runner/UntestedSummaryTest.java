@@ -19,24 +19,30 @@ import org.junit.jupiter.api.io.TempDir;
 /** A run names the faults that it did not apply, the options that it ignored, and threads of a case that broke. */
 class UntestedSummaryTest {
     private static final String HOLDS = "c.check(\"it.holds\", 1, is(1));";
-    @TempDir Path temp;
 
-    @Test void optionsThatNoCaseReadAreNamed() throws Exception {
+    @TempDir
+    Path temp;
+
+    @Test
+    void optionsThatNoCaseReadAreNamed() throws Exception {
         try (var repository = new SyntheticRepository()) {
             repository.with("001_plain", "", HOLDS).with("002_reads", "", "c.options().log().runs();" + HOLDS);
-            assertThat(repository.run("--nodes", "3", "--runs", "2", "--seed", "1").output(),
-                containsString("Ignored: --nodes (not used"));
+            assertThat(
+                    repository.run("--nodes", "3", "--runs", "2", "--seed", "1").output(),
+                    containsString("Ignored: --nodes (not used"));
         }
     }
 
-    @Test void aBugInAThreadOfTheCaseIsAnError() throws Exception {
+    @Test
+    void aBugInAThreadOfTheCaseIsAnError() throws Exception {
         try (var repository = new SyntheticRepository()) {
             repository.with("001_bug", "", "Thread.startVirtualThread(() -> ((String) null).length()).join();" + HOLDS);
             assertThat(repository.run().verdicts(), is(Map.of("001_bug", "ERROR")));
         }
     }
 
-    @Test void consoleReportsAndJsonListTheFaults() throws Exception {
+    @Test
+    void consoleReportsAndJsonListTheFaults() throws Exception {
         try (var repository = new SyntheticRepository()) {
             repository.with("801_kills", "", "c.faultBegins(\"kill\", \"n1\").tookEffect(\"gone\");" + HOLDS);
             Path file = repository.root.resolve("cases/801_kills.java");
@@ -48,17 +54,21 @@ class UntestedSummaryTest {
         }
     }
 
-    @Test void theReasonOfASkippedCaseIsTheRemedy() {
+    @Test
+    void theReasonOfASkippedCaseIsTheRemedy() {
         var skipped = Result.broken("211_cut", "", "MyStore", Verdict.SKIP, "the driver names no peer ports");
-        var notApplied = FaultCoverage.of(new systems.ferrium.ThisSystem(), List.of(skipped)).notApplied();
+        var notApplied = FaultCoverage.of(new systems.ferrium.ThisSystem(), List.of(skipped))
+                .notApplied();
         assertThat(notApplied.get("partition"), is("211_cut was SKIP: the driver names no peer ports"));
         assertThat(notApplied.get("pause"), is("case 231"));
     }
 
-    @Test void aResultWithoutTheNewerFieldsOpens() throws IOException {
+    @Test
+    void aResultWithoutTheNewerFieldsOpens() throws IOException {
         Result old = Result.read(Files.writeString(temp.resolve("result.json"), """
             {"name": "001_a", "verdict": "FAIL", "checks": [{"id": "001/a.b", "verdict": "FAIL", "failed": 1,
-             "failures": [{"step": "", "asked": [], "expected": "1", "got": "2"}]}]}"""));
+             "failures": [{"step": "", "asked": [], "expected": "1", "got": "2"}]}]}\
+            """));
         assertThat(old.conditions(), is(new Result.Conditions(false, Set.of(), Set.of())));
         assertThat(old.checks().getFirst().failures().getFirst().got(), is("2"));
     }

@@ -35,17 +35,24 @@ class WarmJvmTest {
     private static final String HOLDS = """
         kit.ChildProcess.of("sleep", "716").start();
         Files.writeString(Path.of("data"), c.workspace().dataFolder().toString());
-        c.step("holds on", () -> Thread.sleep(60_000));""";
-    @TempDir Path temporary;
+        c.step("holds on", () -> Thread.sleep(60_000));\
+        """;
+
+    @TempDir
+    Path temporary;
+
     private Path root;
     private int builds;
 
     /** What a command said, with the process that ran its case. */
     private record Said(int exitCode, String text) {
-        String jvm() { return text.replaceAll("(?s).*JVM (\\d+).*", "$1"); }
+        String jvm() {
+            return text.replaceAll("(?s).*JVM (\\d+).*", "$1");
+        }
     }
 
-    @BeforeEach void checkout() throws Exception {
+    @BeforeEach
+    void checkout() throws Exception {
         root = temporary.toRealPath();
         WrapperCheckout.in(root).write("jbang-catalog.json", "{\"aliases\": {}}");
         Files.createDirectories(root.resolve("expected"));
@@ -58,8 +65,13 @@ class WarmJvmTest {
 
     /** What the wrapper keeps of a build of the kit. */
     private void build() throws IOException {
-        List<String> lines = List.of(JAVA + "    " + root.resolve("boot"), JAVA + "/bin/java",
-            "-Dcasebook.build=" + ++builds, "-Xlog:disable", "-classpath", System.getProperty("java.class.path"));
+        List<String> lines = List.of(
+                JAVA + "    " + root.resolve("boot"),
+                JAVA + "/bin/java",
+                "-Dcasebook.build=" + ++builds,
+                "-Xlog:disable",
+                "-classpath",
+                System.getProperty("java.class.path"));
         Path kept = Files.createDirectories(root.resolve(".cache/start")).resolve("kit");
         Files.writeString(kept, String.join("\n", lines) + "\n");
     }
@@ -87,7 +99,8 @@ class WarmJvmTest {
             """.formatted(body));
     }
 
-    @AfterEach void end() throws Exception {
+    @AfterEach
+    void end() throws Exception {
         run(Map.of("CASEBOOK_WARM", "no"), "./jbang", "cases/001_a.java", "--help");
     }
 
@@ -124,8 +137,11 @@ class WarmJvmTest {
 
     /** The JVM that waits for a command. */
     private Path desk() {
-        return Leftovers.entries(root.resolve(".cache/start")).stream().filter(f -> f.toString().contains("/warm-"))
-            .findFirst().orElse(root.resolve("none")).resolve("open");
+        return Leftovers.entries(root.resolve(".cache/start")).stream()
+                .filter(f -> f.toString().contains("/warm-"))
+                .findFirst()
+                .orElse(root.resolve("none"))
+                .resolve("open");
     }
 
     private String waiting() throws IOException {
@@ -137,7 +153,9 @@ class WarmJvmTest {
         assertThat(waiting(), is(jvm));
     }
 
-    private static void await(Callable<Boolean> condition) throws Exception { await(GONE_SECONDS, condition); }
+    private static void await(Callable<Boolean> condition) throws Exception {
+        await(GONE_SECONDS, condition);
+    }
 
     private static void await(int seconds, Callable<Boolean> condition) throws Exception {
         long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
@@ -150,7 +168,8 @@ class WarmJvmTest {
         assertThat(process.filter(ProcessHandle::isAlive).isPresent(), is(false));
     }
 
-    @Test void theNextCommandHasTheSameJvmAndNothingOfTheOneBefore() throws Exception {
+    @Test
+    void theNextCommandHasTheSameJvmAndNothingOfTheOneBefore() throws Exception {
         Said first = runCase();
         assertThat(first.text(), first.exitCode(), is(0));
         assertWaits(first.jvm());
@@ -173,7 +192,8 @@ class WarmJvmTest {
         return new Said(0, Files.readString(root.resolve("runs/latest/001_a/output.log"))).jvm();
     }
 
-    @Test void aRunLeavesItsWorkerToTheNextOne() throws Exception {
+    @Test
+    void aRunLeavesItsWorkerToTheNextOne() throws Exception {
         Files.copy(Repository.find().root().resolve("run_all.java"), root.resolve("run_all.java"));
         String worker = workerOfARun();
         withCase("c.check(\"it.is-edited\", 1, is(1));");
@@ -184,7 +204,8 @@ class WarmJvmTest {
         assertEnded(worker);
     }
 
-    @Test void coloursAreForATerminal() throws Exception {
+    @Test
+    void coloursAreForATerminal() throws Exception {
         Said coloured = run(Map.of("TERM", "xterm"), "script", "-qec", "./jbang cases/001_a.java", "/dev/null");
         assertThat(coloured.text(), containsString("\u001b[32mPASS"));
         Said plain = run(Map.of("TERM", "xterm"), "./jbang", "cases/001_a.java");
@@ -192,26 +213,30 @@ class WarmJvmTest {
         assertThat(plain.jvm(), is(coloured.jvm()));
     }
 
-    @Test void anotherKitOrOtherSurroundingsHaveAnotherJvm() throws Exception {
+    @Test
+    void anotherKitOrOtherSurroundingsHaveAnotherJvm() throws Exception {
         List<String> all = new ArrayList<>(List.of(runCase().jvm()));
         Files.writeString(root.resolve("lib/Casebook.java"), "//GAV casebook:casebook:2\n");
         build();
         all.add(runCase().jvm());
         all.add(run(Map.of("OWN", "1"), "./jbang", "cases/001_a.java").jvm());
-        all.add(run(Map.of(), "sh", "-c", "umask 077; exec ./jbang cases/001_a.java").jvm());
+        all.add(run(Map.of(), "sh", "-c", "umask 077; exec ./jbang cases/001_a.java")
+                .jvm());
         all.add(run(Map.of(), "sh", "-c", "cd cases; exec ../jbang 001_a.java").jvm());
         assertThat(all.stream().distinct().toList(), is(all));
         for (String jvm : all.subList(0, 4)) assertEnded(jvm);
         assertWaits(all.getLast());
     }
 
-    @Test void aCollectorOfTheUsersChoiceIsHeeded() throws Exception {
+    @Test
+    void aCollectorOfTheUsersChoiceIsHeeded() throws Exception {
         withCase("");
         Said said = run(Map.of("JAVA_TOOL_OPTIONS", "-XX:+UseG1GC"), "./jbang", "cases/001_a.java");
         assertThat(said.text(), said.exitCode(), is(0));
     }
 
-    @Test void itEndsByItselfWhenTheKitIsEdited() throws Exception {
+    @Test
+    void itEndsByItselfWhenTheKitIsEdited() throws Exception {
         long jvm = Long.parseLong(runCase().jvm());
         Files.writeString(root.resolve("lib/Casebook.java"), "//GAV casebook:casebook:2\n");
         ProcessHandle.of(jvm).orElseThrow().onExit().get(LIMIT_SECONDS, TimeUnit.SECONDS);
@@ -219,7 +244,8 @@ class WarmJvmTest {
         build();
     }
 
-    @Test void aWordForbidsItAndEndsTheOneThatIsThere() throws Exception {
+    @Test
+    void aWordForbidsItAndEndsTheOneThatIsThere() throws Exception {
         assertThat(run(Map.of("CI", "true"), "./jbang", "cases/001_a.java").exitCode(), is(0));
         assertThat(waiting(), is(""));
         String jvm = runCase().jvm();
@@ -230,7 +256,8 @@ class WarmJvmTest {
         assertEnded(jvm);
     }
 
-    @Test void aCaseThatChangesItsJvmHasOneOfItsOwn() throws Exception {
+    @Test
+    void aCaseThatChangesItsJvmHasOneOfItsOwn() throws Exception {
         withCase("System.exit(7);");
         assertThat(runCase().exitCode(), is(7));
         withCase("new Thread(() -> { try { Thread.sleep(60_000); } catch (InterruptedException e) { } }).start();");
@@ -238,9 +265,13 @@ class WarmJvmTest {
         assertThat("a thread of the case is left in it", waiting(), is(""));
     }
 
-    @Test void itHoldsNoFileOfTheCommand() throws Exception {
-        Said locked = run(Map.of(), "sh", "-c",
-            "exec 9>lock; flock 9; ./jbang cases/001_a.java; exec 9>&-; flock -n lock echo free");
+    @Test
+    void itHoldsNoFileOfTheCommand() throws Exception {
+        Said locked = run(
+                Map.of(),
+                "sh",
+                "-c",
+                "exec 9>lock; flock 9; ./jbang cases/001_a.java; exec 9>&-; flock -n lock echo free");
         assertThat(locked.text(), containsString("\nfree\n"));
         assertWaits(locked.jvm());
     }
@@ -253,11 +284,13 @@ class WarmJvmTest {
         return Map.of("PATH", nice.getParent() + File.pathSeparator + System.getenv("PATH"));
     }
 
-    @Test void aJvmThatWaitsWritesTheArchiveWithWhichLaterOnesBegin() throws Exception {
+    @Test
+    void aJvmThatWaitsWritesTheArchiveWithWhichLaterOnesBegin() throws Exception {
         Map<String, String> environment = withoutNice();
         Path archive = root.resolve(".cache/start/kit.cache/kit.jsa");
         String first = "";
-        for (int i = 0; i < 3; i++) first = run(environment, "./jbang", "cases/001_a.java").jvm();
+        for (int i = 0; i < 3; i++)
+            first = run(environment, "./jbang", "cases/001_a.java").jvm();
         await(LIMIT_SECONDS, () -> Files.exists(archive));
         assertWaits(first);
         Said other = runCase();
@@ -265,7 +298,8 @@ class WarmJvmTest {
         assertThat(Files.readString(Path.of("/proc", other.jvm(), "maps")), containsString(archive.toString()));
     }
 
-    @Test void aJvmThatWaitsWritesTheClassCacheOfAServerInUse() throws Exception {
+    @Test
+    void aJvmThatWaitsWritesTheClassCacheOfAServerInUse() throws Exception {
         run(withoutNice(), "./jbang", "cases/001_a.java");
         Path server = Files.createDirectories(root.resolve(".cache/scripts/server"));
         Files.writeString(server.resolve("command.json"), "[\"" + JAVA + "/bin/java\"]");
@@ -275,7 +309,8 @@ class WarmJvmTest {
         assertThat(Leftovers.entries(server), hasItem(server.resolve("server.jsa")));
     }
 
-    @Test void theCompilerIsReadyForAnEdit() throws Exception {
+    @Test
+    void theCompilerIsReadyForAnEdit() throws Exception {
         runCase();
         run(Map.of("CASEBOOK_WARM", "no"), "./jbang", "cases/001_a.java", "--help");
         Said second = runCase();
@@ -295,11 +330,14 @@ class WarmJvmTest {
     }
 
     private static long sleepers() {
-        return ProcessHandle.allProcesses().filter(p -> p.info().commandLine().orElse("").endsWith(SLEEPER)).count();
+        return ProcessHandle.allProcesses()
+                .filter(p -> p.info().commandLine().orElse("").endsWith(SLEEPER))
+                .count();
     }
 
     private ProcessHandle jvmOf(Process command) throws IOException {
-        String pid = Files.readString(desk().resolveSibling(command.pid() + "/pid")).strip();
+        String pid =
+                Files.readString(desk().resolveSibling(command.pid() + "/pid")).strip();
         return ProcessHandle.of(Long.parseLong(pid)).orElseThrow();
     }
 
@@ -316,7 +354,8 @@ class WarmJvmTest {
         assertThat(Leftovers.entries(desk().getParent()), is(List.of(desk())));
     }
 
-    @Test void whoeverIsKilledLeavesNothing() throws Exception {
+    @Test
+    void whoeverIsKilledLeavesNothing() throws Exception {
         Process command = holding();
         ProcessHandle jvm = jvmOf(command);
         command.destroyForcibly();
@@ -342,26 +381,35 @@ class WarmJvmTest {
         assertThat(runCase().exitCode(), is(0));
     }
 
-    @Test void ctrlCEndsTheCaseInOrder() throws Exception {
+    @Test
+    void ctrlCEndsTheCaseInOrder() throws Exception {
         Process command = holding();
         ProcessHandle jvm = jvmOf(command);
-        new ProcessBuilder("kill", "-INT", String.valueOf(command.pid())).start().waitFor();
+        new ProcessBuilder("kill", "-INT", String.valueOf(command.pid()))
+                .start()
+                .waitFor();
         Said said = ended(command);
         assertThat(said.text(), said.exitCode(), is(130));
         assertThat(said.text(), containsString("interrupted in step 'holds on'"));
         assertNothingLeft(jvm);
     }
 
-    @Test void theFirstCommandOfAJvmHasItsStandardError() throws Exception {
+    @Test
+    void theFirstCommandOfAJvmHasItsStandardError() throws Exception {
         assertThat(run(Map.of(), "./jbang", "cases/001_a.java", "--sede").text(), containsString("Unknown option"));
     }
 
-    @ParameterizedTest @ValueSource(strings = {"yes", "no"})
+    @ParameterizedTest
+    @ValueSource(strings = {"yes", "no"})
     void aProcessThatGotThePidOfADeadDaemonIsLeftAlone(String warm) throws Exception {
         Process unrelated = new ProcessBuilder("sleep", "300").start();
         try {
-            run(Map.of(), "bash", "-c", "d=.cache/start/warm-$UID/open; mkdir -p $d; mkfifo $d/in $d/out $d/err;"
-                + " echo " + unrelated.pid() + " >$d/pid");
+            run(
+                    Map.of(),
+                    "bash",
+                    "-c",
+                    "d=.cache/start/warm-$UID/open; mkdir -p $d; mkfifo $d/in $d/out $d/err;" + " echo "
+                            + unrelated.pid() + " >$d/pid");
             Said said = run(Map.of("CASEBOOK_WARM", warm), "./jbang", "cases/001_a.java");
             assertThat(said.text(), said.exitCode(), is(0));
             assertThat("the unrelated process runs", unrelated.isAlive(), is(true));
@@ -371,8 +419,13 @@ class WarmJvmTest {
     }
 
     /** The bash 3.2 of macOS ends a command substitution at the bracket of a pattern that has no opening one. */
-    @Test void noCasePatternEndsACommandSubstitution() throws IOException {
+    @Test
+    void noCasePatternEndsACommandSubstitution() throws IOException {
         var unbalanced = Pattern.compile("\\$\\([^)]*\\bcase \\S+ in [^(]").asPredicate();
-        assertThat(Files.readAllLines(root.resolve("jbang")).stream().filter(unbalanced).toList(), is(List.of()));
+        assertThat(
+                Files.readAllLines(root.resolve("jbang")).stream()
+                        .filter(unbalanced)
+                        .toList(),
+                is(List.of()));
     }
 }

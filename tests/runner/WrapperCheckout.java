@@ -17,31 +17,47 @@ import kit.Repository;
 record WrapperCheckout(Path root, Map<String, String> places) {
     /** For what JBang compiles: its compiler, a JVM for each jar, computes for 1.1 s then, and else for 1.6. A script that the kit starts cannot have this line. */
     static final String QUICK_COMPILER = "//JAVAC_OPTIONS -J-XX:TieredStopAtLevel=1 -J-XX:+UseSerialGC\n";
+
     private static final int LIMIT_SECONDS = 120;
 
     /** JBang keeps its things where it does for everybody. */
-    static WrapperCheckout in(Path root) throws IOException { return in(root, Map.of()); }
+    static WrapperCheckout in(Path root) throws IOException {
+        return in(root, Map.of());
+    }
 
     /** JBang has places of such tests alone: while it builds in the usual ones, which takes these tests half a minute in all, no other test can build a server. */
     static WrapperCheckout apart(Path root) throws IOException {
         Path own = Repository.find().cache().resolve("wrapper");
-        return in(root, Map.of("JBANG_BOOT_DIR", own.resolve("boot").toString(), "JBANG_CACHE_DIR", own.resolve("jbang").toString()));
+        return in(
+                root,
+                Map.of(
+                        "JBANG_BOOT_DIR",
+                        own.resolve("boot").toString(),
+                        "JBANG_CACHE_DIR",
+                        own.resolve("jbang").toString()));
     }
 
     private static WrapperCheckout in(Path root, Map<String, String> places) throws IOException {
         Files.createDirectories(root.resolve("lib"));
-        Files.copy(Repository.find().root().resolve("jbang"), root.resolve("jbang"), StandardCopyOption.COPY_ATTRIBUTES);
+        Files.copy(
+                Repository.find().root().resolve("jbang"), root.resolve("jbang"), StandardCopyOption.COPY_ATTRIBUTES);
         Files.writeString(root.resolve("jbang.properties"), "run.cds=true\nrun.runtimeoption=-Xlog:disable\n");
         return new WrapperCheckout(root, places);
     }
 
-    void write(String file, String text) throws IOException { Files.writeString(Files.createDirectories(root.resolve(file).getParent()).resolve(Path.of(file).getFileName()), text); }
+    void write(String file, String text) throws IOException {
+        Files.writeString(
+                Files.createDirectories(root.resolve(file).getParent())
+                        .resolve(Path.of(file).getFileName()),
+                text);
+    }
 
     /** What the wrapper says on standard output, given these arguments and variables; an empty value takes a variable away. */
     String said(Map<String, String> environment, String... arguments) throws IOException, InterruptedException {
         Process process = start(environment, arguments);
         String said = new String(process.getInputStream().readAllBytes()).strip();
-        if (!process.waitFor(LIMIT_SECONDS, TimeUnit.SECONDS)) throw new AssertionError("still running after " + LIMIT_SECONDS + " s; it said: " + said);
+        if (!process.waitFor(LIMIT_SECONDS, TimeUnit.SECONDS))
+            throw new AssertionError("still running after " + LIMIT_SECONDS + " s; it said: " + said);
         return said;
     }
 
@@ -49,8 +65,14 @@ record WrapperCheckout(Path root, Map<String, String> places) {
     Process start(Map<String, String> environment, String... arguments) throws IOException {
         List<String> command = new ArrayList<>(List.of("./jbang"));
         command.addAll(Arrays.asList(arguments));
-        var builder = new ProcessBuilder(command).directory(root.toFile()).redirectError(ProcessBuilder.Redirect.DISCARD);
-        builder.environment().compute("PATH", (name, path) -> Arrays.stream(path.split(File.pathSeparator)).filter(d -> !Files.exists(Path.of(d, "jbang"))).collect(Collectors.joining(File.pathSeparator)));
+        var builder =
+                new ProcessBuilder(command).directory(root.toFile()).redirectError(ProcessBuilder.Redirect.DISCARD);
+        builder.environment()
+                .compute(
+                        "PATH",
+                        (name, path) -> Arrays.stream(path.split(File.pathSeparator))
+                                .filter(d -> !Files.exists(Path.of(d, "jbang")))
+                                .collect(Collectors.joining(File.pathSeparator)));
         builder.environment().putAll(places);
         environment.forEach((name, value) -> {
             if (value.isEmpty()) builder.environment().remove(name);

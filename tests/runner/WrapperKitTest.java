@@ -19,14 +19,29 @@ import org.junit.jupiter.api.io.TempDir;
 /** A script of one file that needs the kit is started by the kit, which compiles it; JBang builds the kit alone. Here the kit only says what it was given. */
 @Tag("long")
 class WrapperKitTest {
-    private static final String SCRIPT = "//DESCRIPTION none\n//JAVA 25+\n//RUNTIME_OPTIONS -Dsaid=one -Xmx100m\n//DEPS ../lib/Casebook.java\nclass A { static void main(String[] args) { System.out.println(\"by JBang\"); } }\n";
-    @TempDir Path root;
+    private static final String SCRIPT = "//DESCRIPTION none\n"
+            + "//JAVA 25+\n"
+            + "//RUNTIME_OPTIONS -Dsaid=one -Xmx100m\n"
+            + "//DEPS ../lib/Casebook.java\n"
+            + "class A { static void main(String[] args) { System.out.println(\"by JBang\"); } }\n";
+
+    @TempDir
+    Path root;
+
     private WrapperCheckout checkout;
 
-    @BeforeEach void kitAndScript() throws Exception {
+    @BeforeEach
+    void kitAndScript() throws Exception {
         checkout = WrapperCheckout.apart(root.toRealPath());
-        checkout.write("lib/Casebook.java", WrapperCheckout.QUICK_COMPILER + "//JAVA 25+\n//MAIN runner.ScriptStart\n//SOURCES runner/*.java\nclass Casebook {}\n");
-        checkout.write("lib/runner/ScriptStart.java", "package runner;\npublic class ScriptStart { public static void main(String[] args) { System.out.println(System.getProperty(\"said\") + \" \" + String.join(\"|\", args)); } }\n");
+        checkout.write(
+                "lib/Casebook.java",
+                WrapperCheckout.QUICK_COMPILER
+                        + "//JAVA 25+\n//MAIN runner.ScriptStart\n//SOURCES runner/*.java\nclass Casebook {}\n");
+        checkout.write(
+                "lib/runner/ScriptStart.java",
+                "package runner;\n"
+                    + "public class ScriptStart { public static void main(String[] args) {"
+                    + " System.out.println(System.getProperty(\"said\") + \" \" + String.join(\"|\", args)); } }\n");
         checkout.write("cases/a.java", SCRIPT);
     }
 
@@ -37,11 +52,17 @@ class WrapperKitTest {
         return checkout.said(Map.of(), arguments);
     }
 
-    private String byTheKit(String said, String rest) { return said + " " + checkout.root() + "|cases/a.java" + rest; }
+    private String byTheKit(String said, String rest) {
+        return said + " " + checkout.root() + "|cases/a.java" + rest;
+    }
 
-    private Object builtKit() throws Exception { return Files.readAttributes(checkout.kept("kit"), BasicFileAttributes.class).fileKey(); }
+    private Object builtKit() throws Exception {
+        return Files.readAttributes(checkout.kept("kit"), BasicFileAttributes.class)
+                .fileKey();
+    }
 
-    @Test void anEditOfAScriptNeedsNoJBang() throws Exception {
+    @Test
+    void anEditOfAScriptNeedsNoJBang() throws Exception {
         assertThat(start("a b", "*"), is(byTheKit("one", "|a b|*")));
         Object built = builtKit();
         checkout.write("cases/a.java", SCRIPT + "// edited\n");
@@ -51,36 +72,55 @@ class WrapperKitTest {
         assertThat(builtKit(), is(built));
     }
 
-    @Test void anEditOfTheKitCounts() throws Exception {
+    @Test
+    void anEditOfTheKitCounts() throws Exception {
         start();
         Object built = builtKit();
-        checkout.write("lib/runner/ScriptStart.java", "package runner;\npublic class ScriptStart { public static void main(String[] args) { System.out.println(\"new kit\"); } }\n");
+        checkout.write(
+                "lib/runner/ScriptStart.java",
+                "package runner;\n"
+                        + "public class ScriptStart { public static void main(String[] args) { System.out.println(\"new"
+                        + " kit\"); } }\n");
         assertThat(start(), is("new kit"));
         assertThat(builtKit(), is(not(built)));
     }
 
     /** A jar that names the libraries of JBang takes the place of the one that holds them all. */
-    @Test void anInstalledJBangBuildsTheKitAlone() throws Exception {
+    @Test
+    void anInstalledJBangBuildsTheKitAlone() throws Exception {
         checkout.said(Map.of(), "version");
         checkout.write("bin/jbang", "#!/bin/sh\necho by its launcher\n");
         assertThat(root.resolve("bin/jbang").toFile().setExecutable(true), is(true));
-        var environment = Map.of("PATH", root.resolve("bin") + File.pathSeparator + System.getenv("PATH"),
-            "JBANG_BOOT_DIR", root.resolve("boot").toString());
+        var environment = Map.of(
+                "PATH",
+                root.resolve("bin") + File.pathSeparator + System.getenv("PATH"),
+                "JBANG_BOOT_DIR",
+                root.resolve("boot").toString());
         assertThat("it has no jar", checkout.said(environment, "cases/a.java"), is("by its launcher"));
         var manifest = new Manifest();
         manifest.getMainAttributes().putValue("Manifest-Version", "1.0");
-        String jars = Files.readString(Path.of(checkout.places().get("JBANG_BOOT_DIR"), "cp")).strip();
-        manifest.getMainAttributes().putValue("Class-Path",
-            String.join(" ", ClassPath.paths(jars).stream().map(jar -> jar.toUri().toString()).toList()));
+        String jars = Files.readString(Path.of(checkout.places().get("JBANG_BOOT_DIR"), "cp"))
+                .strip();
+        manifest.getMainAttributes()
+                .putValue(
+                        "Class-Path",
+                        String.join(
+                                " ",
+                                ClassPath.paths(jars).stream()
+                                        .map(jar -> jar.toUri().toString())
+                                        .toList()));
         new JarOutputStream(Files.newOutputStream(root.resolve("bin/jbang.jar")), manifest).close();
         assertThat(checkout.said(environment, "cases/a.java"), is(byTheKit("one", "")));
         assertThat("a second JBang was fetched", Files.exists(root.resolve("boot/cp")), is(false));
     }
 
-    @Test void whatOnlyJBangCanDoIsLeftToIt() throws Exception {
+    @Test
+    void whatOnlyJBangCanDoIsLeftToIt() throws Exception {
         checkout.write("cases/B.java", "class B {}\n");
         for (String line : new String[] {"//SOURCES B.java", "//JAVA 25", "//JAVAC_OPTIONS -Xlint", "//FILES a.java"}) {
-            checkout.write("cases/a.java", line + "\n" + (line.startsWith("//JAVA ") ? SCRIPT.replace("//JAVA 25+\n", "") : SCRIPT));
+            checkout.write(
+                    "cases/a.java",
+                    line + "\n" + (line.startsWith("//JAVA ") ? SCRIPT.replace("//JAVA 25+\n", "") : SCRIPT));
             assertThat(line, start(), is("by JBang"));
         }
     }

@@ -19,43 +19,69 @@ final class ClassListener implements TestExecutionListener {
     private int passed;
     private int skipped;
 
-    ClassListener(String name) { this.name = name; }
+    ClassListener(String name) {
+        this.name = name;
+    }
 
-    ClassResult result() { return new ClassResult(name, (System.nanoTime() - startNanos) / 1e9, CpuTime.seconds() - startCpu, passed, failures.size(), skipped, notes, failures); }
+    ClassResult result() {
+        return new ClassResult(
+                name,
+                (System.nanoTime() - startNanos) / 1e9,
+                CpuTime.seconds() - startCpu,
+                passed,
+                failures.size(),
+                skipped,
+                notes,
+                failures);
+    }
 
-    @Override public void testPlanExecutionStarted(TestPlan begun) { plan = begun; }
+    @Override
+    public void testPlanExecutionStarted(TestPlan begun) {
+        plan = begun;
+    }
 
-    @Override public void executionSkipped(TestIdentifier test, String reason) {
+    @Override
+    public void executionSkipped(TestIdentifier test, String reason) {
         skipped++;
         notes.add("  - " + test.getDisplayName() + ": " + reason);
     }
 
-    @Override public void executionFinished(TestIdentifier test, TestExecutionResult result) {
+    @Override
+    public void executionFinished(TestIdentifier test, TestExecutionResult result) {
         switch (result.getStatus()) {
             case SUCCESSFUL -> passed += test.isTest() ? 1 : 0;
             case ABORTED -> {
                 skipped++;
-                notes.add("  - " + path(test) + ": " + result.getThrowable().map(Throwable::getMessage).orElse("aborted"));
+                notes.add("  - " + path(test) + ": "
+                        + result.getThrowable().map(Throwable::getMessage).orElse("aborted"));
             }
             case FAILED -> {
                 notes.add("  ✗ " + test.getDisplayName());
-                failures.add(path(test) + "\n" + result.getThrowable().map(ClassListener::shown).orElse("  (no reason given)"));
+                failures.add(path(test) + "\n"
+                        + result.getThrowable().map(ClassListener::shown).orElse("  (no reason given)"));
             }
         }
     }
 
     private String path(TestIdentifier test) {
-        return plan.getParent(test).filter(p -> p.getParentId().isPresent()).map(p -> path(p) + " > ").orElse("") + test.getDisplayName();
+        return plan.getParent(test)
+                        .filter(p -> p.getParentId().isPresent())
+                        .map(p -> path(p) + " > ")
+                        .orElse("")
+                + test.getDisplayName();
     }
 
     private static String shown(Throwable e) {
         var text = new StringBuilder("  " + e.toString().replace("\n", "\n  "));
         int lines = 0;
         for (StackTraceElement frame : e.getStackTrace()) {
-            boolean machinery = frame.getClassName().startsWith("org.junit.") || frame.getClassName().startsWith("java.") || frame.getClassName().startsWith("jdk.");
+            boolean machinery = frame.getClassName().startsWith("org.junit.")
+                    || frame.getClassName().startsWith("java.")
+                    || frame.getClassName().startsWith("jdk.");
             if (!machinery && lines++ < STACK_LINES) text.append("\n    at ").append(frame);
         }
-        if (e.getCause() != null && e.getCause() != e) text.append("\n  caused by ").append(shown(e.getCause()).strip());
+        if (e.getCause() != null && e.getCause() != e)
+            text.append("\n  caused by ").append(shown(e.getCause()).strip());
         return text.toString();
     }
 }

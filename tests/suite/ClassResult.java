@@ -10,12 +10,22 @@ import java.util.Optional;
  *
  * @param notes a line for each test that failed or was left out; @param failures each whole, with its stack
  */
-public record ClassResult(String name, double seconds, double cpuSeconds, int passed, int failed, int skipped, List<String> notes, List<String> failures) {
+public record ClassResult(
+        String name,
+        double seconds,
+        double cpuSeconds,
+        int passed,
+        int failed,
+        int skipped,
+        List<String> notes,
+        List<String> failures) {
     private static final String MARK = "@tests ";
     private static final ObjectMapper JSON = new ObjectMapper();
 
     /** Of a class whose JVM is gone. */
-    static ClassResult lost(String name, double seconds, String why) { return new ClassResult(name, seconds, 0, 0, 1, 0, List.of("  ✗ " + why), List.of(name + "\n  " + why)); }
+    static ClassResult lost(String name, double seconds, String why) {
+        return new ClassResult(name, seconds, 0, 0, 1, 0, List.of("  ✗ " + why), List.of(name + "\n  " + why));
+    }
 
     /** Begins with a line break: what was written before it may lack one. */
     String line() {

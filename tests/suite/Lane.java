@@ -20,7 +20,9 @@ final class Lane implements AutoCloseable {
     private BufferedReader output;
 
     /** @param names as {@link Wanted} has them */
-    Lane(List<String> names) { this.names = names; }
+    Lane(List<String> names) {
+        this.names = names;
+    }
 
     /** Runs the tests of one class. A test that ends its JVM is a failure, and the next class gets another JVM. */
     ClassResult run(String className) {
@@ -41,20 +43,27 @@ final class Lane implements AutoCloseable {
     private ClassResult lost(String className, long startNanos) {
         int exitCode = process.onExit().join().exitValue();
         process = null;
-        return ClassResult.lost(className, (System.nanoTime() - startNanos) / 1e9, "its JVM ended with exit code " + exitCode);
+        return ClassResult.lost(
+                className, (System.nanoTime() - startNanos) / 1e9, "its JVM ended with exit code " + exitCode);
     }
 
     private void start() throws IOException {
-        List<String> line = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString()));
-        ManagementFactory.getRuntimeMXBean().getInputArguments().stream().filter(option -> !option.contains("Archive")).forEach(line::add);
+        List<String> line = new ArrayList<>(
+                List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString()));
+        ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
+                .filter(option -> !option.contains("Archive"))
+                .forEach(line::add);
         line.addAll(List.of("-cp", System.getProperty("java.class.path"), TestJvm.class.getName()));
         line.addAll(names);
-        process = ChildProcess.of(line).redirectError(ProcessBuilder.Redirect.INHERIT).start();
+        process = ChildProcess.of(line)
+                .redirectError(ProcessBuilder.Redirect.INHERIT)
+                .start();
         classes = new PrintWriter(process.getOutputStream(), true, StandardCharsets.UTF_8);
         output = process.inputReader(StandardCharsets.UTF_8);
     }
 
-    @Override public void close() {
+    @Override
+    public void close() {
         if (process == null) return;
         classes.println(TestJvm.END);
         process.onExit().join();

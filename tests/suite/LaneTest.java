@@ -13,28 +13,44 @@ class LaneTest {
     private final Lane lane = new Lane(List.of());
 
     static class PlantedEndings {
-        @Test void good() {}
+        @Test
+        void good() {}
 
-        @Test void bad() { throw new AssertionError("oh dear"); }
+        @Test
+        void bad() {
+            throw new AssertionError("oh dear");
+        }
 
-        @Test void leftOut() { abort("nothing to test here"); }
+        @Test
+        void leftOut() {
+            abort("nothing to test here");
+        }
     }
 
     static class PlantedExit {
-        @Test void endsItsJvm() { System.exit(7); }
+        @Test
+        void endsItsJvm() {
+            System.exit(7);
+        }
     }
 
-    @AfterEach void end() { lane.close(); }
+    @AfterEach
+    void end() {
+        lane.close();
+    }
 
-    @Test void eachEndingIsCountedAndSaysWhy() {
+    @Test
+    void eachEndingIsCountedAndSaysWhy() {
         ClassResult result = lane.run(PlantedEndings.class.getName());
         assertThat(List.of(result.passed(), result.failed(), result.skipped()), is(List.of(1, 1, 1)));
         assertThat(result.notes(), containsInAnyOrder(is("  ✗ bad()"), endsWith("leftOut(): nothing to test here")));
         assertThat(result.failures(), contains(containsString("oh dear")));
     }
 
-    @Test void aTestThatEndsItsJvmFailsAndHarmsNoOther() {
-        assertThat(lane.run(PlantedExit.class.getName()).failures(), contains(endsWith("its JVM ended with exit code 7")));
+    @Test
+    void aTestThatEndsItsJvmFailsAndHarmsNoOther() {
+        assertThat(
+                lane.run(PlantedExit.class.getName()).failures(), contains(endsWith("its JVM ended with exit code 7")));
         assertThat(lane.run(PlantedEndings.class.getName()).passed(), is(1));
     }
 }

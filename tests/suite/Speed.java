@@ -18,12 +18,15 @@ import org.hamcrest.Matcher;
 public final class Speed {
     /** The tag of tests that bound elapsed time. The bounds need an idle machine, and count when it is named. */
     public static final String BENCHMARK = "benchmark";
+
     private static final String PROPERTY = "casebook.benchmark";
     private static final int ATTEMPTS = 3;
 
     private Speed() {}
 
-    static void enableBounds() { System.setProperty(PROPERTY, "true"); }
+    static void enableBounds() {
+        System.setProperty(PROPERTY, "true");
+    }
 
     /** Asserts a bound that depends on the speed of the machine, in a run of the {@link #BENCHMARK} tag only. */
     public static <T> void bound(String what, T measured, Matcher<? super T> limit) {

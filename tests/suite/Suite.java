@@ -28,7 +28,11 @@ import org.junit.platform.launcher.core.LauncherFactory;
  */
 public final class Suite {
     /** What may run beside a class. */
-    private enum Company { ANY, CALM, NONE }
+    private enum Company {
+        ANY,
+        CALM,
+        NONE
+    }
 
     private final List<String> names;
     private final PrintStream out;
@@ -47,14 +51,23 @@ public final class Suite {
     public int run(int jobs) throws IOException, URISyntaxException {
         long startNanos = System.nanoTime();
         Files.createDirectories(Wanted.SAMPLES);
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> underWay.forEach(name -> out.println("broken off: " + name))));
-        Map<Company, List<String>> classes = new Wanted(names).classes(LauncherFactory.create()).stream().collect(Collectors.groupingBy(Suite::companyOf));
+        Runtime.getRuntime()
+                .addShutdownHook(new Thread(() -> underWay.forEach(name -> out.println("broken off: " + name))));
+        Map<Company, List<String>> classes = new Wanted(names)
+                .classes(LauncherFactory.create()).stream().collect(Collectors.groupingBy(Suite::companyOf));
         run(classes.getOrDefault(Company.ANY, List.of()), jobs);
-        run(classes.getOrDefault(Company.CALM, List.of()), Math.min(jobs, Runtime.getRuntime().availableProcessors()));
+        run(
+                classes.getOrDefault(Company.CALM, List.of()),
+                Math.min(jobs, Runtime.getRuntime().availableProcessors()));
         run(classes.getOrDefault(Company.NONE, List.of()), 1);
         Together.each(lanes, Lane::close);
-        results.stream().map(ClassResult::failures).flatMap(Collection::stream).forEach(f -> out.println("\nFAILED " + f));
-        out.printf("%nTests took %.1f s, and %.1f s of processors%n", (System.nanoTime() - startNanos) / 1e9, CpuTime.seconds());
+        results.stream()
+                .map(ClassResult::failures)
+                .flatMap(Collection::stream)
+                .forEach(f -> out.println("\nFAILED " + f));
+        out.printf(
+                "%nTests took %.1f s, and %.1f s of processors%n",
+                (System.nanoTime() - startNanos) / 1e9, CpuTime.seconds());
         int passed = results.stream().mapToInt(ClassResult::passed).sum();
         int failed = results.stream().mapToInt(ClassResult::failed).sum();
         int skipped = results.stream().mapToInt(ClassResult::skipped).sum();
@@ -65,7 +78,9 @@ public final class Suite {
     private static Company companyOf(String className) {
         try {
             Class<?> test = Class.forName(className, false, Suite.class.getClassLoader());
-            return test.isAnnotationPresent(Isolated.class) ? Company.NONE : test.isAnnotationPresent(Measures.class) ? Company.CALM : Company.ANY;
+            return test.isAnnotationPresent(Isolated.class)
+                    ? Company.NONE
+                    : test.isAnnotationPresent(Measures.class) ? Company.CALM : Company.ANY;
         } catch (ClassNotFoundException e) {
             throw new IllegalStateException(e);
         }

@@ -19,6 +19,7 @@ import org.junit.platform.launcher.core.LauncherFactory;
 final class TestJvm {
     /** In place of a class: there is none left. */
     static final String END = "";
+
     private static final int STARTER_GONE = 137;
     private final BlockingQueue<String> classes = new LinkedBlockingQueue<>();
 

@@ -24,28 +24,48 @@ import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 record Wanted(List<String> names) {
     /** Those that tests of the tests run themselves. */
     private static final String PLANTED = ".*\\$Planted.*";
+
     private static final TestTag LONG = TestTag.create("long");
     static final Path SAMPLES = Path.of(".cache/jqwik");
 
     /** Each once, also one with tests of both engines; those that take long first, so that no lane ends with one of them alone. */
     List<String> classes(Launcher launcher) throws URISyntaxException {
-        Path own = Path.of(Wanted.class.getProtectionDomain().getCodeSource().getLocation().toURI());
-        var plan = launcher.discover(request(selectClasspathRoots(Set.of(own)), "none").filters(excludeClassNamePatterns(PLANTED)).build());
-        return plan.getRoots().stream().flatMap(engine -> plan.getChildren(engine).stream())
-            .sorted(Comparator.comparing(test -> !test.getTags().contains(LONG))).flatMap(test -> test.getSource().stream()).map(Wanted::className).distinct().toList();
+        Path own = Path.of(
+                Wanted.class.getProtectionDomain().getCodeSource().getLocation().toURI());
+        var plan = launcher.discover(request(selectClasspathRoots(Set.of(own)), "none")
+                .filters(excludeClassNamePatterns(PLANTED))
+                .build());
+        return plan.getRoots().stream()
+                .flatMap(engine -> plan.getChildren(engine).stream())
+                .sorted(Comparator.comparing(test -> !test.getTags().contains(LONG)))
+                .flatMap(test -> test.getSource().stream())
+                .map(Wanted::className)
+                .distinct()
+                .toList();
     }
 
     /** jqwik keeps the samples that failed in a file for each class, since several classes run at a time. */
-    LauncherDiscoveryRequest of(String className) { return request(List.of(selectClass(className)), className).build(); }
+    LauncherDiscoveryRequest of(String className) {
+        return request(List.of(selectClass(className)), className).build();
+    }
 
     private LauncherDiscoveryRequestBuilder request(List<? extends DiscoverySelector> where, String samples) {
         PostDiscoveryFilter named = test -> {
-            if (names.isEmpty() || !test.isTest() && !test.mayRegisterTests()) return FilterResult.included("a container, or all are wanted");
+            if (names.isEmpty() || !test.isTest() && !test.mayRegisterTests())
+                return FilterResult.included("a container, or all are wanted");
             String className = test.getSource().map(Wanted::className).orElse("");
-            return FilterResult.includedIf(names.stream().anyMatch(n -> className.equals(n) || className.endsWith("." + n) || test.getTags().stream().anyMatch(tag -> tag.getName().equals(n))));
+            return FilterResult.includedIf(names.stream()
+                    .anyMatch(n -> className.equals(n)
+                            || className.endsWith("." + n)
+                            || test.getTags().stream()
+                                    .anyMatch(tag -> tag.getName().equals(n))));
         };
-        return LauncherDiscoveryRequestBuilder.request().selectors(where).filters(named)
-            .configurationParameter("jqwik.database", SAMPLES.resolve(samples).toString()).configurationParameter("jqwik.reporting.onlyfailures", "true");
+        return LauncherDiscoveryRequestBuilder.request()
+                .selectors(where)
+                .filters(named)
+                .configurationParameter(
+                        "jqwik.database", SAMPLES.resolve(samples).toString())
+                .configurationParameter("jqwik.reporting.onlyfailures", "true");
     }
 
     private static String className(TestSource source) {

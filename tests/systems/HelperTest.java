@@ -13,7 +13,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Real servers beside those that a case judges are ready, tell where they are, and come back after a kill. */
 class HelperTest {
-    @Test void eachServesAgainAfterAKill(@TempDir Path temp) {
+    @Test
+    void eachServesAgainAfterAKill(@TempDir Path temp) {
         var result = TestCase.run(temp, c -> {
             for (Helper helper : List.of(Helper.redis(c), Helper.s3(c), Helper.postgres(c))) {
                 c.check("url.has-the-address", helper.url(), containsString("//" + helper.address()));

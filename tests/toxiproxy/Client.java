@@ -21,6 +21,7 @@ public final class Client implements AutoCloseable {
     private static final int READ_LIMIT_MS = 20_000;
     /** Not the common pool, which may have a single thread. */
     private static final Executor THREADS = task -> Thread.ofPlatform().daemon().start(task);
+
     private final Socket socket;
 
     /** @param address {@code host:port} */
@@ -31,7 +32,9 @@ public final class Client implements AutoCloseable {
         socket.setSoTimeout(READ_LIMIT_MS);
     }
 
-    public static double msSince(long startNanos) { return (System.nanoTime() - startNanos) / 1e6; }
+    public static double msSince(long startNanos) {
+        return (System.nanoTime() - startNanos) / 1e6;
+    }
 
     public void send(String text) throws IOException {
         socket.getOutputStream().write(text.getBytes(StandardCharsets.US_ASCII));
@@ -107,7 +110,9 @@ public final class Client implements AutoCloseable {
     }
 
     /** The byte of a stream at a position; never the 'Q' which ends an echo, until the last. */
-    private static byte byteAt(long position) { return (byte) ((position ^ position >>> 9) % 63 + 1); }
+    private static byte byteAt(long position) {
+        return (byte) ((position ^ position >>> 9) % 63 + 1);
+    }
 
     /** Slower than the toxics allow: on a full line Toxiproxy itself waits for seconds before it changes a toxic. */
     private void sendWhile(AtomicBoolean goOn, AtomicLong sentBytes) {
@@ -134,5 +139,8 @@ public final class Client implements AutoCloseable {
         }
     }
 
-    @Override public void close() throws IOException { socket.close(); }
+    @Override
+    public void close() throws IOException {
+        socket.close();
+    }
 }

@@ -6,7 +6,13 @@ import org.junit.jupiter.api.AfterAll;
 class EmbeddedProxyApiTest extends ProxyApiContract {
     private static final EmbeddedToxiproxy SERVER = new EmbeddedToxiproxy(0);
 
-    @Override int port() { return SERVER.port(); }
+    @Override
+    int port() {
+        return SERVER.port();
+    }
 
-    @AfterAll static void stop() { SERVER.close(); }
+    @AfterAll
+    static void stop() {
+        SERVER.close();
+    }
 }

@@ -16,10 +16,13 @@ public final class Powerless {
         server.embedded().ifPresentOrElse(here -> here.wire(proxy).ifPresent(Powerless::carryAll), () -> {
             String url = "http://" + server.host() + ":" + server.port() + "/proxies/" + proxy;
             try (var http = new Http("toxiproxy", url, Duration.ofSeconds(5), Listener.NONE)) {
-                for (var t : http.get("/toxics").send().json()) http.post("/toxics/" + t.path("name").asText(), NEVER).send();
+                for (var t : http.get("/toxics").send().json())
+                    http.post("/toxics/" + t.path("name").asText(), NEVER).send();
             }
         });
     }
 
-    private static void carryAll(Wire wire) { wire.carry(Effects.NONE, Effects.NONE); }
+    private static void carryAll(Wire wire) {
+        wire.carry(Effects.NONE, Effects.NONE);
+    }
 }

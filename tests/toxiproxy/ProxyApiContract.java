@@ -29,20 +29,24 @@ abstract class ProxyApiContract {
     /** By which {@link ProxyApi} finds the proxies. */
     abstract int port();
 
-    @BeforeEach void createProxy() throws IOException {
+    @BeforeEach
+    void createProxy() throws IOException {
         echo = new Echo();
         api = new ProxyApi("127.0.0.1", port());
         api.populate(List.of(ProxySpec.of("p", "127.0.0.1:0", echo.address())));
         address = api.proxies().get("p").listen();
     }
 
-    @AfterEach void deleteProxies() throws IOException {
+    @AfterEach
+    void deleteProxies() throws IOException {
         api.proxies().keySet().forEach(api::delete);
         api.close();
         echo.close();
     }
 
-    private Client connect() throws IOException { return new Client(address); }
+    private Client connect() throws IOException {
+        return new Client(address);
+    }
 
     private void add(String name, String type, String stream, Map<String, Long> attributes) {
         api.add("p", new ToxicSpec(name, type, stream, attributes));
@@ -52,7 +56,8 @@ abstract class ProxyApiContract {
         add(name, "latency", stream, Map.of("latency", latencyMs, "jitter", jitterMs));
     }
 
-    @Test void aProxyIsToldAsItIs() {
+    @Test
+    void aProxyIsToldAsItIs() {
         latency("late", "upstream", 7, 3);
         api.disable("p");
         var toxic = new ToxicSpec("late", "latency", "upstream", Map.of("latency", 7L, "jitter", 3L));
@@ -65,7 +70,8 @@ abstract class ProxyApiContract {
         assertThat(assertThrows(NoWitness.class, command::run).getMessage(), matchesPattern("toxiproxy: " + words));
     }
 
-    @Test void whatCannotBeDoneIsRefusedInWords() {
+    @Test
+    void whatCannotBeDoneIsRefusedInWords() {
         refused("enable none: .*proxy not found", () -> api.enable("none"));
         refused("delete none: .*proxy not found", () -> api.delete("none"));
         refused("remove none from p: .*toxic not found", () -> api.remove("p", "none"));
@@ -77,20 +83,28 @@ abstract class ProxyApiContract {
         refused("(?is)create proxies: .*" + address + ".* address already in use.*", () -> api.populate(taken));
     }
 
-    @Test void onlyAProxyWithOtherAddressesIsReplaced() throws IOException {
+    @Test
+    void onlyAProxyWithOtherAddressesIsReplaced() throws IOException {
         latency("late", "upstream", 1, 1);
         api.populate(List.of(ProxySpec.of("p", address, echo.address())));
-        assertThat("one with the same addresses stays", api.proxies().get("p").toxics().keySet(), contains("late"));
-        try (var other = new Echo(); var open = connect()) {
+        assertThat(
+                "one with the same addresses stays",
+                api.proxies().get("p").toxics().keySet(),
+                contains("late"));
+        try (var other = new Echo();
+                var open = connect()) {
             open.roundTripMs("a");
             api.populate(List.of(ProxySpec.of("p", address, other.address())));
             open.isEnded();
             echo.close();
-            try (var fresh = connect()) { fresh.roundTripMs("b"); }
+            try (var fresh = connect()) {
+                fresh.roundTripMs("b");
+            }
         }
     }
 
-    @Test void aDisabledProxyRefusesAndItsConnectionsEnd() throws IOException {
+    @Test
+    void aDisabledProxyRefusesAndItsConnectionsEnd() throws IOException {
         try (var open = connect()) {
             open.roundTripMs("a");
             api.disable("p");
@@ -98,10 +112,13 @@ abstract class ProxyApiContract {
             assertThrows(ConnectException.class, this::connect);
         }
         api.enable("p");
-        try (var fresh = connect()) { fresh.roundTripMs("b"); }
+        try (var fresh = connect()) {
+            fresh.roundTripMs("b");
+        }
     }
 
-    @Test void aResetEnablesAllAndRemovesToxics() throws IOException {
+    @Test
+    void aResetEnablesAllAndRemovesToxics() throws IOException {
         try (var open = connect()) {
             open.roundTripMs("a");
             latency("late", "upstream", 60_000, 0);
@@ -109,16 +126,22 @@ abstract class ProxyApiContract {
             api.disable("p");
             api.reset();
             assertThat(api.proxies().get("p"), is(ProxySpec.of("p", address, echo.address())));
-            try (var fresh = connect()) { fresh.roundTripMs("b"); }
+            try (var fresh = connect()) {
+                fresh.roundTripMs("b");
+            }
         }
     }
 
-    @Test void withoutAServerTheClientIsHungUpOn() throws IOException {
+    @Test
+    void withoutAServerTheClientIsHungUpOn() throws IOException {
         echo.close();
-        try (var socket = connect()) { socket.isEnded(); }
+        try (var socket = connect()) {
+            socket.isEnded();
+        }
     }
 
-    @Test void latencyDelaysEachDirectionByItself() throws IOException {
+    @Test
+    void latencyDelaysEachDirectionByItself() throws IOException {
         latency("up", "upstream", 60, 0);
         try (var socket = connect()) {
             assertThat(socket.roundTripMs("a"), greaterThanOrEqualTo(60.0));
@@ -133,14 +156,18 @@ abstract class ProxyApiContract {
         }
     }
 
-    @Test void latenciesOfOneDirectionAddUp() throws IOException {
+    @Test
+    void latenciesOfOneDirectionAddUp() throws IOException {
         latency("one", "upstream", 40, 0);
         latency("two", "upstream", 50, 0);
-        try (var socket = connect()) { assertThat(socket.roundTripMs("a"), greaterThanOrEqualTo(90.0)); }
+        try (var socket = connect()) {
+            assertThat(socket.roundTripMs("a"), greaterThanOrEqualTo(90.0));
+        }
     }
 
     @Tag(Speed.BENCHMARK)
-    @Test void latencyIsNoLimitOfThroughputAndKeepsTheOrder() throws IOException {
+    @Test
+    void latencyIsNoLimitOfThroughputAndKeepsTheOrder() throws IOException {
         latency("late", "upstream", 100, 50);
         try (var socket = connect()) {
             assertThat(socket.piecesMs(100), greaterThanOrEqualTo(50.0));
@@ -149,7 +176,8 @@ abstract class ProxyApiContract {
         }
     }
 
-    @Test void bytesThatWaitForALatencyGoOnWhenItIsRemoved() throws IOException {
+    @Test
+    void bytesThatWaitForALatencyGoOnWhenItIsRemoved() throws IOException {
         latency("late", "upstream", 60_000, 0);
         try (var socket = connect()) {
             socket.send("a");
@@ -159,7 +187,8 @@ abstract class ProxyApiContract {
         }
     }
 
-    @Test void bandwidthIsLimited() throws IOException {
+    @Test
+    void bandwidthIsLimited() throws IOException {
         int sizeBytes = 100_000;
         add("slow", "bandwidth", "upstream", Map.of("rate", 250L));
         try (var socket = connect()) {
@@ -171,7 +200,8 @@ abstract class ProxyApiContract {
         }
     }
 
-    @Test void aTimeoutOfZeroHoldsAllUntilItIsRemoved() throws IOException {
+    @Test
+    void aTimeoutOfZeroHoldsAllUntilItIsRemoved() throws IOException {
         try (var open = connect()) {
             open.roundTripMs("a");
             add("silent", "timeout", "downstream", Map.of("timeout", 0L));
@@ -185,10 +215,13 @@ abstract class ProxyApiContract {
                 fresh.isEnded();
             }
         }
-        try (var fresh = connect()) { fresh.roundTripMs("c"); }
+        try (var fresh = connect()) {
+            fresh.roundTripMs("c");
+        }
     }
 
-    @Test void aTimeoutEndsConnectionsAfterIt() throws IOException {
+    @Test
+    void aTimeoutEndsConnectionsAfterIt() throws IOException {
         try (var open = connect()) {
             open.roundTripMs("a");
             long start = System.nanoTime();
@@ -202,7 +235,8 @@ abstract class ProxyApiContract {
         }
     }
 
-    @Test void aPeerIsReset() throws IOException {
+    @Test
+    void aPeerIsReset() throws IOException {
         add("reset", "reset_peer", "upstream", Map.of("timeout", 50L));
         try (var socket = connect()) {
             long start = System.nanoTime();
@@ -213,7 +247,8 @@ abstract class ProxyApiContract {
         }
     }
 
-    @Test void aPeerThatIsConnectedAlreadyLosesItsConnectionToo() throws IOException {
+    @Test
+    void aPeerThatIsConnectedAlreadyLosesItsConnectionToo() throws IOException {
         try (var socket = connect()) {
             socket.roundTripMs("a");
             add("reset", "reset_peer", "upstream", Map.of("timeout", 0L));
@@ -222,7 +257,8 @@ abstract class ProxyApiContract {
         }
     }
 
-    @Test void noByteIsLostWhileToxicsComeAndGo() throws Exception {
+    @Test
+    void noByteIsLostWhileToxicsComeAndGo() throws Exception {
         try (var socket = connect()) {
             socket.carriesAllWhile(() -> {
                 for (int i = 0; i < 15; i++) {

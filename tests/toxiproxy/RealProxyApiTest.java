@@ -7,11 +7,18 @@ import org.junit.jupiter.api.BeforeAll;
 class RealProxyApiTest extends ProxyApiContract {
     private static RealToxiproxy server;
 
-    @BeforeAll static void start() { server = RealToxiproxy.start(); }
+    @BeforeAll
+    static void start() {
+        server = RealToxiproxy.start();
+    }
 
-    @Override int port() { return server.port(); }
+    @Override
+    int port() {
+        return server.port();
+    }
 
-    @AfterAll static void stop() {
+    @AfterAll
+    static void stop() {
         if (server != null) server.close();
     }
 }

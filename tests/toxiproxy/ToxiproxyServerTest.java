@@ -24,28 +24,37 @@ import wire.Wire;
 
 /** Which Toxiproxy a case gets, and that it says so. */
 class ToxiproxyServerTest {
-    @TempDir Path temp;
+    @TempDir
+    Path temp;
 
     private Result found(String... flags) throws IOException {
         return TestCase.run(temp, List.of(flags), c -> {
             var server = ToxiproxyServer.of(c);
-            c.check("server.answers", new ProxyApi(server.host(), server.port()).proxies().isEmpty(), is(true));
+            c.check(
+                    "server.answers",
+                    new ProxyApi(server.host(), server.port()).proxies().isEmpty(),
+                    is(true));
         });
     }
 
-    private String log() throws IOException { return Files.readString(temp.resolve("999_test/case.log")); }
+    private String log() throws IOException {
+        return Files.readString(temp.resolve("999_test/case.log"));
+    }
 
-    @Test void theWordChoosesTheEmbeddedOne() throws IOException {
+    @Test
+    void theWordChoosesTheEmbeddedOne() throws IOException {
         assertThat(found("--toxiproxy-bin", "embedded").verdict(), is(Verdict.PASS));
         assertThat(log(), matchesPattern("(?s).*toxiproxy: embedded\n.*"));
     }
 
-    @Test void aGivenOneIsStartedAndEnds() throws IOException {
+    @Test
+    void aGivenOneIsStartedAndEnds() throws IOException {
         assertThat(found("--toxiproxy-bin", RealToxiproxy.binary()).verdict(), is(Verdict.PASS));
         assertThat(log(), stringContainsInOrder("toxiproxy: 127.0.0.1:", "as given)", "toxiproxy ended"));
     }
 
-    @Test void aFileThatIsNoneIsAnError() throws IOException {
+    @Test
+    void aFileThatIsNoneIsAnError() throws IOException {
         var result = found("--toxiproxy-bin", temp.resolve("none").toString());
         assertThat(result.verdict(), is(Verdict.ERROR));
         assertThat(result.reason(), containsString("or 'embedded'; " + temp.resolve("none") + ": no such file"));
@@ -59,7 +68,10 @@ class ToxiproxyServerTest {
             String path = exchange.getRequestURI().getPath();
             if (path.equals("/populate") && inReach)
                 for (var p : new ObjectMapper().readTree(asked))
-                    created.add(new Wire("p", p.path("listen").asText(), Wire.to(p.path("upstream").asText())));
+                    created.add(new Wire(
+                            "p",
+                            p.path("listen").asText(),
+                            Wire.to(p.path("upstream").asText())));
             boolean delete = exchange.getRequestMethod().equals("DELETE");
             if (delete) created.forEach(Wire::close);
             String proxy = "{\"name\": \"p\", \"listen\": \"\", \"upstream\": \"\", \"enabled\": true}";
@@ -72,21 +84,27 @@ class ToxiproxyServerTest {
         return server;
     }
 
-    @Test void oneWhoseProxiesCannotBeReachedIsNotChosen() throws IOException {
+    @Test
+    void oneWhoseProxiesCannotBeReachedIsNotChosen() throws IOException {
         for (boolean inReach : new boolean[] {true, false}) {
             List<Wire> created = new ArrayList<>();
             HttpServer server = answering(inReach, created);
             try {
                 assertThat(ToxiproxyServer.reaches(server.getAddress().getPort()), is(inReach));
-                assertThat("it leaves nothing", created.stream().filter(Wire::listens).toList(), is(empty()));
+                assertThat(
+                        "it leaves nothing",
+                        created.stream().filter(Wire::listens).toList(),
+                        is(empty()));
             } finally {
                 server.stop(0);
             }
         }
     }
 
-    @Test void oneThatRunsIsUsedWhenNoneIsGiven() throws IOException {
-        boolean onPath = Stream.of(System.getenv("PATH").split(File.pathSeparator)).anyMatch(folder -> Files.isExecutable(Path.of(folder, "toxiproxy-server")));
+    @Test
+    void oneThatRunsIsUsedWhenNoneIsGiven() throws IOException {
+        boolean onPath = Stream.of(System.getenv("PATH").split(File.pathSeparator))
+                .anyMatch(folder -> Files.isExecutable(Path.of(folder, "toxiproxy-server")));
         assumeTrue(System.getenv("TOXIPROXY_BIN") == null && !onPath, "another one comes first");
         HttpServer running = answering(true, new ArrayList<>());
         int port = running.getAddress().getPort(); // not 8474, where cases beside this test would take the mock

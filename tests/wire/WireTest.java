@@ -22,17 +22,20 @@ class WireTest {
     private Echo echo;
     private Wire wire;
 
-    @BeforeEach void open() throws IOException {
+    @BeforeEach
+    void open() throws IOException {
         echo = new Echo();
         wire = new Wire("w", "127.0.0.1:0", Wire.to(echo.address()));
     }
 
-    @AfterEach void close() throws IOException {
+    @AfterEach
+    void close() throws IOException {
         wire.close();
         echo.close();
     }
 
-    @Test void aConnectionEndsAfterSoManyBytes() throws IOException {
+    @Test
+    void aConnectionEndsAfterSoManyBytes() throws IOException {
         wire.carry(Effects.NONE, Effects.cutAfter(100));
         try (var client = new Client(wire.address())) {
             client.roundTripMs("x".repeat(60));
@@ -42,7 +45,8 @@ class WireTest {
         }
     }
 
-    @Test void bytesBeforeTheCutArrive() throws IOException {
+    @Test
+    void bytesBeforeTheCutArrive() throws IOException {
         wire.carry(Effects.NONE, Effects.cutAfter(3));
         try (var client = new Client(wire.address())) {
             client.send("abcdef");
@@ -51,7 +55,8 @@ class WireTest {
         }
     }
 
-    @Test void itRefusesAndListensAgainAtTheSamePort() throws IOException {
+    @Test
+    void itRefusesAndListensAgainAtTheSamePort() throws IOException {
         String address = wire.address();
         try (var open = new Client(address)) {
             open.roundTripMs("a");
@@ -63,23 +68,31 @@ class WireTest {
         }
         wire.listen();
         assertThat(wire.address(), is(address));
-        try (var fresh = new Client(address)) { fresh.roundTripMs("b"); }
+        try (var fresh = new Client(address)) {
+            fresh.roundTripMs("b");
+        }
     }
 
-    @Test void bytesAreCountedEachWay() throws IOException {
-        try (var client = new Client(wire.address())) { client.roundTripMs("abc"); }
+    @Test
+    void bytesAreCountedEachWay() throws IOException {
+        try (var client = new Client(wire.address())) {
+            client.roundTripMs("abc");
+        }
         assertThat(wire.bytesOfClients() + " " + wire.bytesOfServers(), is("3 3"));
     }
 
-    @Test void aServerIsChosenByTheHead() throws IOException {
+    @Test
+    void aServerIsChosenByTheHead() throws IOException {
         List<String> heads = new CopyOnWriteArrayList<>();
         try (var chosen = new Wire("chosen", "127.0.0.1:0", client -> {
-            heads.add(Wire.head(client));
-            if (heads.getLast().startsWith("POST")) throw new IOException("nowhere");
-            Socket server = Wire.to(echo.address()).serverOf(client);
-            server.getOutputStream().write(heads.getLast().getBytes(StandardCharsets.ISO_8859_1));
-            return server;
-        }); var get = new Client(chosen.address()); var post = new Client(chosen.address())) {
+                    heads.add(Wire.head(client));
+                    if (heads.getLast().startsWith("POST")) throw new IOException("nowhere");
+                    Socket server = Wire.to(echo.address()).serverOf(client);
+                    server.getOutputStream().write(heads.getLast().getBytes(StandardCharsets.ISO_8859_1));
+                    return server;
+                });
+                var get = new Client(chosen.address());
+                var post = new Client(chosen.address())) {
             get.send("GET / HTTP/1.1\r\n");
             get.send("\r\n");
             get.reads("GET / HTTP/1.1\r\n\r\n");
@@ -93,7 +106,8 @@ class WireTest {
         assertThat(assertThrows(SetupError.class, wrong::run).getMessage(), startsWith(words));
     }
 
-    @Test void anAddressThatIsNoneIsRefusedInWords() {
+    @Test
+    void anAddressThatIsNoneIsRefusedInWords() {
         Wire.Dial dial = Wire.to("127.0.0.1:1");
         refused("\"nowhere\" is no host:port", () -> Wire.to("nowhere"));
         refused("/0.0.0.0:0 is no loopback address", () -> new Wire("w", "0.0.0.0:0", dial));

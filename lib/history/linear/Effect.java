@@ -6,5 +6,7 @@ import java.util.List;
 public record Effect<S, R>(R answer, S state) {
 
     /** For a {@link Model#step} that leaves no choice. */
-    public static <S, R> List<Effect<S, R>> only(R answer, S state) { return List.of(new Effect<>(answer, state)); }
+    public static <S, R> List<Effect<S, R>> only(R answer, S state) {
+        return List.of(new Effect<>(answer, state));
+    }
 }

@@ -30,7 +30,9 @@ final class FewEffects {
                 leftOut.set(i);
                 if (farthest > before) helps = i;
             }
-            if (helps < 0) throw new Meter.Exhausted("no verdict, since no single operation of unknown outcome explains what was seen", true);
+            if (helps < 0)
+                throw new Meter.Exhausted(
+                        "no verdict, since no single operation of unknown outcome explains what was seen", true);
             leftOut.clear(helps);
         }
         return true;

@@ -42,7 +42,11 @@ final class Glimpse extends Steps {
 
     private static <S> Set<S> of(ObjectHistory<S, ?, ?> h, int moment, int without, boolean mayRepeat, Meter meter) {
         int[] events = WingGongLowe.inOrder(h);
-        int[] called = IntStream.range(0, moment).filter(at -> (events[at] & 1) == 1).map(at -> events[at] >> 1).filter(i -> i != without).toArray();
+        int[] called = IntStream.range(0, moment)
+                .filter(at -> (events[at] & 1) == 1)
+                .map(at -> events[at] >> 1)
+                .filter(i -> i != without)
+                .toArray();
         var glimpse = new Glimpse(h, called, mayRepeat);
         Arrays.fill(glimpse.ends, Long.MAX_VALUE);
         for (int at = 0; at < moment; at++) {
@@ -57,17 +61,25 @@ final class Glimpse extends Steps {
         return possible;
     }
 
-    @Override long next(int i, long state) {
+    @Override
+    long next(int i, long state) {
         if (state >= SEEN) return ILLEGAL;
         return i == members.length ? state + SEEN : h.next(members[i], state);
     }
 
-    @Override Outlook outlook() {
+    @Override
+    Outlook outlook() {
         Outlook outlook = h.outlook();
         return new Outlook() {
-            @Override Object effect(int i) { return outlook.effect(members[i]); }
+            @Override
+            Object effect(int i) {
+                return outlook.effect(members[i]);
+            }
 
-            @Override int mostRepeats() { return mayRepeat ? outlook.mostRepeats() : 0; }
+            @Override
+            int mostRepeats() {
+                return mayRepeat ? outlook.mostRepeats() : 0;
+            }
         };
     }
 }

@@ -16,18 +16,28 @@ public final class Invocations<A, R> {
     public final class Call {
         private final int number;
 
-        private Call(int number) { this.number = number; }
+        private Call(int number) {
+            this.number = number;
+        }
 
-        public void ok(R answer) { end(number, Outcome.OK, answer); }
+        public void ok(R answer) {
+            end(number, Outcome.OK, answer);
+        }
 
         /** It was carried out for sure; the answer tells nothing else. */
-        public void done() { end(number, Outcome.OK, null); }
+        public void done() {
+            end(number, Outcome.OK, null);
+        }
 
         /** It took no effect for sure, and never will: the request was not sent, or the answer says so. */
-        public void failed() { end(number, Outcome.REJECTED, null); }
+        public void failed() {
+            end(number, Outcome.REJECTED, null);
+        }
 
         /** No answer, or one that leaves open whether it takes effect. */
-        public void unknown() { end(number, Outcome.UNKNOWN, null); }
+        public void unknown() {
+            end(number, Outcome.UNKNOWN, null);
+        }
     }
 
     /** To be called just before the request is sent. Every attempt is an operation of its own, also a second one on another node. */
@@ -46,23 +56,31 @@ public final class Invocations<A, R> {
     }
 
     /** What was done until now, in the order of the calls. What is still open has an unknown outcome. */
-    public synchronized List<Invocation<A, R>> soFar() { return List.copyOf(all); }
+    public synchronized List<Invocation<A, R>> soFar() {
+        return List.copyOf(all);
+    }
 
     /** Whether some order of the operations on each object, each at a moment between its call and its return, explains every answer. */
-    public <S> Judgement judge(Model<S, A, R> model, Budget budget) { return judge(model, soFar(), budget); }
+    public <S> Judgement judge(Model<S, A, R> model, Budget budget) {
+        return judge(model, soFar(), budget);
+    }
 
     /** As above, for operations that were taken down elsewhere, in any order. */
     public static <S, A, R> Judgement judge(Model<S, A, R> model, List<Invocation<A, R>> all, Budget budget) {
-        return CheckerGuard.run(() -> search(model, all.stream().map(o -> normalized(model, o)).toList(), budget),
-            Judgement.Inconclusive::new);
+        return CheckerGuard.run(
+                () -> search(model, all.stream().map(o -> normalized(model, o)).toList(), budget),
+                Judgement.Inconclusive::new);
     }
 
     private static <S, A, R> Judgement search(Model<S, A, R> model, List<Invocation<A, R>> all, Budget budget) {
         var meter = new Meter(budget);
-        var effective = all.stream().filter(o -> o.outcome() != Outcome.REJECTED)
-            .sorted(Comparator.comparingLong(Invocation::callNanos)).toList();
+        var effective = all.stream()
+                .filter(o -> o.outcome() != Outcome.REJECTED)
+                .sorted(Comparator.comparingLong(Invocation::callNanos))
+                .toList();
         Map<Object, List<Invocation<A, R>>> parts = new LinkedHashMap<>();
-        effective.forEach(o -> parts.computeIfAbsent(model.part(o.action()), p -> new ArrayList<>()).add(o));
+        effective.forEach(o -> parts.computeIfAbsent(model.part(o.action()), p -> new ArrayList<>())
+                .add(o));
         List<Invocation<A, R>> writes = new ArrayList<>();
         var violated = new LinkedHashMap<String, ObjectHistory<S, A, R>>();
         String undecided = Decision.each(parts, meter, (part, sorted) -> {
@@ -77,23 +95,35 @@ public final class Invocations<A, R> {
         String object = shortest.getKey();
         String name = "contradictory answers";
         List<String> others = List.copyOf(violated.keySet());
-        return CheckerGuard.run(() -> {
-            var story = new Story<>(shortest.getValue(), false, effective.getFirst().callNanos(), meter);
-            return new Judgement.Violation(object, name, story.lines(), List.of(), story.timeline(name, object), others);
-        }, why -> new Judgement.Violation(object, name, List.of("  no counterexample: " + why), List.of(), "", others));
+        return CheckerGuard.run(
+                () -> {
+                    var story = new Story<>(
+                            shortest.getValue(), false, effective.getFirst().callNanos(), meter);
+                    return new Judgement.Violation(
+                            object, name, story.lines(), List.of(), story.timeline(name, object), others);
+                },
+                why -> new Judgement.Violation(
+                        object, name, List.of("  no counterexample: " + why), List.of(), "", others));
     }
 
-    private static <A, R> Evidence evidence(Model<?, A, R> model, List<Invocation<A, R>> all,
-        List<Invocation<A, R>> writes) {
+    private static <A, R> Evidence evidence(
+            Model<?, A, R> model, List<Invocation<A, R>> all, List<Invocation<A, R>> writes) {
         long firstWrite = writes.stream().mapToLong(Invocation::callNanos).min().orElse(Long.MIN_VALUE);
         var observations = all.stream()
-            .filter(o -> o.answer() != null && model.observes(o.action(), o.answer()) && o.returnNanos() >= firstWrite);
+                .filter(o ->
+                        o.answer() != null && model.observes(o.action(), o.answer()) && o.returnNanos() >= firstWrite);
         return new Evidence(all.size(), writes.size(), observations.mapToLong(Invocation::callNanos));
     }
 
     private static <A, R> Invocation<A, R> normalized(Model<?, A, R> model, Invocation<A, R> o) {
         if (o.outcome() != Outcome.OK) return o;
-        return new Invocation<>(o.client(), o.node(), o.action(), o.outcome(), model.normalize(o.action(), o.answer()),
-            o.callNanos(), o.returnNanos());
+        return new Invocation<>(
+                o.client(),
+                o.node(),
+                o.action(),
+                o.outcome(),
+                model.normalize(o.action(), o.answer()),
+                o.callNanos(),
+                o.returnNanos());
     }
 }

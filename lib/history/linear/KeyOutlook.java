@@ -19,12 +19,15 @@ final class KeyOutlook extends Outlook {
     private final long[] lastLook;
     /** By version, likewise, and the last who depends on one of which nobody tells the value. */
     private final long[] lastVersionLook;
+
     private long lastAnyVersionLook = Long.MIN_VALUE;
     /** The last condition that did not hold, and the last delete that removed a value. */
     private long lastRefusal = Long.MIN_VALUE;
+
     private long lastRemoval = Long.MIN_VALUE;
     /** By value: when the last one that must find it is called, and ends. */
     private final long[] lastNeedCall;
+
     private final long[] lastNeedEnd;
     /** By value: how many operations write it; one of unknown outcome, which may be tried twice ({@link Repeats}), is two. */
     private final int[] writers;
@@ -43,7 +46,8 @@ final class KeyOutlook extends Outlook {
             if (h.kinds[i] == DELETE && h.flags[i] == YES) lastRemoval = Math.max(lastRemoval, h.ends[i]);
             if (h.kinds[i] == PUT_IF && h.expected[i] != 0) lookAtVersion(h.expected[i], h.ends[i]);
             else if (conditional) look(h.expected[i], i, h.flags[i] == YES);
-            else if (h.kinds[i] == GET || h.kinds[i] == DELETE && h.flags[i] != UNTOLD) look(h.values[i], i, h.kinds[i] == GET || h.flags[i] == NO);
+            else if (h.kinds[i] == GET || h.kinds[i] == DELETE && h.flags[i] != UNTOLD)
+                look(h.values[i], i, h.kinds[i] == GET || h.flags[i] == NO);
             if (h.kinds[i] != GET && h.kinds[i] != DELETE) writers[h.values[i]] += h.required(i) ? 1 : 2;
         }
     }
@@ -62,19 +66,28 @@ final class KeyOutlook extends Outlook {
     }
 
     /** Values that nobody asks for are equal. */
-    @Override Object effect(int i) {
+    @Override
+    Object effect(int i) {
         boolean matters = matters(h.written(i), h.calls[i]);
         if (!matters && lastRefusal < h.calls[i] && lastRemoval < h.calls[i]) return null;
         return h.kinds[i] + " " + h.expected[i] + " " + (matters ? h.values[i] + " " + h.versions[i] : "any");
     }
 
     /** A key has no more states than were written. */
-    @Override int mostRepeats() { return Integer.MAX_VALUE; }
+    @Override
+    int mostRepeats() {
+        return Integer.MAX_VALUE;
+    }
 
-    @Override long simplified(long state, long nanos) { return state == KeyHistory.ILLEGAL || state == anything || matters(state, nanos) ? state : anything; }
+    @Override
+    long simplified(long state, long nanos) {
+        return state == KeyHistory.ILLEGAL || state == anything || matters(state, nanos) ? state : anything;
+    }
 
-    @Override boolean asGood(long better, long worse, long nanos) {
-        return better == worse || worse == anything && lastRefusal < nanos && (better != KeyHistory.ABSENT || lastRemoval < nanos);
+    @Override
+    boolean asGood(long better, long worse, long nanos) {
+        return better == worse
+                || worse == anything && lastRefusal < nanos && (better != KeyHistory.ABSENT || lastRemoval < nanos);
     }
 
     /** Whether it makes a difference to anybody who ends at this moment or later that just this state is there. */
@@ -85,10 +98,18 @@ final class KeyOutlook extends Outlook {
         return (version == KeyHistory.UNBOUND ? lastAnyVersionLook : lastVersionLook[version]) >= nanos;
     }
 
-    @Override boolean mustStay(long state, long next, long nanos) {
+    @Override
+    boolean mustStay(long state, long next, long nanos) {
         int value = KeyHistory.value(state);
-        return state != anything && KeyHistory.value(next) != value && writers[value] == 1 && value != 0 && lastNeedCall[value] > nanos;
+        return state != anything
+                && KeyHistory.value(next) != value
+                && writers[value] == 1
+                && value != 0
+                && lastNeedCall[value] > nanos;
     }
 
-    @Override boolean mustBeWritten(int i, long nanos) { return writers[h.values[i]] == 1 && h.values[i] != 0 && lastNeedEnd[h.values[i]] > nanos; }
+    @Override
+    boolean mustBeWritten(int i, long nanos) {
+        return writers[h.values[i]] == 1 && h.values[i] != 0 && lastNeedEnd[h.values[i]] > nanos;
+    }
 }

@@ -36,6 +36,7 @@ final class ObjectHistory<S, A, R> extends Steps {
     private final List<Map<Integer, Integer>> steps = new ArrayList<>();
     /** The kinds that were seen to change a state. */
     private final BitSet changing = new BitSet();
+
     private long bytes;
 
     /**
@@ -66,7 +67,9 @@ final class ObjectHistory<S, A, R> extends Steps {
     }
 
     /** The same, less some operations. */
-    ObjectHistory<S, A, R> of(List<Invocation<A, R>> some) { return new ObjectHistory<>(model, some, first, startNanos, meter); }
+    ObjectHistory<S, A, R> of(List<Invocation<A, R>> some) {
+        return new ObjectHistory<>(model, some, first, startNanos, meter);
+    }
 
     private int number(Set<S> state) {
         Integer known = numbers.get(state);
@@ -86,22 +89,26 @@ final class ObjectHistory<S, A, R> extends Steps {
     }
 
     private static long estimatedBytes(Object state) {
-        return BYTES_PER_STATE + switch (state) {
-            case List<?> list -> BYTES_PER_ELEMENT * list.size();
-            case Collection<?> set -> BYTES_PER_ENTRY * set.size();
-            case Map<?, ?> map -> BYTES_PER_ENTRY * map.size();
-            case CharSequence text -> (long) text.length();
-            case null, default -> 0L;
-        };
+        return BYTES_PER_STATE
+                + switch (state) {
+                    case List<?> list -> BYTES_PER_ELEMENT * list.size();
+                    case Collection<?> set -> BYTES_PER_ENTRY * set.size();
+                    case Map<?, ?> map -> BYTES_PER_ENTRY * map.size();
+                    case CharSequence text -> (long) text.length();
+                    case null, default -> 0L;
+                };
     }
 
     /** After a search: the answered operations that changed the state. */
     List<Invocation<A, R>> acknowledgedWrites() {
-        return IntStream.range(0, size()).filter(i -> changing.get(kinds[i]) && allKinds.get(kinds[i]).ok())
-            .mapToObj(operations::get).toList();
+        return IntStream.range(0, size())
+                .filter(i -> changing.get(kinds[i]) && allKinds.get(kinds[i]).ok())
+                .mapToObj(operations::get)
+                .toList();
     }
 
-    @Override long next(int i, long state) {
+    @Override
+    long next(int i, long state) {
         int kind = kinds[i];
         int from = (int) state;
         Integer known = steps.get(kind).get(from);
@@ -121,24 +128,37 @@ final class ObjectHistory<S, A, R> extends Steps {
     }
 
     private Collection<S> after(Kind<A, R> kind, S state) {
-        return kind.answer() != null ? model.after(state, kind.action(), kind.answer()) : model.step(state, kind.action()).stream().map(Effect::state).toList();
+        return kind.answer() != null
+                ? model.after(state, kind.action(), kind.answer())
+                : model.step(state, kind.action()).stream().map(Effect::state).toList();
     }
 
     /** Whether it was called before {@code startNanos}. */
-    boolean early(int i) { return calls[i] < startNanos; }
+    boolean early(int i) {
+        return calls[i] < startNanos;
+    }
 
     /** What the object may be in this state of the search. */
-    Set<S> possible(long state) { return states.get((int) state); }
+    Set<S> possible(long state) {
+        return states.get((int) state);
+    }
 
     /** Whether this operation changes nothing in any state that was met, so that the rest can be judged without it. */
     boolean looked(Invocation<A, R> o) {
         var kind = new Kind<>(o.action(), o.answer(), o.outcome() == Outcome.OK);
-        return states.stream().flatMap(Set::stream).distinct().allMatch(state -> Collections.singleton(state).containsAll(after(kind, state)));
+        return states.stream()
+                .flatMap(Set::stream)
+                .distinct()
+                .allMatch(state -> Collections.singleton(state).containsAll(after(kind, state)));
     }
 
-    @Override Outlook outlook() {
+    @Override
+    Outlook outlook() {
         return new Outlook() {
-            @Override Object effect(int i) { return kinds[i]; }
+            @Override
+            Object effect(int i) {
+                return kinds[i];
+            }
         };
     }
 }

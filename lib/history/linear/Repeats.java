@@ -41,9 +41,13 @@ final class Repeats {
     }
 
     /** How many longs a configuration has. */
-    int width() { return slots.unknown ? from + words + 2 : from; }
+    int width() {
+        return slots.unknown ? from + words + 2 : from;
+    }
 
-    void begin() { Arrays.fill(called, false); }
+    void begin() {
+        Arrays.fill(called, false);
+    }
 
     /** Takes note of an effect; false where there were too many repeats on the way: a counter could grow for ever. Equal operations take turns; {@code first} is the slot of the one that was called first. */
     boolean add(long[] config, int first) {
@@ -62,7 +66,9 @@ final class Repeats {
     }
 
     /** How often an operation took effect again on the way to the configuration that begins here. */
-    long repeats(long[] rows, int begin) { return slots.unknown ? rows[begin + from + words + 1] >>> REPEAT : 0; }
+    long repeats(long[] rows, int begin) {
+        return slots.unknown ? rows[begin + from + words + 1] >>> REPEAT : 0;
+    }
 
     /** Whether there is no way without a repeat to any of these; if so, one of those that did it on the best way counts from now on. */
     boolean needed(LongTable configs) {
@@ -76,7 +82,9 @@ final class Repeats {
         return true;
     }
 
-    private void count(int first) { for (int slot = first; slot != Slots.NONE; slot = slots.laterTwins[slot]) counted[slot] = true; }
+    private void count(int first) {
+        for (int slot = first; slot != Slots.NONE; slot = slots.laterTwins[slot]) counted[slot] = true;
+    }
 
     /** Whether there may be a way with more repeats; if so, who was denied them counts from now on. */
     boolean denied() {

@@ -16,22 +16,32 @@ abstract class Steps {
         ends = new long[size];
     }
 
-    final int size() { return calls.length; }
+    final int size() {
+        return calls.length;
+    }
 
     /** Whether it must have taken effect. */
-    final boolean required(int i) { return ends[i] != Long.MAX_VALUE; }
+    final boolean required(int i) {
+        return ends[i] != Long.MAX_VALUE;
+    }
 
     /** The state after operation {@code i} took effect in {@code state}; {@link #ILLEGAL} where it cannot, or its answer would have been another. */
     abstract long next(int i, long state);
 
     /** Whether it is known to take effect in any state, and to leave the same behind. */
-    boolean total(int i) { return false; }
+    boolean total(int i) {
+        return false;
+    }
 
     /** Whether it is known to change nothing wherever its answer is right. */
-    boolean looksOnly(int i) { return false; }
+    boolean looksOnly(int i) {
+        return false;
+    }
 
     /** Whether what was written just before it is seen by nobody. */
-    boolean overwrites(int i) { return total(i); }
+    boolean overwrites(int i) {
+        return total(i);
+    }
 
     abstract Outlook outlook();
 }

@@ -24,6 +24,7 @@ final class Story<S, A, R> {
     final List<String> steps = new ArrayList<>();
     /** Operations that have no order, and before them so many others. */
     private ObjectHistory<S, A, R> part;
+
     private int before;
 
     /** @param uncut whether it tells of all operations; @param startNanos from which times are counted */
@@ -40,7 +41,8 @@ final class Story<S, A, R> {
         } catch (Meter.Exhausted e) {
             steps.clear();
             if (part == whole && end >= 0) part = whole.of(List.of(whole.operations.get(end)));
-            line("No order explains how " + (part.size() == 1 ? "this operation" : "these operations") + " ended. There was no time to say why: " + e.getMessage() + ".");
+            line("No order explains how " + (part.size() == 1 ? "this operation" : "these operations")
+                    + " ended. There was no time to say why: " + e.getMessage() + ".");
         }
     }
 
@@ -49,13 +51,18 @@ final class Story<S, A, R> {
         int first = from;
         while (first > 0 && whole.calls[first - 1] == whole.calls[first]) first--;
         long moment = whole.calls[first];
-        List<Invocation<A, R>> rest = IntStream.range(0, whole.size()).filter(i -> whole.ends[i] >= moment && whole.calls[i] <= whole.ends[end]).mapToObj(whole.operations::get).toList();
+        List<Invocation<A, R>> rest = IntStream.range(0, whole.size())
+                .filter(i -> whole.ends[i] >= moment && whole.calls[i] <= whole.ends[end])
+                .mapToObj(whole.operations::get)
+                .toList();
         Set<S> possible = first == 0 ? whole.first : Glimpse.of(whole, eventsBefore(whole, first), -1, meter);
         if (possible.size() > MOST_STATES) return true;
         var some = new ObjectHistory<>(whole.model, rest, possible, first == 0 ? Long.MIN_VALUE : moment, meter);
         if (!contradicts(some)) return first > 0;
         some = smaller(some);
-        boolean better = part == whole || part.size() == 1 && some.size() <= SHORT && possible.size() == 1 || some.size() < part.size() && part.size() > SHORT;
+        boolean better = part == whole
+                || part.size() == 1 && some.size() <= SHORT && possible.size() == 1
+                || some.size() < part.size() && part.size() > SHORT;
         if (better) {
             part = some;
             before = first;
@@ -65,16 +72,22 @@ final class Story<S, A, R> {
 
     private static int eventsBefore(Steps h, int call) {
         int[] events = WingGongLowe.inOrder(h);
-        return IntStream.range(0, events.length).filter(at -> events[at] == 2 * call + 1).findFirst().orElseThrow();
+        return IntStream.range(0, events.length)
+                .filter(at -> events[at] == 2 * call + 1)
+                .findFirst()
+                .orElseThrow();
     }
 
-    private boolean contradicts(ObjectHistory<S, A, R> h) { return new Sweep(h, meter).impossibleEnd() >= 0; }
+    private boolean contradicts(ObjectHistory<S, A, R> h) {
+        return new Sweep(h, meter).impossibleEnd() >= 0;
+    }
 
     /** Without those that changed nothing, as far as the rest still has no order. */
     private ObjectHistory<S, A, R> smaller(ObjectHistory<S, A, R> h) {
         ObjectHistory<S, A, R> least = h;
         for (Invocation<A, R> o : h.operations) {
-            ObjectHistory<S, A, R> without = least.of(least.operations.stream().filter(other -> other != o).toList());
+            ObjectHistory<S, A, R> without = least.of(
+                    least.operations.stream().filter(other -> other != o).toList());
             if (contradicts(without) && without.looked(o)) least = without;
         }
         return least;
@@ -84,7 +97,10 @@ final class Story<S, A, R> {
         int[] events = WingGongLowe.inOrder(part);
         int last = new Sweep(part, meter).impossibleEnd();
         Set<S> known = part.first;
-        line((before == 0 ? "At first it was " : "When " + Bar.label(firstNew()) + " began, whatever the order of those before it, it was ") + shown(known) + ".");
+        line((before == 0
+                        ? "At first it was "
+                        : "When " + Bar.label(firstNew()) + " began, whatever the order of those before it, it was ")
+                + shown(known) + ".");
         Set<S> during = new LinkedHashSet<>();
         int rival = -1;
         for (int at = 0; at < events.length; at++) {
@@ -97,18 +113,25 @@ final class Story<S, A, R> {
             if (met.stream().anyMatch(state -> suits(state, last))) rival = i;
             if (i == last) break;
             Set<S> now = Glimpse.of(part, at + 1, -1, meter);
-            line("When " + Bar.label(i) + " had ended, it was " + (now.equals(known) ? "still " : "") + shown(now) + ".");
+            line("When " + Bar.label(i) + " had ended, it was " + (now.equals(known) ? "still " : "") + shown(now)
+                    + ".");
             known = now;
         }
         line(rival < 0 ? contradiction(last, during) : conflict(last, during, rival));
     }
 
     /** The first that was called when the story begins, and not before. */
-    private int firstNew() { return IntStream.range(0, part.size()).filter(i -> !part.early(i)).findFirst().orElse(0); }
+    private int firstNew() {
+        return IntStream.range(0, part.size())
+                .filter(i -> !part.early(i))
+                .findFirst()
+                .orElse(0);
+    }
 
     private boolean suits(S state, int i) {
         Invocation<A, R> o = part.operations.get(i);
-        return o.answer() == null || !part.model.after(state, o.action(), o.answer()).isEmpty();
+        return o.answer() == null
+                || !part.model.after(state, o.action(), o.answer()).isEmpty();
     }
 
     /** The last answer fits only until the rival ends: ends it by then, and names the answer that no longer fits. */
@@ -121,31 +144,46 @@ final class Story<S, A, R> {
         int loser = first == last ? rival : first;
         during.removeIf(state -> !suits(state, last));
         return impossible + "it had to find it " + shown(during) + ", so to take effect before " + Bar.label(rival)
-            + " ended; but then " + Bar.label(loser) + " cannot have been “" + text(loser) + "”.";
+                + " ended; but then " + Bar.label(loser) + " cannot have been “" + text(loser) + "”.";
     }
 
     private String contradiction(int last, Set<S> during) {
         Invocation<A, R> o = part.operations.get(last);
-        Set<String> others = during.stream().flatMap(state -> part.model.step(state, o.action()).stream()).map(e -> part.model.described(o.action(), e.answer())).collect(Collectors.toCollection(LinkedHashSet::new));
+        Set<String> others = during.stream()
+                .flatMap(state -> part.model.step(state, o.action()).stream())
+                .map(e -> part.model.described(o.action(), e.answer()))
+                .collect(Collectors.toCollection(LinkedHashSet::new));
         String other = others.size() > SHOWN_STATES ? "" : ", which makes it “" + String.join("” or “", others) + "”";
-        return Bar.label(last) + " was “" + part.model.described(o.action(), o.answer()) + "”, but all the while it was " + shown(during) + other + ".";
+        return Bar.label(last) + " was “" + part.model.described(o.action(), o.answer())
+                + "”, but all the while it was " + shown(during) + other + ".";
     }
 
     private String shown(Set<S> states) {
         if (states.size() > SHOWN_STATES)
-            return "one of " + states.size() + " states, such as " + part.model.described(states.iterator().next());
+            return "one of " + states.size() + " states, such as "
+                    + part.model.described(states.iterator().next());
         return states.stream().map(part.model::described).collect(Collectors.joining(" or "));
     }
 
-    private void line(String text) { steps.add(steps.size() + 1 + ". " + text); }
+    private void line(String text) {
+        steps.add(steps.size() + 1 + ". " + text);
+    }
 
     /** As few as are told of. */
-    List<Invocation<A, R>> operations() { return part.operations; }
+    List<Invocation<A, R>> operations() {
+        return part.operations;
+    }
 
     /** The operations, then the steps. */
     List<String> lines() {
-        Stream<String> operations = IntStream.range(0, part.size()).mapToObj(i -> "%s  %s ms  %s on %s by %s".formatted(
-            Bar.label(i), bar(i).times(startNanos), text(i), operations().get(i).node(), operations().get(i).client()));
+        Stream<String> operations = IntStream.range(0, part.size())
+                .mapToObj(i -> "%s  %s ms  %s on %s by %s"
+                        .formatted(
+                                Bar.label(i),
+                                bar(i).times(startNanos),
+                                text(i),
+                                operations().get(i).node(),
+                                operations().get(i).client()));
         return Stream.concat(operations, steps.stream()).map(l -> "  " + l).toList();
     }
 

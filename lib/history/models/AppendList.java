@@ -12,21 +12,34 @@ public final class AppendList implements Model<List<String>, AppendList.Ask, Lis
     public sealed interface Ask extends Model.Ask {}
 
     public record Append(String object, String value) implements Ask {
-        @Override public String toString() { return "append " + value; }
+        @Override
+        public String toString() {
+            return "append " + value;
+        }
     }
 
     public record Read(String object) implements Ask {
-        @Override public String toString() { return "read"; }
+        @Override
+        public String toString() {
+            return "read";
+        }
     }
 
-    @Override public List<String> initial() { return List.of(); }
+    @Override
+    public List<String> initial() {
+        return List.of();
+    }
 
-    @Override public List<Effect<List<String>, List<String>>> step(List<String> now, Ask ask) {
-        List<String> next = ask instanceof Append a ? Stream.concat(now.stream(), Stream.of(a.value())).toList() : now;
+    @Override
+    public List<Effect<List<String>, List<String>>> step(List<String> now, Ask ask) {
+        List<String> next = ask instanceof Append a
+                ? Stream.concat(now.stream(), Stream.of(a.value())).toList()
+                : now;
         return Effect.only(next, next);
     }
 
-    @Override public List<String> normalize(Ask ask, List<String> answer) {
+    @Override
+    public List<String> normalize(Ask ask, List<String> answer) {
         return answer == null && ask instanceof Read ? List.of() : answer;
     }
 }

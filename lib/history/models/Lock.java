@@ -16,21 +16,34 @@ public final class Lock implements Model<String, Lock.Ask, Boolean> {
     }
 
     public record Take(String object, String client) implements Ask {
-        @Override public String toString() { return "take for " + client; }
+        @Override
+        public String toString() {
+            return "take for " + client;
+        }
     }
 
     public record Release(String object, String client) implements Ask {
-        @Override public String toString() { return "release for " + client; }
+        @Override
+        public String toString() {
+            return "release for " + client;
+        }
     }
 
-    @Override public String initial() { return null; }
+    @Override
+    public String initial() {
+        return null;
+    }
 
-    @Override public List<Effect<String, Boolean>> step(String holder, Ask ask) {
+    @Override
+    public List<Effect<String, Boolean>> step(String holder, Ask ask) {
         return switch (ask) {
             case Take _ -> holder == null ? Effect.only(true, ask.client()) : Effect.only(false, holder);
             case Release _ -> ask.client().equals(holder) ? Effect.only(true, null) : Effect.only(false, holder);
         };
     }
 
-    @Override public String described(String holder) { return holder == null ? "free" : "held by " + holder; }
+    @Override
+    public String described(String holder) {
+        return holder == null ? "free" : "held by " + holder;
+    }
 }

@@ -13,20 +13,33 @@ public final class StringSet implements Model<Set<String>, StringSet.Ask, Object
     public sealed interface Ask extends Model.Ask {}
 
     public record Add(String object, String value) implements Ask {
-        @Override public String toString() { return "add " + value; }
+        @Override
+        public String toString() {
+            return "add " + value;
+        }
     }
 
     public record Remove(String object, String value) implements Ask {
-        @Override public String toString() { return "remove " + value; }
+        @Override
+        public String toString() {
+            return "remove " + value;
+        }
     }
 
     public record Read(String object) implements Ask {
-        @Override public String toString() { return "read"; }
+        @Override
+        public String toString() {
+            return "read";
+        }
     }
 
-    @Override public Set<String> initial() { return Set.of(); }
+    @Override
+    public Set<String> initial() {
+        return Set.of();
+    }
 
-    @Override public List<Effect<Set<String>, Object>> step(Set<String> now, Ask ask) {
+    @Override
+    public List<Effect<Set<String>, Object>> step(Set<String> now, Ask ask) {
         Set<String> next = new TreeSet<>(now);
         return switch (ask) {
             case Add add -> Effect.only(next.add(add.value()), next);
@@ -35,10 +48,14 @@ public final class StringSet implements Model<Set<String>, StringSet.Ask, Object
         };
     }
 
-    @Override public Object normalize(Ask ask, Object answer) {
+    @Override
+    public Object normalize(Ask ask, Object answer) {
         return ask instanceof Read ? Values.set(answer) : Values.flag(answer);
     }
 
     /** A server that keeps nothing also calls every value new. */
-    @Override public boolean observes(Ask ask, Object answer) { return !(ask instanceof Add && answer.equals(true)); }
+    @Override
+    public boolean observes(Ask ask, Object answer) {
+        return !(ask instanceof Add && answer.equals(true));
+    }
 }

@@ -45,7 +45,7 @@ final class Values {
     static Collection<String> set(Object answer) {
         List<String> all = new ArrayList<>();
         switch (answer) {
-            case null -> { }
+            case null -> {}
             case Iterable<?> values -> values.forEach(value -> all.add(text(value)));
             case Object[] values -> Stream.of(values).forEach(value -> all.add(text(value)));
             default -> throw unsupported(answer, "a collection");
@@ -57,7 +57,7 @@ final class Values {
     static Map<String, String> map(Object answer) {
         Map<String, String> all = new TreeMap<>();
         switch (answer) {
-            case null -> { }
+            case null -> {}
             case Map<?, ?> map -> map.forEach((key, value) -> all.put(text(key), text(value)));
             case ObjectNode json -> json.properties().forEach(field -> all.put(field.getKey(), text(field.getValue())));
             default -> throw unsupported(answer, "a map");
@@ -66,7 +66,7 @@ final class Values {
     }
 
     private static IllegalArgumentException unsupported(Object answer, String wanted) {
-        return new IllegalArgumentException("a request returned the " + answer.getClass().getSimpleName() + " "
-            + answer + ", and the model needs " + wanted);
+        return new IllegalArgumentException("a request returned the "
+                + answer.getClass().getSimpleName() + " " + answer + ", and the model needs " + wanted);
     }
 }

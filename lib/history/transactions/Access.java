@@ -16,9 +16,14 @@ public sealed interface Access {
 
     /** Adds the value to the end of a list. */
     record Append(String object, long value) implements Access {
-        public Append { Objects.requireNonNull(object, "object"); }
+        public Append {
+            Objects.requireNonNull(object, "object");
+        }
 
-        @Override public String toString() { return "append " + value + " to " + object; }
+        @Override
+        public String toString() {
+            return "append " + value + " to " + object;
+        }
     }
 
     /** Was told the whole list; empty where there is none. */
@@ -28,14 +33,22 @@ public sealed interface Access {
             values = List.copyOf(values);
         }
 
-        @Override public String toString() { return "read " + object + " = " + shown(values); }
+        @Override
+        public String toString() {
+            return "read " + object + " = " + shown(values);
+        }
     }
 
     /** Replaces the value of a register. */
     record Write(String object, long value) implements Access {
-        public Write { Objects.requireNonNull(object, "object"); }
+        public Write {
+            Objects.requireNonNull(object, "object");
+        }
 
-        @Override public String toString() { return "write " + object + " = " + value; }
+        @Override
+        public String toString() {
+            return "write " + object + " = " + value;
+        }
     }
 
     /**
@@ -44,9 +57,14 @@ public sealed interface Access {
      * @param value null where nothing was written
      */
     record Read(String object, Long value) implements Access {
-        public Read { Objects.requireNonNull(object, "object"); }
+        public Read {
+            Objects.requireNonNull(object, "object");
+        }
 
-        @Override public String toString() { return "read " + object + " = " + (value == null ? "nothing" : value); }
+        @Override
+        public String toString() {
+            return "read " + object + " = " + (value == null ? "nothing" : value);
+        }
     }
 
     /** Of a long list the end, since that is what differs. */
@@ -57,5 +75,7 @@ public sealed interface Access {
     }
 
     /** Whether it changes the object. */
-    default boolean writes() { return this instanceof Append || this instanceof Write; }
+    default boolean writes() {
+        return this instanceof Append || this instanceof Write;
+    }
 }

@@ -11,6 +11,10 @@ import java.util.List;
  * @param transactions that it takes
  * @param picture of these: a fragment of HTML that needs nothing else
  */
-public record Anomaly(String name, Level refuted, List<String> argument, List<Transaction> transactions, String picture) {
-    @Override public String toString() { return name + ":\n" + String.join("\n", argument); }
+public record Anomaly(
+        String name, Level refuted, List<String> argument, List<Transaction> transactions, String picture) {
+    @Override
+    public String toString() {
+        return name + ":\n" + String.join("\n", argument);
+    }
 }

@@ -44,22 +44,32 @@ final class Arrangement {
     }
 
     private int[] sorted(int object) {
-        return Arrays.stream(versions.loose[object]).boxed().sorted(Comparator.comparingInt(w -> live.position(dependencies.endOf(w)))).mapToInt(w -> w).toArray();
+        return Arrays.stream(versions.loose[object])
+                .boxed()
+                .sorted(Comparator.comparingInt(w -> live.position(dependencies.endOf(w))))
+                .mapToInt(w -> w)
+                .toArray();
     }
 
     private boolean settles(int[] writes) {
         boolean more = false;
         for (int i = 0; i < writes.length; i++) {
             long end = Long.MAX_VALUE; // what began later comes after one that comes after this one
-            for (int k = i + 1; k < Math.min(writes.length, i + NEAR) && transaction(writes[k]).beganNanos() <= end; k++) {
+            for (int k = i + 1;
+                    k < Math.min(writes.length, i + NEAR)
+                            && transaction(writes[k]).beganNanos() <= end;
+                    k++) {
                 more |= settles(new Pair(writes[i], writes[k]));
-                if (transaction(writes[i]).endedNanos() < transaction(writes[k]).beganNanos()) end = Math.min(end, transaction(writes[k]).endedNanos());
+                if (transaction(writes[i]).endedNanos() < transaction(writes[k]).beganNanos())
+                    end = Math.min(end, transaction(writes[k]).endedNanos());
             }
         }
         return more;
     }
 
-    private Transaction transaction(int write) { return versions.book.transactions.get(versions.book.owners[write]); }
+    private Transaction transaction(int write) {
+        return versions.book.transactions.get(versions.book.owners[write]);
+    }
 
     private boolean settles(Pair pair) {
         if (settled.contains(pair) || settled.contains(pair.turned())) return false;
@@ -85,7 +95,9 @@ final class Arrangement {
 
     private int[] placed(int[] writes) {
         for (int i = 1; i < writes.length; i++) {
-            for (int k = i; k > 0 && !takes(new Pair(writes[k - 1], writes[k])) && takes(new Pair(writes[k], writes[k - 1])); k--) {
+            for (int k = i;
+                    k > 0 && !takes(new Pair(writes[k - 1], writes[k])) && takes(new Pair(writes[k], writes[k - 1]));
+                    k--) {
                 int moved = writes[k];
                 writes[k] = writes[k - 1];
                 writes[k - 1] = moved;

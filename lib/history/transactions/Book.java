@@ -13,9 +13,11 @@ final class Book {
     final List<Transaction> transactions;
     /** By transaction, and one more: its first access. */
     final int[] first;
+
     final Access[] accesses;
     /** By access: its transaction and its object. */
     final int[] owners;
+
     final int[] objects;
     /** By access: the write of the same transaction to the same object that came last before it. */
     final int[] ownBefore;
@@ -23,6 +25,7 @@ final class Book {
     final boolean[] replaced;
     /** By object. */
     final List<String> names = new ArrayList<>();
+
     private final List<Map<Long, Integer>> writes = new ArrayList<>();
     private final List<Boolean> lists = new ArrayList<>();
 
@@ -30,7 +33,8 @@ final class Book {
     Book(List<Transaction> history) {
         transactions = List.copyOf(history);
         first = new int[history.size() + 1];
-        for (int t = 0; t < history.size(); t++) first[t + 1] = first[t] + history.get(t).accesses().size();
+        for (int t = 0; t < history.size(); t++)
+            first[t + 1] = first[t] + history.get(t).accesses().size();
         accesses = new Access[first[history.size()]];
         owners = new int[accesses.length];
         objects = new int[accesses.length];
@@ -67,7 +71,9 @@ final class Book {
             if (!accesses[i].writes()) continue;
             if (ownBefore[i] != NONE) replaced[before] = true;
             lastWrite[objects[i]] = i;
-            if (writes.get(objects[i]).put(value(i), i) != null) throw new IllegalArgumentException("written twice, so that a read cannot name its write: " + accesses[i]);
+            if (writes.get(objects[i]).put(value(i), i) != null)
+                throw new IllegalArgumentException(
+                        "written twice, so that a read cannot name its write: " + accesses[i]);
         }
     }
 
@@ -76,19 +82,30 @@ final class Book {
         return switch (accesses[access]) {
             case Access.Append a -> a.value();
             case Access.Write w -> w.value();
-            case Access.ReadList _, Access.Read _ -> throw new IllegalArgumentException("no write: " + accesses[access]);
+            case Access.ReadList _, Access.Read _ ->
+                throw new IllegalArgumentException("no write: " + accesses[access]);
         };
     }
 
     /** Who wrote the value, or {@link #NONE}. */
-    int write(int object, Long value) { return writes.get(object).getOrDefault(value, NONE); }
+    int write(int object, Long value) {
+        return writes.get(object).getOrDefault(value, NONE);
+    }
 
-    int size() { return transactions.size(); }
+    int size() {
+        return transactions.size();
+    }
 
-    boolean isList(int object) { return lists.get(object); }
+    boolean isList(int object) {
+        return lists.get(object);
+    }
 
     /** The list that this access was told. */
-    List<Long> told(int access) { return ((Access.ReadList) accesses[access]).values(); }
+    List<Long> told(int access) {
+        return ((Access.ReadList) accesses[access]).values();
+    }
 
-    Ending ending(int transaction) { return transactions.get(transaction).ending(); }
+    Ending ending(int transaction) {
+        return transactions.get(transaction).ending();
+    }
 }

@@ -7,6 +7,7 @@ import org.apache.commons.lang3.ArrayFill;
 final class Components {
     /** By node: its component. */
     final int[] of;
+
     private final int[] sizes;
     private int count;
 
@@ -54,8 +55,12 @@ final class Components {
         return left;
     }
 
-    int size(int node) { return sizes[of[node]]; }
+    int size(int node) {
+        return sizes[of[node]];
+    }
 
     /** Whether no event comes before itself. No node has an edge to itself. */
-    boolean acyclic() { return count == of.length; }
+    boolean acyclic() {
+        return count == of.length;
+    }
 }

@@ -16,6 +16,7 @@ final class Conclusions {
     private final Book book;
     /** Of all that are named, those of the cycle first. */
     final Tale tale;
+
     private final Set<Integer> transactions = new LinkedHashSet<>();
     private final Set<Pair> told = new HashSet<>();
     final List<String> lines = new ArrayList<>();
@@ -42,13 +43,18 @@ final class Conclusions {
             if (!told.add(known.getKey())) continue;
             lines.add(indent + "Suppose that " + sentence(known.getKey().turned()) + ".");
             tell(known.getValue(), indent + "  ");
-            lines.add(indent + "  Then " + known.getValue().cycle().links().stream().map(tale::sentence).collect(Collectors.joining("; ")) + ": each before the next, and the last before the first.");
+            lines.add(indent + "  Then "
+                    + known.getValue().cycle().links().stream()
+                            .map(tale::sentence)
+                            .collect(Collectors.joining("; "))
+                    + ": each before the next, and the last before the first.");
             lines.add(indent + "So " + sentence(known.getKey()) + ".");
         }
     }
 
     private String sentence(Pair pair) {
-        return tale.name(book.owners[pair.first()]) + " wrote " + book.value(pair.first()) + " to " + book.names.get(book.objects[pair.first()]) + " before "
-            + tale.name(book.owners[pair.later()]) + " wrote " + book.value(pair.later());
+        return tale.name(book.owners[pair.first()]) + " wrote " + book.value(pair.first()) + " to "
+                + book.names.get(book.objects[pair.first()]) + " before " + tale.name(book.owners[pair.later()])
+                + " wrote " + book.value(pair.later());
     }
 }

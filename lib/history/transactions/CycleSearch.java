@@ -19,6 +19,7 @@ final class CycleSearch {
     private final int events;
     /** By node: the edge by which it was reached from {@link #start}, and in which search. */
     private final int[] reachedBy;
+
     private final int[] reachedIn;
     private final int[] distances;
     private int searches;
@@ -37,7 +38,12 @@ final class CycleSearch {
     /** The smallest one that was found with reasonable effort. There must be one. */
     Cycle smallest(List<Integer> suspects) {
         if (!suspects.isEmpty()) search(suspects.getFirst());
-        int[] starts = IntStream.range(0, events).filter(n -> components.size(n) > 1).boxed().sorted(Comparator.comparingInt(components::size)).mapToInt(n -> n).toArray();
+        int[] starts = IntStream.range(0, events)
+                .filter(n -> components.size(n) > 1)
+                .boxed()
+                .sorted(Comparator.comparingInt(components::size))
+                .mapToInt(n -> n)
+                .toArray();
         for (int start : starts) {
             if (shortest != null && (length(shortest) <= SHORTEST || steps > MOST_STEPS)) break;
             search(start);
@@ -47,11 +53,20 @@ final class CycleSearch {
 
     /** The smallest one through one event. There must be a cycle. */
     Cycle any(List<Integer> suspects) {
-        search(!suspects.isEmpty() ? suspects.getFirst() : IntStream.range(0, events).filter(n -> components.size(n) > 1).boxed().min(Comparator.comparingInt(components::size)).orElseThrow());
+        search(
+                !suspects.isEmpty()
+                        ? suspects.getFirst()
+                        : IntStream.range(0, events)
+                                .filter(n -> components.size(n) > 1)
+                                .boxed()
+                                .min(Comparator.comparingInt(components::size))
+                                .orElseThrow());
         return cycle();
     }
 
-    private int length(List<Integer> edges) { return (int) edges.stream().filter(this::counts).count(); }
+    private int length(List<Integer> edges) {
+        return (int) edges.stream().filter(this::counts).count();
+    }
 
     /** Whether it leads from one transaction to another, or begins to. */
     private boolean counts(int edge) {
@@ -81,7 +96,8 @@ final class CycleSearch {
             int target = graph.to(edge);
             int distance = counts(edge) ? length + 1 : length;
             steps++;
-            if (components.of[target] != components.of[node] || reachedIn[target] == searches && distances[target] <= distance) continue;
+            if (components.of[target] != components.of[node]
+                    || reachedIn[target] == searches && distances[target] <= distance) continue;
             reachedIn[target] = searches;
             reachedBy[target] = edge;
             distances[target] = distance;
@@ -102,7 +118,10 @@ final class CycleSearch {
     }
 
     private Cycle cycle() {
-        int first = IntStream.range(0, shortest.size()).filter(i -> counts(shortest.get(i))).findFirst().orElseThrow();
+        int first = IntStream.range(0, shortest.size())
+                .filter(i -> counts(shortest.get(i)))
+                .findFirst()
+                .orElseThrow();
         Collections.rotate(shortest, -first);
         List<Cycle.Link> links = new ArrayList<>();
         long reason = 0;
@@ -113,7 +132,8 @@ final class CycleSearch {
                 from = graph.from(edge) / 2;
             }
             boolean arrives = graph.to(edge) < events && Relation.of(graph.reason(edge)) != Relation.WITHIN;
-            if (arrives) links.add(new Cycle.Link(from, graph.to(edge) / 2, Relation.of(reason), Relation.access(reason)));
+            if (arrives)
+                links.add(new Cycle.Link(from, graph.to(edge) / 2, Relation.of(reason), Relation.access(reason)));
         }
         return new Cycle(links);
     }

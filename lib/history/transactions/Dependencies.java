@@ -32,32 +32,47 @@ final class Dependencies {
         timed = order == Order.REAL_TIME;
         book = versions.book;
         graph = new Graph(2 * book.size());
-        if (!atomic()) for (int t = 0; t < book.size(); t++) if (versions.present[t]) graph.add(begin(t), end(t), WITHIN.reason());
+        if (!atomic())
+            for (int t = 0; t < book.size(); t++) if (versions.present[t]) graph.add(begin(t), end(t), WITHIN.reason());
         for (int object = 0; object < versions.chains.length; object++) writes(object);
         reads();
         if (order != Order.FREE) sessions();
         if (timed) time();
     }
 
-    private boolean atomic() { return level.compareTo(Level.SERIALIZABLE) >= 0; }
+    private boolean atomic() {
+        return level.compareTo(Level.SERIALIZABLE) >= 0;
+    }
 
-    private int begin(int transaction) { return 2 * transaction; }
+    private int begin(int transaction) {
+        return 2 * transaction;
+    }
 
-    private int end(int transaction) { return atomic() ? begin(transaction) : 2 * transaction + 1; }
+    private int end(int transaction) {
+        return atomic() ? begin(transaction) : 2 * transaction + 1;
+    }
 
     /** When the transaction of this write ends. */
-    int endOf(int write) { return end(book.owners[write]); }
+    int endOf(int write) {
+        return end(book.owners[write]);
+    }
 
     /** From when on a transaction depends on others: nobody writes, or reads at repeatable read, what is not over when it begins. */
-    private int bound(int transaction) { return level == Level.REPEATABLE_READ ? begin(transaction) : end(transaction); }
+    private int bound(int transaction) {
+        return level == Level.REPEATABLE_READ ? begin(transaction) : end(transaction);
+    }
 
-    void wroteBefore(int write, int later) { add(write, this::end, later, this::bound, WROTE_BEFORE.on(later)); }
+    void wroteBefore(int write, int later) {
+        add(write, this::end, later, this::bound, WROTE_BEFORE.on(later));
+    }
 
     private void wasReadBy(int write, int read) {
         add(write, level == Level.READ_UNCOMMITTED ? this::begin : this::end, read, this::bound, WAS_READ_BY.on(read));
     }
 
-    void readBefore(int read, int write) { add(read, this::begin, write, this::end, READ_BEFORE.on(read)); }
+    void readBefore(int read, int write) {
+        add(read, this::begin, write, this::end, READ_BEFORE.on(read));
+    }
 
     /** Adds an edge from an event of the first access's transaction to one of the later's, if these are two. */
     private void add(int first, IntUnaryOperator from, int later, IntUnaryOperator to, long reason) {
@@ -68,7 +83,11 @@ final class Dependencies {
         suspect(a, ended(b));
     }
 
-    private long ended(int transaction) { return book.ending(transaction) == Ending.COMMITTED ? book.transactions.get(transaction).endedNanos() : Long.MAX_VALUE; }
+    private long ended(int transaction) {
+        return book.ending(transaction) == Ending.COMMITTED
+                ? book.transactions.get(transaction).endedNanos()
+                : Long.MAX_VALUE;
+    }
 
     private void suspect(int transaction, long endOfLater) {
         if (timed && endOfLater < book.transactions.get(transaction).beganNanos()) suspects.add(begin(transaction));
@@ -112,13 +131,15 @@ final class Dependencies {
         private final int[] right;
         /** The earliest end of those to the left, and to the right. */
         private final long[] leftEnds;
+
         private final long[] rightEnds;
 
         Rest(int[] writes) {
             this.writes = writes;
             left = IntStream.range(0, writes.length).map(i -> graph.node()).toArray();
             right = IntStream.range(0, writes.length).map(i -> graph.node()).toArray();
-            leftEnds = Arrays.stream(writes).mapToLong(w -> ended(book.owners[w])).toArray();
+            leftEnds =
+                    Arrays.stream(writes).mapToLong(w -> ended(book.owners[w])).toArray();
             rightEnds = leftEnds.clone();
             for (int i = 1; i < writes.length; i++) leftEnds[i] = Math.min(leftEnds[i], leftEnds[i - 1]);
             for (int i = writes.length - 1; i > 0; i--) rightEnds[i - 1] = Math.min(rightEnds[i], rightEnds[i - 1]);
@@ -147,29 +168,42 @@ final class Dependencies {
     }
 
     private Integer[] inOrder(Comparator<Transaction> by) {
-        return IntStream.range(0, book.size()).filter(t -> versions.present[t]).boxed().sorted((a, b) -> by.compare(book.transactions.get(a), book.transactions.get(b))).toArray(Integer[]::new);
+        return IntStream.range(0, book.size())
+                .filter(t -> versions.present[t])
+                .boxed()
+                .sorted((a, b) -> by.compare(book.transactions.get(a), book.transactions.get(b)))
+                .toArray(Integer[]::new);
     }
 
     /** What has an unknown ending may take effect later than its client's next transaction. */
     private void sessions() {
-        Integer[] all = inOrder(Comparator.comparingInt(Transaction::client).thenComparingLong(Transaction::beganNanos).thenComparingLong(Transaction::endedNanos));
+        Integer[] all = inOrder(Comparator.comparingInt(Transaction::client)
+                .thenComparingLong(Transaction::beganNanos)
+                .thenComparingLong(Transaction::endedNanos));
         int last = Book.NONE;
         for (int t : all) {
             Transaction now = book.transactions.get(t);
             if (last != Book.NONE && book.transactions.get(last).client() != now.client()) last = Book.NONE;
-            if (last != Book.NONE && book.transactions.get(last).endedNanos() <= now.beganNanos()) graph.add(end(last), begin(t), SAME_CLIENT.reason());
+            if (last != Book.NONE && book.transactions.get(last).endedNanos() <= now.beganNanos())
+                graph.add(end(last), begin(t), SAME_CLIENT.reason());
             if (now.ending() == Ending.COMMITTED) last = t;
         }
     }
 
     /** A row of moments, one at each end: whoever ended leads to its moment, and the last one before a begin leads there. */
     private void time() {
-        Integer[] ended = Arrays.stream(inOrder(Comparator.comparingLong(Transaction::endedNanos))).filter(t -> book.ending(t) == Ending.COMMITTED).toArray(Integer[]::new);
+        Integer[] ended = Arrays.stream(inOrder(Comparator.comparingLong(Transaction::endedNanos)))
+                .filter(t -> book.ending(t) == Ending.COMMITTED)
+                .toArray(Integer[]::new);
         Integer[] begun = inOrder(Comparator.comparingLong(Transaction::beganNanos));
         int moment = Book.NONE;
         int next = 0;
         for (int t : begun) {
-            for (; next < ended.length && book.transactions.get(ended[next]).endedNanos() < book.transactions.get(t).beganNanos(); next++) {
+            for (;
+                    next < ended.length
+                            && book.transactions.get(ended[next]).endedNanos()
+                                    < book.transactions.get(t).beganNanos();
+                    next++) {
                 int later = graph.node();
                 if (moment != Book.NONE) graph.add(moment, later, ONWARDS.reason());
                 moment = later;

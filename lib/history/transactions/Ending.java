@@ -14,6 +14,8 @@ public enum Ending {
 
     /** After an error at COMMIT. Only SQLSTATE class 40 means a rollback, and 40003 of these says that the server does not know either. */
     public static Ending ofFailedCommit(String sqlState) {
-        return sqlState != null && sqlState.startsWith(ROLLBACK_CLASS) && !sqlState.equals(COMPLETION_UNKNOWN) ? ROLLED_BACK : UNKNOWN;
+        return sqlState != null && sqlState.startsWith(ROLLBACK_CLASS) && !sqlState.equals(COMPLETION_UNKNOWN)
+                ? ROLLED_BACK
+                : UNKNOWN;
     }
 }

@@ -11,51 +11,85 @@ import java.util.List;
  */
 record Finding(String name, Level refuted, List<Integer> transactions, String sentence) {
     static Finding neverWritten(Book book, int read, long value) {
-        return new Finding("value never written", Level.READ_UNCOMMITTED, List.of(book.owners[read]),
-            "{0} " + was(book, read) + ", but no transaction wrote " + value + " to it.");
+        return new Finding(
+                "value never written",
+                Level.READ_UNCOMMITTED,
+                List.of(book.owners[read]),
+                "{0} " + was(book, read) + ", but no transaction wrote " + value + " to it.");
     }
 
     static Finding twice(Book book, int read, int write) {
-        return finding(book, "write with two effects", Level.READ_UNCOMMITTED, write, read,
-            "{1} " + was(book, read) + ": " + book.value(write) + " is in it twice, but {0} wrote it once.");
+        return finding(
+                book,
+                "write with two effects",
+                Level.READ_UNCOMMITTED,
+                write,
+                read,
+                "{1} " + was(book, read) + ": " + book.value(write) + " is in it twice, but {0} wrote it once.");
     }
 
     static Finding ownWriteUnseen(Book book, int read, int own) {
-        return new Finding("own write not seen", Level.READ_UNCOMMITTED, List.of(book.owners[read]),
-            "{0} wrote " + book.value(own) + " to " + name(book, read) + ", and then " + was(book, read)
-                + ", without its own write.");
+        return new Finding(
+                "own write not seen",
+                Level.READ_UNCOMMITTED,
+                List.of(book.owners[read]),
+                "{0} wrote " + book.value(own) + " to " + name(book, read) + ", and then " + was(book, read)
+                        + ", without its own write.");
     }
 
     static Finding future(Book book, int read, int own) {
-        return new Finding("read of the future", Level.READ_UNCOMMITTED, List.of(book.owners[read]),
-            "{0} " + was(book, read) + " before it wrote " + book.value(own) + " itself.");
+        return new Finding(
+                "read of the future",
+                Level.READ_UNCOMMITTED,
+                List.of(book.owners[read]),
+                "{0} " + was(book, read) + " before it wrote " + book.value(own) + " itself.");
     }
 
     static Finding torn(Book book, int write, int later) {
-        return new Finding("part of a transaction missing", Level.READ_UNCOMMITTED, List.of(book.owners[write]),
-            "{0} appended " + book.value(write) + " to " + name(book, write) + ", then " + book.value(later)
-                + "; but in the list " + book.value(later) + " is there without " + book.value(write) + " before it.");
+        return new Finding(
+                "part of a transaction missing",
+                Level.READ_UNCOMMITTED,
+                List.of(book.owners[write]),
+                "{0} appended " + book.value(write) + " to " + name(book, write) + ", then " + book.value(later)
+                        + "; but in the list " + book.value(later) + " is there without " + book.value(write)
+                        + " before it.");
     }
 
     /** Two reads of one list, neither of which is the beginning of the other. */
     static Finding incompatible(Book book, int read, int other) {
         String both = "{0} " + was(book, read) + ", {1} " + was(book, other);
         boolean alone = book.owners[read] == book.owners[other];
-        return finding(book, "incompatible orders", Level.READ_UNCOMMITTED, read, other,
-            (alone ? both.replace("{1}", "and then") : both)
-                + ": a list only grows at its end, so one of them would have to be the beginning of the other.");
+        return finding(
+                book,
+                "incompatible orders",
+                Level.READ_UNCOMMITTED,
+                read,
+                other,
+                (alone ? both.replace("{1}", "and then") : both)
+                        + ": a list only grows at its end, so one of them would have to be the beginning of the"
+                        + " other.");
     }
 
     static Finding aborted(Book book, int read, int write) {
-        return finding(book, "aborted read", Level.READ_COMMITTED, write, read,
-            "{0} wrote " + book.value(write) + " to " + name(book, write) + " and was rolled back, but {1} "
-                + was(book, read) + ".");
+        return finding(
+                book,
+                "aborted read",
+                Level.READ_COMMITTED,
+                write,
+                read,
+                "{0} wrote " + book.value(write) + " to " + name(book, write) + " and was rolled back, but {1} "
+                        + was(book, read) + ".");
     }
 
     static Finding intermediate(Book book, int read, int write) {
-        return finding(book, "intermediate read", Level.READ_COMMITTED, write, read,
-            "{1} " + was(book, read) + ", which ends with " + book.value(write) + " of {0}; but {0} wrote "
-                + name(book, write) + " again before it committed, so no other should see it like that.");
+        return finding(
+                book,
+                "intermediate read",
+                Level.READ_COMMITTED,
+                write,
+                read,
+                "{1} " + was(book, read) + ", which ends with " + book.value(write) + " of {0}; but {0} wrote "
+                        + name(book, write) + " again before it committed, so no other should see it like that.");
     }
 
     private static Finding finding(Book book, String name, Level refuted, int first, int second, String sentence) {
@@ -64,7 +98,11 @@ record Finding(String name, Level refuted, List<Integer> transactions, String se
         return new Finding(name, refuted, a == b ? List.of(a) : List.of(a, b), sentence);
     }
 
-    private static String name(Book book, int access) { return book.names.get(book.objects[access]); }
+    private static String name(Book book, int access) {
+        return book.names.get(book.objects[access]);
+    }
 
-    private static String was(Book book, int read) { return book.accesses[read].toString(); }
+    private static String was(Book book, int read) {
+        return book.accesses[read].toString();
+    }
 }

@@ -15,6 +15,7 @@ final class Graph {
     private int nodes;
     /** By node the number of its last edge, by edge that of the one before it, from 1 on; 0 where there is none. */
     private int[] leaving;
+
     private int[] arriving;
     private int[] leavingBefore = new int[1024];
     private int[] arrivingBefore = new int[1024];
@@ -34,12 +35,18 @@ final class Graph {
         return nodes++;
     }
 
-    int nodes() { return nodes; }
+    int nodes() {
+        return nodes;
+    }
 
-    int edges() { return edges; }
+    int edges() {
+        return edges;
+    }
 
     /** About what it takes to hold it and to search it. */
-    long bytes() { return edges * EDGE_BYTES + nodes * NODE_BYTES; }
+    long bytes() {
+        return edges * EDGE_BYTES + nodes * NODE_BYTES;
+    }
 
     void add(int a, int b, long reason) {
         if (edges == from.length) {
@@ -66,18 +73,32 @@ final class Graph {
     }
 
     /** The last edge that leaves a node, or {@link #NONE}; {@link #leavingBefore} leads to the others. */
-    int leaving(int node) { return leaving[node] - 1; }
+    int leaving(int node) {
+        return leaving[node] - 1;
+    }
 
-    int leavingBefore(int edge) { return leavingBefore[edge] - 1; }
+    int leavingBefore(int edge) {
+        return leavingBefore[edge] - 1;
+    }
 
     /** The last edge that arrives at a node, or {@link #NONE}; {@link #arrivingBefore} leads to the others. */
-    int arriving(int node) { return arriving[node] - 1; }
+    int arriving(int node) {
+        return arriving[node] - 1;
+    }
 
-    int arrivingBefore(int edge) { return arrivingBefore[edge] - 1; }
+    int arrivingBefore(int edge) {
+        return arrivingBefore[edge] - 1;
+    }
 
-    int from(int edge) { return from[edge]; }
+    int from(int edge) {
+        return from[edge];
+    }
 
-    int to(int edge) { return to[edge]; }
+    int to(int edge) {
+        return to[edge];
+    }
 
-    long reason(int edge) { return reasons[edge]; }
+    long reason(int edge) {
+        return reasons[edge];
+    }
 }

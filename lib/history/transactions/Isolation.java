@@ -23,6 +23,7 @@ public final class Isolation {
     private final Anomalies anomalies;
     /** What is known if only those count as committed that were told so, and what is known from read committed on. */
     private final Versions certain;
+
     private final Versions versions;
     private final List<Anomaly> found = new ArrayList<>();
     /** The strongest level at which no read contradicts another. */
@@ -49,20 +50,26 @@ public final class Isolation {
     public static Judgement judge(List<Transaction> history, Level level, Order order, Budget budget) {
         var isolation = new Isolation(history, level, order, budget);
         return evidence(history)
-            .attachTo(CheckerGuard.run(isolation::judge, why -> new Judgement.Undecided(why, List.of())));
+                .attachTo(CheckerGuard.run(isolation::judge, why -> new Judgement.Undecided(why, List.of())));
     }
 
     private static Evidence evidence(List<Transaction> history) {
         Predicate<Access> writes = access -> access instanceof Access.Write || access instanceof Access.Append;
-        var committed = history.stream().filter(t -> t.ending() == Ending.COMMITTED).toList();
-        long writers = committed.stream().filter(t -> t.accesses().stream().anyMatch(writes)).count();
+        var committed =
+                history.stream().filter(t -> t.ending() == Ending.COMMITTED).toList();
+        long writers = committed.stream()
+                .filter(t -> t.accesses().stream().anyMatch(writes))
+                .count();
         var readers = committed.stream().filter(t -> !t.accesses().stream().allMatch(writes));
         return new Evidence(history.size(), writers, readers.mapToLong(Transaction::beganNanos));
     }
 
     private Judgement judge() {
         for (Finding f : certain.findings) found.add(anomalies.of(f));
-        if (certain != versions) versions.findings.stream().filter(f -> found.stream().noneMatch(a -> a.name().equals(f.name()))).forEach(f -> found.add(anomalies.of(atLeastReadCommitted(f))));
+        if (certain != versions)
+            versions.findings.stream()
+                    .filter(f -> found.stream().noneMatch(a -> a.name().equals(f.name())))
+                    .forEach(f -> found.add(anomalies.of(atLeastReadCommitted(f))));
         try {
             cycles();
             if (!broken()) orders();
@@ -70,10 +77,14 @@ public final class Isolation {
             if (!broken()) return new Judgement.Undecided(e.getMessage(), found);
         }
         found.sort(Comparator.comparing(Anomaly::refuted));
-        return broken() ? new Judgement.Broken(level, order(level), found) : new Judgement.Kept(level, order(level), book.size(), found);
+        return broken()
+                ? new Judgement.Broken(level, order(level), found)
+                : new Judgement.Kept(level, order(level), book.size(), found);
     }
 
-    private boolean broken() { return found.stream().anyMatch(a -> a.refuted().compareTo(level) <= 0); }
+    private boolean broken() {
+        return found.stream().anyMatch(a -> a.refuted().compareTo(level) <= 0);
+    }
 
     /** Looks whether writes whose order no read proves can have one; if not, at which level that begins. */
     private void orders() {
@@ -86,12 +97,18 @@ public final class Isolation {
         }
     }
 
-    private OrderSearch search(Level at) { return new OrderSearch(versions(at), at, order(at), meter); }
+    private OrderSearch search(Level at) {
+        return new OrderSearch(versions(at), at, order(at), meter);
+    }
 
-    private Versions versions(Level at) { return at == Level.READ_UNCOMMITTED ? certain : versions; }
+    private Versions versions(Level at) {
+        return at == Level.READ_UNCOMMITTED ? certain : versions;
+    }
 
     private static Finding atLeastReadCommitted(Finding f) {
-        return f.refuted() == Level.READ_UNCOMMITTED ? new Finding(f.name(), Level.READ_COMMITTED, f.transactions(), f.sentence()) : f;
+        return f.refuted() == Level.READ_UNCOMMITTED
+                ? new Finding(f.name(), Level.READ_COMMITTED, f.transactions(), f.sentence())
+                : f;
     }
 
     /** Looks for the weakest level at which something comes before itself. What is legal at one level is so at all below. */
@@ -108,7 +125,9 @@ public final class Isolation {
         else if (refuted != null) found.add(smallest(refuted));
     }
 
-    private Order order(Level at) { return at == Level.STRICT_SERIALIZABLE ? Order.REAL_TIME : order; }
+    private Order order(Level at) {
+        return at == Level.STRICT_SERIALIZABLE ? Order.REAL_TIME : order;
+    }
 
     private Dependencies dependencies(Level at, Order in) {
         var dependencies = new Dependencies(versions(at), at, in);
@@ -122,7 +141,11 @@ public final class Isolation {
         for (Order in : Order.values()) {
             var dependencies = dependencies(refuted, in);
             var components = new Components(dependencies.graph);
-            if (!components.acyclic()) return anomalies.of(new CycleSearch(dependencies.graph, components, 2 * book.size()).smallest(dependencies.suspects), refuted);
+            if (!components.acyclic())
+                return anomalies.of(
+                        new CycleSearch(dependencies.graph, components, 2 * book.size())
+                                .smallest(dependencies.suspects),
+                        refuted);
         }
         throw new IllegalStateException("a cycle is gone");
     }

@@ -10,22 +10,36 @@ public sealed interface Judgement {
     List<Anomaly> anomalies();
 
     /** Whether something was found that this level rules out. */
-    default boolean refutes(Level level) { return anomalies().stream().anyMatch(a -> a.refuted().compareTo(level) <= 0); }
+    default boolean refutes(Level level) {
+        return anomalies().stream().anyMatch(a -> a.refuted().compareTo(level) <= 0);
+    }
 
     /** There is an order that explains all that was read, as the level has it. */
     record Kept(Level level, Order order, int transactions, List<Anomaly> anomalies) implements Judgement {
-        @Override public String toString() { return level + " " + order + ": " + transactions + " transactions"; }
+        @Override
+        public String toString() {
+            return level + " " + order + ": " + transactions + " transactions";
+        }
     }
 
     /** There is none: the first anomaly says why. */
     record Broken(Level level, Order order, List<Anomaly> anomalies) implements Judgement, Pictured {
-        @Override public String picture() { return anomalies.getFirst().picture(); }
+        @Override
+        public String picture() {
+            return anomalies.getFirst().picture();
+        }
 
-        @Override public String toString() { return anomalies.getFirst().toString(); }
+        @Override
+        public String toString() {
+            return anomalies.getFirst().toString();
+        }
     }
 
     /** Nothing was found that the level rules out, and no order either, until the budget was spent. */
     record Undecided(String reason, List<Anomaly> anomalies) implements Judgement {
-        @Override public String toString() { return "undecided: " + reason; }
+        @Override
+        public String toString() {
+            return "undecided: " + reason;
+        }
     }
 }

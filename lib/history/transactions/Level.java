@@ -15,5 +15,8 @@ public enum Level {
     /** As if each had been done at one moment between its begin and its end. */
     STRICT_SERIALIZABLE;
 
-    @Override public String toString() { return name().toLowerCase(Locale.ROOT).replace('_', ' '); }
+    @Override
+    public String toString() {
+        return name().toLowerCase(Locale.ROOT).replace('_', ' ');
+    }
 }

@@ -17,6 +17,7 @@ final class ListVersions {
     private final int[] writes;
     /** By read: what it saw of committed transactions, where that differs from what it was told. */
     private final Map<Integer, List<Long>> cleaned = new HashMap<>();
+
     private int longest = Book.NONE;
 
     ListVersions(Versions versions, int object, int[] reads, int[] writes) {
@@ -36,17 +37,22 @@ final class ListVersions {
         int[] chain = all.stream().mapToInt(value -> book.write(object, value)).toArray();
         for (int place = 0; place < chain.length; place++) versions.places[chain[place]] = place;
         versions.chains[object] = chain;
-        versions.loose[object] = Arrays.stream(writes).filter(w -> !placed(w) && !book.replaced[w]).toArray();
+        versions.loose[object] = Arrays.stream(writes)
+                .filter(w -> !placed(w) && !book.replaced[w])
+                .toArray();
         for (int write : writes) judgeWrite(write);
         for (int read : reads) if (versions.seen[read] != Versions.IGNORED) judgeRead(read, chain);
     }
 
-    private List<Long> told(int read) { return cleaned.isEmpty() ? book.told(read) : cleaned.getOrDefault(read, book.told(read)); }
+    private List<Long> told(int read) {
+        return cleaned.isEmpty() ? book.told(read) : cleaned.getOrDefault(read, book.told(read));
+    }
 
     /** Notes how much each read saw. Returns whether nothing is wrong with that. */
     private boolean consistent() {
         longest = Book.NONE;
-        for (int read : reads) if (longest == Book.NONE || told(read).size() > told(longest).size()) longest = read;
+        for (int read : reads)
+            if (longest == Book.NONE || told(read).size() > told(longest).size()) longest = read;
         if (longest == Book.NONE) return true;
         List<Long> all = told(longest);
         boolean consistent = true;
@@ -61,12 +67,16 @@ final class ListVersions {
         return consistent;
     }
 
-    private boolean committed(int write) { return write != Book.NONE && versions.present[book.owners[write]]; }
+    private boolean committed(int write) {
+        return write != Book.NONE && versions.present[book.owners[write]];
+    }
 
     /** Leaves out of all reads what has no place in any order, and notes the shortest example of each kind. */
     private void clean() {
         Integer[] shortest = Arrays.stream(reads).boxed().toArray(Integer[]::new);
-        Arrays.sort(shortest, (a, b) -> Integer.compare(book.told(a).size(), book.told(b).size()));
+        Arrays.sort(
+                shortest,
+                (a, b) -> Integer.compare(book.told(a).size(), book.told(b).size()));
         Set<String> noted = new HashSet<>();
         for (int read : shortest) {
             Set<Long> kept = new LinkedHashSet<>();
@@ -88,25 +98,40 @@ final class ListVersions {
     /** Notes two reads that contradict each other, if there are any left. */
     private void refuse() {
         if (consistent()) return;
-        int odd = Arrays.stream(reads).filter(r -> versions.seen[r] == Versions.IGNORED).boxed().min((a, b) -> Integer.compare(told(a).size(), told(b).size())).orElseThrow();
-        int other = Arrays.stream(reads).filter(r -> contradict(odd, r)).boxed().min((a, b) -> Integer.compare(told(a).size(), told(b).size())).orElseThrow();
+        int odd = Arrays.stream(reads)
+                .filter(r -> versions.seen[r] == Versions.IGNORED)
+                .boxed()
+                .min((a, b) -> Integer.compare(told(a).size(), told(b).size()))
+                .orElseThrow();
+        int other = Arrays.stream(reads)
+                .filter(r -> contradict(odd, r))
+                .boxed()
+                .min((a, b) -> Integer.compare(told(a).size(), told(b).size()))
+                .orElseThrow();
         versions.findings.add(Finding.incompatible(book, Math.min(odd, other), Math.max(odd, other)));
     }
 
-    private boolean contradict(int a, int b) { return Versions.common(told(a), told(b)) < Math.min(told(a).size(), told(b).size()); }
+    private boolean contradict(int a, int b) {
+        return Versions.common(told(a), told(b)) < Math.min(told(a).size(), told(b).size());
+    }
 
     /** Writes of one transaction stand in the list in their order, none is missing, and none was read before. */
     private void judgeWrite(int write) {
         int before = book.ownBefore[write];
         if (!placed(write)) return;
         int place = versions.places[write];
-        if (before != Book.NONE && !(placed(before) && versions.places[before] < place)) versions.findings.add(Finding.torn(book, before, write));
-        for (int k = -Arrays.binarySearch(reads, write) - 2; k >= 0 && reads[k] > before && book.owners[reads[k]] == book.owners[write]; k--) {
+        if (before != Book.NONE && !(placed(before) && versions.places[before] < place))
+            versions.findings.add(Finding.torn(book, before, write));
+        for (int k = -Arrays.binarySearch(reads, write) - 2;
+                k >= 0 && reads[k] > before && book.owners[reads[k]] == book.owners[write];
+                k--) {
             if (versions.seen[reads[k]] > place) versions.findings.add(Finding.future(book, reads[k], write));
         }
     }
 
-    private boolean placed(int write) { return versions.places[write] != Versions.IGNORED; }
+    private boolean placed(int write) {
+        return versions.places[write] != Versions.IGNORED;
+    }
 
     private void judgeRead(int read, int[] chain) {
         int count = versions.seen[read];

@@ -26,12 +26,16 @@ final class LiveOrder {
         positions = new int[graph.nodes()];
         int[] waits = new int[graph.nodes()];
         for (int edge = 0; edge < graph.edges(); edge++) waits[graph.to(edge)]++;
-        long[] times = ArrayFill.fill(new long[graph.nodes()], Long.MIN_VALUE); // what is no event of a transaction has nothing to wait for
+        long[] times = ArrayFill.fill(
+                new long[graph.nodes()], Long.MIN_VALUE); // what is no event of a transaction has nothing to wait for
         for (int t = 0; t < book.size(); t++) {
-            times[2 * t] = atomic ? book.transactions.get(t).endedNanos() : book.transactions.get(t).beganNanos();
+            times[2 * t] = atomic
+                    ? book.transactions.get(t).endedNanos()
+                    : book.transactions.get(t).beganNanos();
             times[2 * t + 1] = book.transactions.get(t).endedNanos();
         }
-        var ready = new PriorityQueue<Integer>(Comparator.<Integer>comparingLong(n -> times[n]).thenComparingInt(n -> n));
+        var ready = new PriorityQueue<Integer>(
+                Comparator.<Integer>comparingLong(n -> times[n]).thenComparingInt(n -> n));
         for (int node = 0; node < waits.length; node++) if (waits[node] == 0) ready.add(node);
         for (int position = 0; !ready.isEmpty(); position++) {
             int node = ready.remove();
@@ -41,7 +45,9 @@ final class LiveOrder {
         }
     }
 
-    int position(int node) { return positions[node]; }
+    int position(int node) {
+        return positions[node];
+    }
 
     /** Takes in the edges from this one on, which were added last. Where one closes a cycle, the graph loses them all. */
     boolean takes(int first) {
@@ -66,7 +72,8 @@ final class LiveOrder {
         trace(from, positions[to], edge);
         byPosition(0, after);
         byPosition(after, count);
-        int[] places = Arrays.stream(found, 0, count).map(n -> positions[n]).sorted().toArray();
+        int[] places =
+                Arrays.stream(found, 0, count).map(n -> positions[n]).sorted().toArray();
         int next = 0;
         for (int i = after; i < count; i++) positions[found[i]] = places[next++];
         for (int i = 0; i < after; i++) positions[found[i]] = places[next++];

@@ -36,5 +36,7 @@ final class LostUpdates {
         return Book.NONE;
     }
 
-    private static Cycle.Link link(Book book, int read, int other) { return new Cycle.Link(book.owners[read], book.owners[other], Relation.READ_BEFORE, read); }
+    private static Cycle.Link link(Book book, int read, int other) {
+        return new Cycle.Link(book.owners[read], book.owners[other], Relation.READ_BEFORE, read);
+    }
 }

@@ -10,8 +10,13 @@ enum Naming {
     WRITES_BY_TURNS("writes by turns", "So they wrote over each other while neither was done."),
     CIRCULAR_READS("circular reads", "So each would have to be committed before the other."),
     LOST_UPDATE("lost update", "So one wrote without having seen what the other wrote: that update is lost."),
-    READ_SKEW("read skew", "So what was read is not from one moment: a part is from before a commit, another from after it."),
-    LONG_FORK("long fork", "So what one saw as done, another saw as still to come: they do not agree in which order others were committed."),
+    READ_SKEW(
+            "read skew",
+            "So what was read is not from one moment: a part is from before a commit, another from after it."),
+    LONG_FORK(
+            "long fork",
+            "So what one saw as done, another saw as still to come: they do not agree in which order others were"
+                    + " committed."),
     WRITE_SKEW("write skew", "So each came first, and no order of the two explains it."),
     NO_ORDER("no serial order", "So each came before the next, and the last before the first: no order explains it.");
 
@@ -35,5 +40,11 @@ enum Naming {
         return pair ? WRITE_SKEW : NO_ORDER;
     }
 
-    private static boolean oneObject(Cycle cycle, Book book) { return cycle.links().stream().mapToInt(l -> book.objects[l.access()]).distinct().count() == 1; }
+    private static boolean oneObject(Cycle cycle, Book book) {
+        return cycle.links().stream()
+                        .mapToInt(l -> book.objects[l.access()])
+                        .distinct()
+                        .count()
+                == 1;
+    }
 }

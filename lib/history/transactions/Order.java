@@ -11,7 +11,12 @@ public enum Order {
 
     private final String words;
 
-    Order(String words) { this.words = words; }
+    Order(String words) {
+        this.words = words;
+    }
 
-    @Override public String toString() { return words; }
+    @Override
+    public String toString() {
+        return words;
+    }
 }

@@ -34,21 +34,30 @@ final class OrderSearch {
         book = versions.book;
         open = IntStream.range(0, versions.loose.length).filter(this::isOpen).toArray();
         if (open.length == 0) return;
-        for (int read = 0; read < versions.sources.length; read++) if (versions.sources[read] != Book.NONE) readers.computeIfAbsent(versions.sources[read], w -> new ArrayList<>()).add(read);
+        for (int read = 0; read < versions.sources.length; read++)
+            if (versions.sources[read] != Book.NONE)
+                readers.computeIfAbsent(versions.sources[read], w -> new ArrayList<>())
+                        .add(read);
     }
 
     /** Of a list, writes that nobody saw can have any order, unless nobody may write what another one is writing. */
-    private boolean isOpen(int object) { return versions.loose[object].length > 1 && (!book.isList(object) || level == Level.REPEATABLE_READ); }
+    private boolean isOpen(int object) {
+        return versions.loose[object].length > 1 && (!book.isList(object) || level == Level.REPEATABLE_READ);
+    }
 
     /**
      * Why there is no order; null if there is one, and if reads prove all.
      *
      * @throws Meter.Exhausted beyond the budget
      */
-    Refutation refutation() { return open.length == 0 ? null : refutation(Map.of(), Set.of()); }
+    Refutation refutation() {
+        return open.length == 0 ? null : refutation(Map.of(), Set.of());
+    }
 
     /** Whether the first order that suggests itself explains all. */
-    boolean likelyLegal() { return open.length == 0 || cycle(guessed(proven(Set.of()))) == null; }
+    boolean likelyLegal() {
+        return open.length == 0 || cycle(guessed(proven(Set.of()))) == null;
+    }
 
     private Dependencies proven(Set<Pair> pairs) {
         var proven = new Dependencies(versions, level, order);
@@ -83,12 +92,15 @@ final class OrderSearch {
 
     private Cycle cycle(Dependencies dependencies) {
         var components = new Components(dependencies.graph);
-        return components.acyclic() ? null : new CycleSearch(dependencies.graph, components, 2 * book.size()).any(dependencies.suspects);
+        return components.acyclic()
+                ? null
+                : new CycleSearch(dependencies.graph, components, 2 * book.size()).any(dependencies.suspects);
     }
 
     private Dependencies guessed(Dependencies proven) {
         var guessed = new Dependencies(versions, level, order);
-        for (int[] writes : new Arrangement(versions, proven, level, this::add, meter).of(open)) for (int i = 1; i < writes.length; i++) add(guessed, new Pair(writes[i - 1], writes[i]));
+        for (int[] writes : new Arrangement(versions, proven, level, this::add, meter).of(open))
+            for (int i = 1; i < writes.length; i++) add(guessed, new Pair(writes[i - 1], writes[i]));
         return guessed;
     }
 
@@ -115,7 +127,8 @@ final class OrderSearch {
 
     private int loose(int transaction, int object) {
         for (int i = book.first[transaction + 1] - 1; i >= book.first[transaction]; i--) {
-            if (book.objects[i] == object && book.accesses[i].writes()) return versions.places[i] == Versions.IGNORED ? i : Book.NONE;
+            if (book.objects[i] == object && book.accesses[i].writes())
+                return versions.places[i] == Versions.IGNORED ? i : Book.NONE;
         }
         return Book.NONE;
     }

@@ -23,7 +23,9 @@ record Picture(String name, Tale tale, List<Arrow> arrows) {
      */
     String html(List<String> before, List<String> steps, String end) {
         var who = new StringBuilder();
-        for (int t : tale.told) who.append("<div><b>%s</b><code>%s</code><small>%s</small></div>\n".formatted(tale.name(t), escaped(tale.introduced(t)), escaped(tale.circumstances(t))));
+        for (int t : tale.told)
+            who.append("<div><b>%s</b><code>%s</code><small>%s</small></div>\n"
+                    .formatted(tale.name(t), escaped(tale.introduced(t)), escaped(tale.circumstances(t))));
         var ways = new StringBuilder();
         for (int i = 0; i < arrows.size(); i++) ways.append(arrow(i + 1, arrows.get(i)));
         return """
@@ -36,11 +38,21 @@ record Picture(String name, Tale tale, List<Arrow> arrows) {
             %s</ol>
             <p>%s</p>
             </figure>
-            """.formatted(Drawing.STYLE, escaped(name), who, tale.told.size() * ROW_PX, ways, each("p", before), each("li", steps), escaped(end));
+            """.formatted(
+                        Drawing.STYLE,
+                        escaped(name),
+                        who,
+                        tale.told.size() * ROW_PX,
+                        ways,
+                        each("p", before),
+                        each("li", steps),
+                        escaped(end));
     }
 
     private static String each(String tag, List<String> texts) {
-        return texts.stream().map(text -> "<" + tag + ">" + escaped(text) + "</" + tag + ">\n").collect(Collectors.joining());
+        return texts.stream()
+                .map(text -> "<" + tag + ">" + escaped(text) + "</" + tag + ">\n")
+                .collect(Collectors.joining());
     }
 
     /** A bow on the right of the rows, the wider the farther it goes. Ways down begin a little lower than ways up end, so that they stay apart. */
@@ -51,6 +63,18 @@ record Picture(String name, Tale tale, List<Arrow> arrows) {
         int width = BOW_PX + 14 * Math.min(8, Math.abs(arrow.to() - arrow.from())) + (shift < 0 ? 34 : 0);
         return """
             <path class="way" d="M4 %d C%d %d %d %d 10 %d"/><path class="head" d="M4 %dl8 -4v8z"/><circle cx="%d" cy="%d" r="8"/><text x="%d" y="%d">%d</text>
-            """.formatted(from, width, from, width, to, to, to, 3 * width / 4 + 2, (from + to) / 2, 3 * width / 4 + 2, (from + to) / 2 + 4, number);
+            """.formatted(
+                        from,
+                        width,
+                        from,
+                        width,
+                        to,
+                        to,
+                        to,
+                        3 * width / 4 + 2,
+                        (from + to) / 2,
+                        3 * width / 4 + 2,
+                        (from + to) / 2 + 4,
+                        number);
     }
 }

@@ -56,7 +56,8 @@ final class Presence {
 
     private void see(int object, long value) {
         int write = book.write(object, value);
-        if (write == Book.NONE || present[book.owners[write]] || book.ending(book.owners[write]) != Ending.UNKNOWN) return;
+        if (write == Book.NONE || present[book.owners[write]] || book.ending(book.owners[write]) != Ending.UNKNOWN)
+            return;
         present[book.owners[write]] = true;
         open.add(book.owners[write]);
     }

@@ -15,7 +15,9 @@ record Refutation(Cycle cycle, Map<Pair, Refutation> known, Set<Pair> supposed) 
 
     /** That one write of an object came before another. */
     record Pair(int first, int later) {
-        Pair turned() { return new Pair(/* first= */ later, /* later= */ first); }
+        Pair turned() {
+            return new Pair(/* first= */ later, /* later= */ first);
+        }
     }
 
     /** @param pairs in the cycle; those that are not known are supposed */

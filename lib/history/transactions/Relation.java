@@ -20,11 +20,19 @@ enum Relation {
     private static final Relation[] ALL = values();
     private static final int BITS = 3;
 
-    long on(int access) { return (long) access << BITS | ordinal(); }
+    long on(int access) {
+        return (long) access << BITS | ordinal();
+    }
 
-    long reason() { return ordinal(); }
+    long reason() {
+        return ordinal();
+    }
 
-    static Relation of(long reason) { return ALL[(int) reason & (1 << BITS) - 1]; }
+    static Relation of(long reason) {
+        return ALL[(int) reason & (1 << BITS) - 1];
+    }
 
-    static int access(long reason) { return (int) (reason >> BITS); }
+    static int access(long reason) {
+        return (int) (reason >> BITS);
+    }
 }

@@ -14,6 +14,7 @@ public record Transaction(int client, long beganNanos, long endedNanos, Ending e
 
     public Transaction {
         accesses = List.copyOf(accesses);
-        if (endedNanos < beganNanos) throw new IllegalArgumentException("a transaction ends after it begins: " + accesses);
+        if (endedNanos < beganNanos)
+            throw new IllegalArgumentException("a transaction ends after it begins: " + accesses);
     }
 }

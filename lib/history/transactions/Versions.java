@@ -25,6 +25,7 @@ final class Versions {
     final int[] seen;
     /** By read of a register: the write that it saw; {@link Book#NONE} too where it saw none. */
     final int[] sources;
+
     final List<Finding> findings = new ArrayList<>();
 
     /** @param present which transactions count as committed */
@@ -77,11 +78,14 @@ final class Versions {
         for (int i = 0; i < book.accesses.length; i++) if (counts(i, writes)) counts[book.objects[i]]++;
         int[][] accesses = new int[chains.length][];
         for (int object = 0; object < accesses.length; object++) accesses[object] = new int[counts[object]];
-        for (int i = book.accesses.length - 1; i >= 0; i--) if (counts(i, writes)) accesses[book.objects[i]][--counts[book.objects[i]]] = i;
+        for (int i = book.accesses.length - 1; i >= 0; i--)
+            if (counts(i, writes)) accesses[book.objects[i]][--counts[book.objects[i]]] = i;
         return accesses;
     }
 
-    private boolean counts(int access, boolean writes) { return present[book.owners[access]] && book.accesses[access].writes() == writes; }
+    private boolean counts(int access, boolean writes) {
+        return present[book.owners[access]] && book.accesses[access].writes() == writes;
+    }
 
     /** How many values both lists have alike from the beginning. */
     static int common(List<Long> a, List<Long> b) {

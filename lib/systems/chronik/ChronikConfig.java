@@ -25,8 +25,13 @@ record ChronikConfig(ClusterConfig config, Addresses addresses, int idBase, Port
     static ChronikConfig of(ClusterConfig config, Optional<Integer> idBase, int baseKafka, int baseRaft) {
         for (int base = idBase.orElse(0); ; base += ID_STEP) {
             var all = new Addresses(config.ids(), config.links(), config.name());
-            var made = new ChronikConfig(config, all, base, all.forClients(baseKafka),
-                all.forPeers("wal", Question.HTTP, 0), all.forPeers("raft", Question.HTTP2, baseRaft));
+            var made = new ChronikConfig(
+                    config,
+                    all,
+                    base,
+                    all.forClients(baseKafka),
+                    all.forPeers("wal", Question.HTTP, 0),
+                    all.forPeers("raft", Question.HTTP2, baseRaft));
             try {
                 for (int first : List.of(ADMIN, UNIFIED, METRICS)) all.chosen(first + base + 1);
                 return made;
@@ -36,13 +41,19 @@ record ChronikConfig(ClusterConfig config, Addresses addresses, int idBase, Port
         }
     }
 
-    String admin(int d) { return "127.0.0.1:" + (ADMIN + idBase + d); }
+    String admin(int d) {
+        return "127.0.0.1:" + (ADMIN + idBase + d);
+    }
 
     /** The file of node s, which finds its peers at the links. */
     String toml(int s, Path folder) {
-        var lines = new ArrayList<>(List.of("enabled = true", "auto_recover = true", "node_id = " + (idBase + s),
-            "data_dir = \"" + folder + "\"", "replication_factor = " + config.nodeCount(),
-            "min_insync_replicas = " + config.quorum()));
+        var lines = new ArrayList<>(List.of(
+                "enabled = true",
+                "auto_recover = true",
+                "node_id = " + (idBase + s),
+                "data_dir = \"" + folder + "\"",
+                "replication_factor = " + config.nodeCount(),
+                "min_insync_replicas = " + config.quorum()));
         config.extraProperties().forEach((name, value) -> lines.add(name + " = " + value));
         lines.addAll(List.of("[bind]", told(s, s), "[advertise]", told(s, s)));
         for (int d : config.ids()) lines.addAll(List.of("[[peers]]", "id = " + (idBase + d), told(s, d)));

@@ -25,16 +25,20 @@ final class MetadataAdmin extends KafkaAdmin {
         addresses = List.of(bootstrap.split(","));
     }
 
-    @Override public Map<String, Partition> describe(Collection<String> topics) throws IOException {
+    @Override
+    public Map<String, Partition> describe(Collection<String> topics) throws IOException {
         MetadataResponse all = listing(0);
         Map<String, Partition> found = new TreeMap<>();
         for (String name : topics) {
-            var topic = all.topicMetadata().stream().filter(t -> t.topic().equals(name)).findFirst()
-                .orElseThrow(() -> new UnknownTopicOrPartitionException(name + " is not listed"));
+            var topic = all.topicMetadata().stream()
+                    .filter(t -> t.topic().equals(name))
+                    .findFirst()
+                    .orElseThrow(() -> new UnknownTopicOrPartitionException(name + " is not listed"));
             for (var told : topic.partitionMetadata()) {
                 var p = MetadataResponse.toPartitionInfo(told, all.brokersById());
-                found.put(name + "-" + p.partition(),
-                    partition(p.leader(), List.of(p.replicas()), List.of(p.inSyncReplicas())));
+                found.put(
+                        name + "-" + p.partition(),
+                        partition(p.leader(), List.of(p.replicas()), List.of(p.inSyncReplicas())));
             }
         }
         return found;

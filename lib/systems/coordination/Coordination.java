@@ -19,7 +19,9 @@ public final class Coordination extends DrivenCluster<CoordinationServer, Partic
     private static final Duration LONG_LEASE = Duration.ofMinutes(10);
     private final Grants grants = new Grants();
 
-    private Coordination(Case c, List<Enum<?>> needs) { super(c, new ThisSystem(), needs); }
+    private Coordination(Case c, List<Enum<?>> needs) {
+        super(c, new ThisSystem(), needs);
+    }
 
     /** Starts the cluster, or skips the case where the server lacks a feature or a {@link Need}. */
     public static Coordination start(Case c, Enum<?>... needs) {
@@ -29,8 +31,10 @@ public final class Coordination extends DrivenCluster<CoordinationServer, Partic
     }
 
     /** The lease is 4 s, and up to 12 s on a busy machine, where a healthy client could miss its renewals. */
-    @Override protected Participant open(int node) {
-        long lease = Math.min(Processors.stretched(seconds(4)).toSeconds(), seconds(12).toSeconds());
+    @Override
+    protected Participant open(int node) {
+        long lease = Math.min(
+                Processors.stretched(seconds(4)).toSeconds(), seconds(12).toSeconds());
         return new Participant(this, node, server, Duration.ofSeconds(Math.max(4, lease)), grants);
     }
 
@@ -40,14 +44,19 @@ public final class Coordination extends DrivenCluster<CoordinationServer, Partic
     }
 
     /** The time in which others must see that something was given up, or that its lease has run out. */
-    public Duration noticeBound() { return seconds(15); }
+    public Duration noticeBound() {
+        return seconds(15);
+    }
 
     /** Whether a new client is refused this lock. */
-    public boolean isHeld(String lock) { return patiently(rival -> !rival.tryLock(lock)); }
+    public boolean isHeld(String lock) {
+        return patiently(rival -> !rival.tryLock(lock));
+    }
 
     /** The candidates that say twice in turn that they lead: one round could see both ends of a hand-over. */
     public List<Participant> leaders(String election, List<Participant> candidates) {
-        List<Participant> first = candidates.stream().filter(one -> one.leads(election)).toList();
+        List<Participant> first =
+                candidates.stream().filter(one -> one.leads(election)).toList();
         return first.stream().filter(one -> one.leads(election)).toList();
     }
 
@@ -55,11 +64,12 @@ public final class Coordination extends DrivenCluster<CoordinationServer, Partic
     public void work() {
         work("lock users", 3, client -> client.tryLock(LOCK) && use(client, LOCK, 40));
         if (has(Feature.SEMAPHORES)) // permits are held long, or a surplus holder would seldom meet all others
-            work("semaphore users", 4, client -> client.tryAcquire(SEMAPHORE, PERMITS) && use(client, SEMAPHORE, 300));
-        if (has(Feature.IDS)) work("id users", 2, client -> {
-            client.drawId();
-            return true;
-        });
+        work("semaphore users", 4, client -> client.tryAcquire(SEMAPHORE, PERMITS) && use(client, SEMAPHORE, 300));
+        if (has(Feature.IDS))
+            work("id users", 2, client -> {
+                client.drawId();
+                return true;
+            });
         carriesOn();
     }
 
@@ -77,14 +87,26 @@ public final class Coordination extends DrivenCluster<CoordinationServer, Partic
             c.check("history.one-holder", grants.moreHoldersThan(1, LOCK), noneAgainst("one holder at a time"));
         });
         judgeTokens();
-        step(Feature.SEMAPHORES, "permits are counted", () -> c.check("history.permits-suffice",
-            grants.moreHoldersThan(PERMITS, SEMAPHORE), noneAgainst("no more holders than permits")));
-        step(Feature.IDS, "ids are compared", () ->
-            c.check("history.ids-differ", grants.repeatedIds(), noneAgainst("each id once")));
+        step(
+                Feature.SEMAPHORES,
+                "permits are counted",
+                () -> c.check(
+                        "history.permits-suffice",
+                        grants.moreHoldersThan(PERMITS, SEMAPHORE),
+                        noneAgainst("no more holders than permits")));
+        step(
+                Feature.IDS,
+                "ids are compared",
+                () -> c.check("history.ids-differ", grants.repeatedIds(), noneAgainst("each id once")));
     }
 
     public void judgeTokens() {
-        step(Feature.FENCING_TOKENS, "fencing tokens are compared", () ->
-            c.check("history.tokens-grow", grants.fallingTokens(), noneAgainst("tokens that grow with each grant")));
+        step(
+                Feature.FENCING_TOKENS,
+                "fencing tokens are compared",
+                () -> c.check(
+                        "history.tokens-grow",
+                        grants.fallingTokens(),
+                        noneAgainst("tokens that grow with each grant")));
     }
 }

@@ -32,11 +32,14 @@ final class Grants {
         tokens.computeIfAbsent(lock, _ -> new ArrayList<>()).add(new Token(number, grant));
     }
 
-    synchronized void id(long id, Call call) { ids.computeIfAbsent(id, _ -> new ArrayList<>()).add(call); }
+    synchronized void id(long id, Call call) {
+        ids.computeIfAbsent(id, _ -> new ArrayList<>()).add(call);
+    }
 
     /** A grant is both a write and an observation. */
     synchronized Evidence evidence() {
-        return new Evidence(grantNanos.size(), grantNanos.size(), grantNanos.stream().mapToLong(Long::longValue));
+        return new Evidence(
+                grantNanos.size(), grantNanos.size(), grantNanos.stream().mapToLong(Long::longValue));
     }
 
     synchronized List<String> moreHoldersThan(int permits, String name) {
@@ -47,9 +50,13 @@ final class Grants {
             open.add(hold);
             if (open.size() <= permits) continue;
             List<Hold> shown = open.subList(open.size() - permits - 1, open.size());
-            arguments.add(Call.argument("too many holders of " + name,
-                Stream.concat(shown.stream().map(Hold::grant), shown.stream().map(Hold::release)).toList(),
-                shown.size() + " clients were granted it before any asked to release it, and each had held it."));
+            arguments.add(Call.argument(
+                    "too many holders of " + name,
+                    Stream.concat(
+                                    shown.stream().map(Hold::grant),
+                                    shown.stream().map(Hold::release))
+                            .toList(),
+                    shown.size() + " clients were granted it before any asked to release it, and each had held it."));
         }
         return arguments;
     }
@@ -62,20 +69,28 @@ final class Grants {
             for (int i = 0; i < all.size(); i++) {
                 Token b = all.get(i);
                 all.subList(0, i).reversed().stream()
-                    .filter(a -> a.number == b.number || (a.number > b.number && a.grant.precedes(b.grant))).findFirst()
-                    .ifPresent(a -> arguments.add(Call.argument("tokens of " + lock, List.of(a.grant, b.grant),
-                        "B came after A, yet its token is no greater: a store cannot tell which holder is stale.")));
+                        .filter(a -> a.number == b.number || (a.number > b.number && a.grant.precedes(b.grant)))
+                        .findFirst()
+                        .ifPresent(a -> arguments.add(Call.argument(
+                                "tokens of " + lock,
+                                List.of(a.grant, b.grant),
+                                "B came after A, yet its token is no greater: a store cannot tell"
+                                        + " which holder is stale.")));
             }
         });
         return arguments;
     }
 
     synchronized List<String> repeatedIds() {
-        return ids.values().stream().filter(calls -> calls.size() > 1)
-            .map(calls -> Call.argument("repeat of ids", calls.subList(0, 2), "A and B got the same id.")).toList();
+        return ids.values().stream()
+                .filter(calls -> calls.size() > 1)
+                .map(calls -> Call.argument("repeat of ids", calls.subList(0, 2), "A and B got the same id."))
+                .toList();
     }
 
     private static <T> List<T> sorted(List<T> all, Function<T, Call> call) {
-        return all.stream().sorted(Comparator.comparingLong(one -> call.apply(one).answered())).toList();
+        return all.stream()
+                .sorted(Comparator.comparingLong(one -> call.apply(one).answered()))
+                .toList();
     }
 }

@@ -25,12 +25,16 @@ public final class Participant extends Session<Client> {
         this.lease = lease;
     }
 
-    public Duration lease() { return lease; }
+    public Duration lease() {
+        return lease;
+    }
 
     /** Returns whether the lock was granted; the history keeps its token. */
     public boolean tryLock(String lock) {
-        OptionalLong token = ask("lock " + lock, it -> it.tryLock(lock),
-            got -> got.isPresent() ? "granted, token " + got.getAsLong() : "held by another");
+        OptionalLong token = ask(
+                "lock " + lock,
+                it -> it.tryLock(lock),
+                got -> got.isPresent() ? "granted, token " + got.getAsLong() : "held by another");
         token.ifPresent(number -> {
             taken.put(lock, last());
             grants.token(lock, number, last());
@@ -57,9 +61,13 @@ public final class Participant extends Session<Client> {
         return attempt(() -> ask("leads " + election, it -> it.leads(election))).orElse(false);
     }
 
-    public void join(String group) { tell("join " + group, it -> it.join(group, name())); }
+    public void join(String group) {
+        tell("join " + group, it -> it.join(group, name()));
+    }
 
-    public Set<String> members(String group) { return ask("members of " + group, it -> it.members(group)); }
+    public Set<String> members(String group) {
+        return ask("members of " + group, it -> it.members(group));
+    }
 
     public Participant put(String key, String value) {
         tell("put " + key + " = " + value, it -> it.put(key, value));
@@ -77,5 +85,7 @@ public final class Participant extends Session<Client> {
         return ask("arrive at " + barrier + " of " + parties, it -> it.arrive(barrier, parties), _ -> "waits");
     }
 
-    void drawId() { grants.id(ask("next id", it -> it.nextId("ids")), last()); }
+    void drawId() {
+        grants.id(ask("next id", it -> it.nextId("ids")), last());
+    }
 }

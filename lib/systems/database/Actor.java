@@ -23,7 +23,8 @@ public final class Actor {
     private final LockWatch locks;
     private final Session session;
     private final Attempt attempt;
-    private final ExecutorService thread = Executors.newSingleThreadExecutor(Thread.ofVirtual().factory());
+    private final ExecutorService thread =
+            Executors.newSingleThreadExecutor(Thread.ofVirtual().factory());
     private Future<?> last = CompletableFuture.completedFuture(null);
     private volatile Outcome outcome;
     private long begunNanos;
@@ -36,24 +37,40 @@ public final class Actor {
     }
 
     /** Adds to the end of a list. */
-    public Actor append(String list) { return step(() -> attempt.append(list)); }
+    public Actor append(String list) {
+        return step(() -> attempt.append(list));
+    }
 
-    public Actor list(String list) { return step(() -> attempt.list(list)); }
+    public Actor list(String list) {
+        return step(() -> attempt.list(list));
+    }
 
     /** Gives a register another value. */
-    public Actor write(String register) { return step(() -> attempt.write(register)); }
+    public Actor write(String register) {
+        return step(() -> attempt.write(register));
+    }
 
-    public Actor read(String register) { return step(() -> attempt.read(register)); }
+    public Actor read(String register) {
+        return step(() -> attempt.read(register));
+    }
 
     /** Any other statements. */
-    public Actor does(Session.Work work) { return step(() -> work.in(attempt)); }
+    public Actor does(Session.Work work) {
+        return step(() -> work.in(attempt));
+    }
 
     /** One statement that the server takes outside of transactions alone, such as CREATE INDEX CONCURRENTLY. */
-    public Actor alone(String sql) { return step(() -> session.alone(sql)); }
+    public Actor alone(String sql) {
+        return step(() -> session.alone(sql));
+    }
 
-    public Actor commit() { return step(() -> outcome = attempt.commit()); }
+    public Actor commit() {
+        return step(() -> outcome = attempt.commit());
+    }
 
-    public Actor rollBack() { return step(() -> outcome = attempt.rollBack()); }
+    public Actor rollBack() {
+        return step(() -> outcome = attempt.rollBack());
+    }
 
     private Actor step(FailableRunnable<SQLException> statement) {
         last = thread.submit(() -> {
@@ -70,9 +87,13 @@ public final class Actor {
 
     /** Returns when its last step is answered, or waits for another transaction's lock, as it may again after that one's next step. */
     public Actor rest() {
-        Wait.until("a transaction is answered, or waits for another one", database.bounds().answer(),
-            database.processes(), () -> Seen.when(isAnswered() || locks.holdUp(session, begunNanos), "neither"));
-        if (last.state() == Future.State.FAILED) throw new SetupError("a step of the story failed: " + last.exceptionNow(), last.exceptionNow());
+        Wait.until(
+                "a transaction is answered, or waits for another one",
+                database.bounds().answer(),
+                database.processes(),
+                () -> Seen.when(isAnswered() || locks.holdUp(session, begunNanos), "neither"));
+        if (last.state() == Future.State.FAILED)
+            throw new SetupError("a step of the story failed: " + last.exceptionNow(), last.exceptionNow());
         return this;
     }
 
@@ -82,7 +103,9 @@ public final class Actor {
     }
 
     /** How it ended, once it has; "goes on" while it waits for another one, or was not told to end. */
-    public String said() { return last.isDone() && outcome != null ? outcome.said() : "goes on"; }
+    public String said() {
+        return last.isDone() && outcome != null ? outcome.said() : "goes on";
+    }
 
     void close() {
         thread.shutdownNow();

@@ -9,14 +9,20 @@ import java.util.Properties;
 public record Address(String url, String user, String password) {
     /** Variables that say as whom; a command line would show it to others. */
     public static final String USER = "DATABASE_USER";
+
     public static final String PASSWORD = "DATABASE_PASSWORD";
     /** The variable for further parameters of the URL, such as {@code sslpassword=…}. */
     static final String PARAMETERS = "DATABASE_PARAMETERS";
+
     private static final String CONNECT_SECONDS = "10";
 
-    public Dialect dialect() { return Dialect.of(url); }
+    public Dialect dialect() {
+        return Dialect.of(url);
+    }
 
-    Address with(String query) { return new Address(url + (url.contains("?") ? "&" : "?") + query, user, password); }
+    Address with(String query) {
+        return new Address(url + (url.contains("?") ? "&" : "?") + query, user, password);
+    }
 
     public Connection connect() throws SQLException {
         var properties = new Properties();
@@ -30,5 +36,8 @@ public record Address(String url, String user, String password) {
         return DriverManager.getConnection(url, properties);
     }
 
-    @Override public String toString() { return url; }
+    @Override
+    public String toString() {
+        return url;
+    }
 }

@@ -24,8 +24,13 @@ public final class Attempt {
     Consumer<String> log = _ -> {};
 
     /** @param prefix of the rows' names, which tells one story's from another's */
-    Attempt(Connection connection, Dialect dialect, TransactionRecorder recorder, int client, String prefix,
-        Consumer<SQLException> errors) {
+    Attempt(
+            Connection connection,
+            Dialect dialect,
+            TransactionRecorder recorder,
+            int client,
+            String prefix,
+            Consumer<SQLException> errors) {
         this.errors = errors;
         this.connection = connection;
         this.dialect = dialect;
@@ -44,7 +49,11 @@ public final class Attempt {
     /** All values of a list; none where there is no list. */
     public List<Long> list(String list) throws SQLException {
         List<Object> rows = column("select elements from lists where name = ?", prefix + list);
-        List<Long> values = rows.isEmpty() ? List.of() : Stream.of(rows.getFirst().toString().split(",")).map(Long::valueOf).toList();
+        List<Long> values = rows.isEmpty()
+                ? List.of()
+                : Stream.of(rows.getFirst().toString().split(","))
+                        .map(Long::valueOf)
+                        .toList();
         record.readList(list, values);
         return values;
     }
@@ -66,23 +75,31 @@ public final class Attempt {
 
     /** Any other statement that changes something; returns how many rows it changed. */
     public int update(String sql, Object... values) throws SQLException {
-        try (var statement = prepared(sql, values)) { return statement.executeUpdate(); }
+        try (var statement = prepared(sql, values)) {
+            return statement.executeUpdate();
+        }
     }
 
     /** The first number that a query finds. */
-    public long number(String sql, Object... values) throws SQLException { return ((Number) column(sql, values).getFirst()).longValue(); }
+    public long number(String sql, Object... values) throws SQLException {
+        return ((Number) column(sql, values).getFirst()).longValue();
+    }
 
     /** The first column of what a query finds. */
     public List<Object> column(String sql, Object... values) throws SQLException {
         List<Object> found = new ArrayList<>();
-        try (var statement = prepared(sql, values); ResultSet rows = statement.executeQuery()) {
+        try (var statement = prepared(sql, values);
+                ResultSet rows = statement.executeQuery()) {
             while (rows.next()) found.add(rows.getObject(1));
         }
         return found;
     }
 
     private PreparedStatement prepared(String sql, Object... values) throws SQLException {
-        log.accept(values.length == 0 ? sql : sql + "  -- with " + Stream.of(values).toList());
+        log.accept(
+                values.length == 0
+                        ? sql
+                        : sql + "  -- with " + Stream.of(values).toList());
         PreparedStatement statement = connection.prepareStatement(sql);
         for (int i = 0; i < values.length; i++) statement.setObject(i + 1, values[i]);
         return statement;
@@ -117,5 +134,7 @@ public final class Attempt {
     }
 
     /** A lost connection takes its transaction with it. */
-    private void abandon() { Unchecked.quietly(connection::rollback); }
+    private void abandon() {
+        Unchecked.quietly(connection::rollback);
+    }
 }

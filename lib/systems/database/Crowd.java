@@ -18,7 +18,8 @@ import kit.Together;
 /** Clients that work at the same time, each with a session of its own, and with another one when that is lost. */
 public final class Crowd implements AutoCloseable {
     /** What a client does again and again. */
-    @FunctionalInterface public interface Turn {
+    @FunctionalInterface
+    public interface Turn {
         /** @param number of the turn, from 0 */
         void take(Session session, int number, SplittableRandom random);
     }
@@ -30,11 +31,17 @@ public final class Crowd implements AutoCloseable {
     private final List<Future<?>> clients = new ArrayList<>();
     private final Wait.Server working = new Wait.Server() {
         /** A client whose work failed has more to tell than the server. */
-        @Override public void requireAlive() {
-            clients.stream().filter(client -> client.state() == Future.State.FAILED).forEach(Together::result);
+        @Override
+        public void requireAlive() {
+            clients.stream()
+                    .filter(client -> client.state() == Future.State.FAILED)
+                    .forEach(Together::result);
         }
 
-        @Override public SetupError late(String message) { return database.processes().late(message); }
+        @Override
+        public SetupError late(String message) {
+            return database.processes().late(message);
+        }
     };
     private volatile boolean stopped;
 
@@ -68,7 +75,7 @@ public final class Crowd implements AutoCloseable {
     private Session opened() {
         Duration limit = database.bounds().ready();
         return Patience.lastWhile(session -> session.isEmpty() && !stopped, limit, database::sessionIfServed)
-            .orElseGet(() -> stopped ? null : database.session()); // the last attempt says why there is none
+                .orElseGet(() -> stopped ? null : database.session()); // the last attempt says why there is none
     }
 
     /** Waits for what the clients bring about. */
@@ -77,7 +84,9 @@ public final class Crowd implements AutoCloseable {
     }
 
     /** Returns when all have taken their turns. */
-    public void await() { clients.forEach(Together::result); }
+    public void await() {
+        clients.forEach(Together::result);
+    }
 
     /** Each ends the turn that it is at. */
     public void stop() {
@@ -85,7 +94,8 @@ public final class Crowd implements AutoCloseable {
         await();
     }
 
-    @Override public void close() {
+    @Override
+    public void close() {
         stopped = true;
         threads.shutdownNow();
     }

@@ -25,6 +25,7 @@ final class DamageWatch {
      * ER_INDEX_CORRUPT, ER_TABLESPACE_MISSING, ER_INNODB_INDEX_CORRUPT, ER_TABLE_CORRUPT, ER_NO_SUCH_TABLE_IN_ENGINE.
      */
     private static final Set<Integer> CORRUPTION_CODES = Set.of(1033, 1034, 1194, 1195, 1712, 1812, 1817, 1877, 1932);
+
     private static final String CHECKPOINTER = "select pid from pg_stat_activity where backend_type = 'checkpointer'";
     private static final String CONNECTION_ERRORS = "08";
     private static final Duration RESTART_DELAY = Duration.ofSeconds(1);
@@ -32,7 +33,9 @@ final class DamageWatch {
     private final Map<Node, Long> checkpointers = new HashMap<>();
     private volatile boolean connectionLost;
 
-    DamageWatch(Case c) { this.c = c; }
+    DamageWatch(Case c) {
+        this.c = c;
+    }
 
     /** Sees every error that a session gets. */
     void failed(SQLException error) {
@@ -50,8 +53,9 @@ final class DamageWatch {
         Node node = server.process().get();
         checkpointers.remove(node);
         connectionLost = false;
-        try (var connection = server.address().connect(); var statement = connection.createStatement();
-             var rows = statement.executeQuery(CHECKPOINTER)) {
+        try (var connection = server.address().connect();
+                var statement = connection.createStatement();
+                var rows = statement.executeQuery(CHECKPOINTER)) {
             if (rows.next()) checkpointers.put(node, rows.getLong(1));
         } catch (SQLException e) {
             c.trail().note("crashes of backends of " + node + " are not watched: " + e.getMessage());
@@ -62,13 +66,15 @@ final class DamageWatch {
     synchronized void checkForCrashes() {
         // the client of a crashed backend learns of it before the server does
         List<String> crashed =
-            connectionLost ? Patience.lastWhile(List::isEmpty, RESTART_DELAY, this::crashed) : crashed();
+                connectionLost ? Patience.lastWhile(List::isEmpty, RESTART_DELAY, this::crashed) : crashed();
         if (!crashed.isEmpty()) c.check("cluster.no-node-ends-by-itself", crashed, safety(empty()));
     }
 
     private List<String> crashed() {
         return checkpointers.keySet().stream()
-            .filter(node -> node.isAlive() && node.state(checkpointers.get(node)).equals(ProcessTable.GONE))
-            .map(node -> node + " restarted its processes; its last log lines:\n" + node.logTail()).toList();
+                .filter(node ->
+                        node.isAlive() && node.state(checkpointers.get(node)).equals(ProcessTable.GONE))
+                .map(node -> node + " restarted its processes; its last log lines:\n" + node.logTail())
+                .toList();
     }
 }

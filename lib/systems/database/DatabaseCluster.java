@@ -41,6 +41,7 @@ public final class DatabaseCluster extends JudgedCluster {
     private Driver driver;
     /** Null where it was refused: the reaper removes what there may be. */
     private Schema schema;
+
     private Story story;
     private Injected down;
 
@@ -48,16 +49,25 @@ public final class DatabaseCluster extends JudgedCluster {
     public DatabaseCluster(Case c, List<Server> servers, UnaryOperator<Connection> between) {
         super(c);
         Optional<String> parameters = c.options().environment(Address.PARAMETERS);
-        this.servers = servers.stream().map(server -> server.process().isPresent() ? server
-            : parameters.map(server.address()::with).map(Server::standing).orElse(server)).toList();
-        consistsOf(new Cluster(servers.stream().map(Server::process).flatMap(Optional::stream).toList()));
+        this.servers = servers.stream()
+                .map(server -> server.process().isPresent()
+                        ? server
+                        : parameters
+                                .map(server.address()::with)
+                                .map(Server::standing)
+                                .orElse(server))
+                .toList();
+        consistsOf(new Cluster(
+                servers.stream().map(Server::process).flatMap(Optional::stream).toList()));
         this.between = between;
         damage = new DamageWatch(c);
         bounds = new Bounds(c.options().timeScale());
     }
 
     /** Starts what does not run yet, and waits until it answers. */
-    public void start() { start(null); }
+    public void start() {
+        start(null);
+    }
 
     /** As {@link #start()}, for servers that this driver has prepared. */
     public void start(Driver theirs) {
@@ -65,8 +75,9 @@ public final class DatabaseCluster extends JudgedCluster {
         launch();
         servers.forEach(server -> c.note("database: " + server.described()));
         writable = servers.stream().filter(Server::takesWrites).toList();
-        if (writable.isEmpty()) throw new SetupError("--at " + servers.getFirst().address()
-            + " takes no writes: name the primary, too, or a user who may write");
+        if (writable.isEmpty())
+            throw new SetupError("--at " + servers.getFirst().address()
+                    + " takes no writes: name the primary, too, or a user who may write");
         if (processes.nodes().isEmpty()) Reactions.requireNone(address());
         schema = Schema.made(c, address());
         c.served();
@@ -75,8 +86,12 @@ public final class DatabaseCluster extends JudgedCluster {
     private void launch() {
         c.closeAtEnd(this);
         processes.startAll();
-        servers.forEach(server -> server.process().ifPresent(node -> Wait.until(node.id() + " answers", bounds.ready(),
-            node, () -> server.objection().map(Seen::<Boolean>notYet).orElseGet(() -> Seen.done(true)))));
+        servers.forEach(server -> server.process()
+                .ifPresent(node -> Wait.until(
+                        node.id() + " answers",
+                        bounds.ready(),
+                        node,
+                        () -> server.objection().map(Seen::<Boolean>notYet).orElseGet(() -> Seen.done(true)))));
         servers.forEach(damage::started);
     }
 
@@ -126,12 +141,18 @@ public final class DatabaseCluster extends JudgedCluster {
     }
 
     /** Who is to blame where a client waits in vain. */
-    Wait.Server processes() { return processes; }
+    Wait.Server processes() {
+        return processes;
+    }
 
-    public Bounds bounds() { return bounds; }
+    public Bounds bounds() {
+        return bounds;
+    }
 
     /** Of the server that takes writes. */
-    Address address() { return writable.getFirst().address(); }
+    Address address() {
+        return writable.getFirst().address();
+    }
 
     /** A client; the next one is another server's, if there are several. */
     public Session session() {
@@ -150,8 +171,8 @@ public final class DatabaseCluster extends JudgedCluster {
 
     private Session opened(Server server, int client) throws SQLException {
         Address address = server.address();
-        return new Session(between.apply(address.connect()), address.dialect(), schema.name(), client + 1,
-            damage::failed);
+        return new Session(
+                between.apply(address.connect()), address.dialect(), schema.name(), client + 1, damage::failed);
     }
 
     /** Nothing while the server takes no clients, such as one that a case killed. */
@@ -164,7 +185,10 @@ public final class DatabaseCluster extends JudgedCluster {
 
     /** A client that reads a replica. The case is skipped where there is none. */
     public Session replica() {
-        Server replica = servers.stream().filter(server -> !writable.contains(server)).findFirst().orElseThrow(() -> new Skipped("it needs a replica: name one by --at, behind the primary"));
+        Server replica = servers.stream()
+                .filter(server -> !writable.contains(server))
+                .findFirst()
+                .orElseThrow(() -> new Skipped("it needs a replica: name one by --at, behind the primary"));
         return session(replica, clients.getAndIncrement());
     }
 
@@ -175,15 +199,27 @@ public final class DatabaseCluster extends JudgedCluster {
     }
 
     /** Clients that begin at once, and do the same so many times each. */
-    public Crowd crowd(int clientCount, int turns, Crowd.Turn turn) { return c.closeAtEnd(new Crowd(this, clientCount, turns, c.random().split(), turn)); }
+    public Crowd crowd(int clientCount, int turns, Crowd.Turn turn) {
+        return c.closeAtEnd(new Crowd(this, clientCount, turns, c.random().split(), turn));
+    }
 
     /** Another case that judges the same server, by its address, in a JVM of its own. */
     public ChildCase judgedBy(String number, String name) {
         String[] url = address().url().split("\\?", 2); // parameters may be secret, and a command line is public
         List<String> options = new ArrayList<>(List.of("--at", url[0], "--yes"));
         c.options().defects().forEach(defect -> options.addAll(List.of("--defect", defect)));
-        return ChildCase.start(c, number, name, Map.of(Address.USER, address().user(), Address.PASSWORD,
-            address().password(), Address.PARAMETERS, url.length > 1 ? url[1] : ""), options.toArray(String[]::new));
+        return ChildCase.start(
+                c,
+                number,
+                name,
+                Map.of(
+                        Address.USER,
+                        address().user(),
+                        Address.PASSWORD,
+                        address().password(),
+                        Address.PARAMETERS,
+                        url.length > 1 ? url[1] : ""),
+                options.toArray(String[]::new));
     }
 
     /** SIGKILL to all processes of the server that takes writes. The case is skipped where it is not ours to kill. */
@@ -199,9 +235,15 @@ public final class DatabaseCluster extends JudgedCluster {
     }
 
     /** The clock of the server that takes writes is so much ahead, or behind for less than nothing, until that is undone. */
-    public Injected clock(Duration ahead) { return new WrongClock(own(), ahead, 0, writable.getFirst()::answers).in(c); }
+    public Injected clock(Duration ahead) {
+        return new WrongClock(own(), ahead, 0, writable.getFirst()::answers).in(c);
+    }
 
-    private Node own() { return writable.getFirst().process().orElseThrow(() -> new Skipped("it kills the server, and that of --at is its owner's")); }
+    private Node own() {
+        return writable.getFirst()
+                .process()
+                .orElseThrow(() -> new Skipped("it kills the server, and that of --at is its owner's"));
+    }
 
     /** Starts it again and waits until it answers. */
     public void restart() {
@@ -209,15 +251,20 @@ public final class DatabaseCluster extends JudgedCluster {
         servers.forEach(damage::started);
     }
 
-    @Override public List<String> whereabouts() { return servers.stream().flatMap(server -> server.whereabouts().stream()).toList(); }
+    @Override
+    public List<String> whereabouts() {
+        return servers.stream().flatMap(server -> server.whereabouts().stream()).toList();
+    }
 
-    @Override protected void judgeAtEnd() {
+    @Override
+    protected void judgeAtEnd() {
         if (schema == null) return;
         damage.checkForCrashes();
         super.judgeAtEnd();
     }
 
-    @Override protected void end() {
+    @Override
+    protected void end() {
         if (story != null) story.close();
         if (schema != null && processes.nodes().isEmpty()) schema.remove(between);
         servers.reversed().forEach(Server::end);

@@ -6,8 +6,13 @@ import picocli.CommandLine.Option;
 
 /** Options that only cases of databases have. */
 public final class DatabaseOptions {
-    @Option(names = "--setting", paramLabel = "NAME=VALUE", description = "a setting of the database that is started, such as synchronous_commit=off")
+    @Option(
+            names = "--setting",
+            paramLabel = "NAME=VALUE",
+            description = "a setting of the database that is started, such as synchronous_commit=off")
     Map<String, String> settings = new TreeMap<>();
 
-    public Map<String, String> settings() { return settings; }
+    public Map<String, String> settings() {
+        return settings;
+    }
 }

@@ -11,6 +11,7 @@ final class LockWatch implements AutoCloseable {
     private static final long PATIENCE_NANOS = Duration.ofSeconds(1).toNanos();
     /** InnoDB answers from a copy, which it only renews when nobody asked for 100 ms. */
     private static final long PERIOD_NANOS = Duration.ofMillis(120).toNanos();
+
     private final Connection connection;
     private final Dialect dialect;
     private final Consumer<String> notes;
@@ -35,10 +36,13 @@ final class LockWatch implements AutoCloseable {
         } catch (SQLException e) {
             tells = false;
             notes.accept("the server does not tell which sessions wait for locks (" + ("" + e.getMessage()).strip()
-                + "): a step that takes a second is taken for one that waits");
+                    + "): a step that takes a second is taken for one that waits");
             return false;
         }
     }
 
-    @Override public void close() { Unchecked.quietly(connection::close); }
+    @Override
+    public void close() {
+        Unchecked.quietly(connection::close);
+    }
 }

@@ -22,21 +22,24 @@ public final class NewFiles {
      * @param kept where they are found again; @param work a folder for what comes and goes; @param make fills the folder that it is given
      */
     public static Path of(Path kept, Path work, Consumer<Path> make) {
-        return Unchecked.get("cannot make a database", () -> KeptFolder.of(kept, fresh -> {
-            Path making = Files.createDirectories(work.resolve("new-database"));
-            make.accept(making);
-            copy(making, fresh);
-            Leftovers.deleteTree(making);
-        }));
+        return Unchecked.get(
+                "cannot make a database",
+                () -> KeptFolder.of(kept, fresh -> {
+                    Path making = Files.createDirectories(work.resolve("new-database"));
+                    make.accept(making);
+                    copy(making, fresh);
+                    Leftovers.deleteTree(making);
+                }));
     }
 
     /** Copies a folder to a place where nothing is yet, and returns that. Files that go meanwhile are left out. */
     public static Path copy(Path from, Path to) {
-        for (Path file : Leftovers.tree(from).toList()) try {
-            Files.copy(file, to.resolve(from.relativize(file)), COPY_ATTRIBUTES, NOFOLLOW_LINKS);
-        } catch (IOException e) {
-            if (file.equals(from) || Files.exists(file)) throw new SetupError("cannot copy " + file + ": " + e, e);
-        }
+        for (Path file : Leftovers.tree(from).toList())
+            try {
+                Files.copy(file, to.resolve(from.relativize(file)), COPY_ATTRIBUTES, NOFOLLOW_LINKS);
+            } catch (IOException e) {
+                if (file.equals(from) || Files.exists(file)) throw new SetupError("cannot copy " + file + ": " + e, e);
+            }
         return to;
     }
 }

@@ -23,7 +23,7 @@ import kit.Few;
  */
 public final class Orders {
     public static final List<String> TABLES =
-        List.of("orders (id bigint primary key)", "invoices (id bigint primary key)");
+            List.of("orders (id bigint primary key)", "invoices (id bigint primary key)");
     private static final int CLIENTS = 6;
     private static final int TIMES = 3;
     private static final int COMMITS_BETWEEN = 100;
@@ -35,6 +35,7 @@ public final class Orders {
     private final Set<Long> rolledBack = new ConcurrentSkipListSet<>();
     /** For each order, one that was acknowledged before it began. */
     private final Map<Long, Long> earlier = new ConcurrentHashMap<>();
+
     private volatile Long latest;
     private final Crowd crowd;
 
@@ -50,7 +51,8 @@ public final class Orders {
 
     /** Makes the tables, and lets the clients begin. */
     public static Orders in(Case c, DatabaseCluster database) {
-        database.session().prepare(TABLES.stream().map(table -> "create table " + table).toArray(String[]::new));
+        database.session()
+                .prepare(TABLES.stream().map(table -> "create table " + table).toArray(String[]::new));
         return new Orders(c, database);
     }
 
@@ -79,8 +81,9 @@ public final class Orders {
             t.update("insert into orders values (?)", id);
             t.update("insert into invoices values (?)", id);
         };
-        Outcome outcome = random.nextInt(GIVEN_UP_OF) == 0 ? session.giveUp(Level.READ_COMMITTED, work)
-            : session.transact(Level.READ_COMMITTED, work);
+        Outcome outcome = random.nextInt(GIVEN_UP_OF) == 0
+                ? session.giveUp(Level.READ_COMMITTED, work)
+                : session.transact(Level.READ_COMMITTED, work);
         if (outcome.isCommitted()) acknowledged.add(latest = id);
         if (outcome.ending() == Ending.ROLLED_BACK) rolledBack.add(id);
     }
@@ -94,11 +97,13 @@ public final class Orders {
     public void stop() {
         crowd.stop();
         c.note(acknowledged.size() + " commits were acknowledged, " + rolledBack.size() + " transactions rolled back,"
-            + " and " + (numbers.get() - acknowledged.size() - rolledBack.size()) + " got no answer");
+                + " and " + (numbers.get() - acknowledged.size() - rolledBack.size()) + " got no answer");
     }
 
     /** The orders that were acknowledged so far. */
-    public Set<Long> acknowledged() { return new TreeSet<>(acknowledged); }
+    public Set<Long> acknowledged() {
+        return new TreeSet<>(acknowledged);
+    }
 
     /** The first of these orders that a database lacks. */
     public static List<String> missing(DatabaseCluster from, Set<Long> owed) {
@@ -109,8 +114,10 @@ public final class Orders {
     public void judgeMoment(DatabaseCluster copy) {
         Rows rows = rows(copy);
         judgeWhole(rows);
-        List<String> early = rows.orders().stream().filter(id -> !rows.orders().contains(earlier.getOrDefault(id, id)))
-            .map(id -> id + " without " + earlier.get(id) + ", which was acknowledged before it began").toList();
+        List<String> early = rows.orders().stream()
+                .filter(id -> !rows.orders().contains(earlier.getOrDefault(id, id)))
+                .map(id -> id + " without " + earlier.get(id) + ", which was acknowledged before it began")
+                .toList();
         c.check("commits.come-in-order", Few.of(early), safety(is(empty())));
     }
 
@@ -126,7 +133,9 @@ public final class Orders {
     private static Rows rows(DatabaseCluster from) {
         try (Session session = from.session()) {
             var all = new TreeSet<>(session.numbers("select id from orders union all select -id from invoices"));
-            return new Rows(all.tailSet(0L), new TreeSet<>(all.headSet(0L).stream().map(id -> -id).toList()));
+            return new Rows(
+                    all.tailSet(0L),
+                    new TreeSet<>(all.headSet(0L).stream().map(id -> -id).toList()));
         }
     }
 

@@ -12,6 +12,7 @@ import java.util.Locale;
 public record Outcome(Ending ending, String state, String message) {
     /** The words of {@link #said} for the usual ends. */
     public static final String COMMITTED = "committed";
+
     public static final String REFUSED = "refused";
     public static final String DUPLICATE = "duplicate";
 
@@ -19,16 +20,21 @@ public record Outcome(Ending ending, String state, String message) {
     private static final String CONSTRAINT_CLASS = "23";
     /** ER_CHECKREAD, by which MariaDB refuses with innodb_snapshot_isolation=ON; its SQLSTATE is that of any error. */
     private static final int CHANGED_SINCE_READ = 1020;
+
     private static final String SERIALIZATION_FAILURE = "40001";
 
-    static Outcome of(Ending ending) { return new Outcome(ending, "", ""); }
+    static Outcome of(Ending ending) {
+        return new Outcome(ending, "", "");
+    }
 
     static Outcome of(Ending ending, SQLException e) {
         String state = e.getErrorCode() == CHANGED_SINCE_READ ? SERIALIZATION_FAILURE : e.getSQLState();
         return new Outcome(ending, state == null ? "" : state, "" + e.getMessage());
     }
 
-    public boolean isCommitted() { return ending == Ending.COMMITTED; }
+    public boolean isCommitted() {
+        return ending == Ending.COMMITTED;
+    }
 
     /** In a word where the contract has one, else with the server's own words. */
     public String said() {
@@ -39,5 +45,8 @@ public record Outcome(Ending ending, String state, String message) {
         return state.isEmpty() && message.isEmpty() ? words : words + ", " + state + ": " + message.strip();
     }
 
-    @Override public String toString() { return said(); }
+    @Override
+    public String toString() {
+        return said();
+    }
 }

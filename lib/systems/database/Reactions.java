@@ -13,14 +13,16 @@ final class Reactions {
     private static final String UNKNOWN_CLASS = "42";
     /** Triggers of extensions are left out: they look after the extension's own tables. */
     private static final List<String> POSTGRESQL = List.of(
-        "select 'publication ' || pubname || ' sends it to subscribers' from pg_publication where puballtables",
-        """
-        select 'replication slot ' || slot_name || ' sends it to its reader' from pg_replication_slots
-        where slot_type = 'logical' and plugin <> 'pgoutput' and database = current_database()""",
-        """
-        select 'event trigger ' || evtname || ' runs at it' from pg_event_trigger t where evtenabled in ('O', 'A')
-        and not exists (select 1 from pg_depend
-          where classid = 'pg_event_trigger'::regclass and objid = t.oid and deptype = 'e')""");
+            "select 'publication ' || pubname || ' sends it to subscribers' from pg_publication where puballtables",
+            """
+            select 'replication slot ' || slot_name || ' sends it to its reader' from pg_replication_slots
+            where slot_type = 'logical' and plugin <> 'pgoutput' and database = current_database()\
+            """,
+            """
+            select 'event trigger ' || evtname || ' runs at it' from pg_event_trigger t where evtenabled in ('O', 'A')
+            and not exists (select 1 from pg_depend
+              where classid = 'pg_event_trigger'::regclass and objid = t.oid and deptype = 'e')\
+            """);
 
     private Reactions() {}
 
@@ -30,9 +32,12 @@ final class Reactions {
     }
 
     private static void look(Address address, String query) {
-        try (var connection = address.connect(); var found = connection.createStatement().executeQuery(query)) {
-            if (found.next()) throw new Skipped("a new table has effects that stay in the database of --at " + address
-                + ": " + found.getString(1) + ". Name another database of that server, such as one by CREATE DATABASE");
+        try (var connection = address.connect();
+                var found = connection.createStatement().executeQuery(query)) {
+            if (found.next())
+                throw new Skipped("a new table has effects that stay in the database of --at " + address + ": "
+                        + found.getString(1)
+                        + ". Name another database of that server, such as one by CREATE DATABASE");
         } catch (SQLException e) {
             if (!("" + e.getSQLState()).startsWith(UNKNOWN_CLASS)) throw Refusal.of(address, e);
         }

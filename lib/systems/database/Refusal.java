@@ -10,9 +10,11 @@ final class Refusal {
     private static final String LOGIN_CLASS = "28";
     /** Such as by the driver, which was given no password. */
     private static final String REJECTED = "08004";
+
     private static final String NO_DATABASE = "3D000";
     /** Appendix A of PostgreSQL's manual: insufficient_privilege, too_many_connections. */
     private static final String NO_RIGHT = "42501";
+
     private static final String NO_ROOM = "53300";
     /** ER_(DBACCESS, TABLEACCESS, SPECIFIC_ACCESS)_DENIED_ERROR of MariaDB and MySQL, whose SQLSTATEs tell less. */
     private static final Set<Integer> NO_RIGHTS = Set.of(1044, 1142, 1227);
@@ -39,7 +41,7 @@ final class Refusal {
             return "; there is no such database: the URL ends with the name of one that is there";
         if (!state.equals(NO_RIGHT) && !NO_RIGHTS.contains(number)) return "";
         return "; the user " + (address.user().isEmpty() ? "of this process" : address.user())
-            + " needs the right to make a schema there, such as by GRANT CREATE ON DATABASE, or GRANT ALL ON"
-            + " `casebook\\_%`.* of MariaDB and MySQL";
+                + " needs the right to make a schema there, such as by GRANT CREATE ON DATABASE, or GRANT ALL ON"
+                + " `casebook\\_%`.* of MariaDB and MySQL";
     }
 }

@@ -13,18 +13,20 @@ import kit.Unchecked;
 record Schema(Address address, String name) {
     /** What the reaper does with what {@link #told} says. */
     public static final class Drop implements Removal {
-        @Override public void remove(String what) throws Exception {
+        @Override
+        public void remove(String what) throws Exception {
             Json.MAPPER.readValue(what, Schema.class).drop(UnaryOperator.identity());
         }
     }
 
     /** A new one, with tables for lists and registers. */
     static Schema made(Case c, Address address) {
-        String name = "casebook_" + c.header().id() + "_" + Long.toString(System.nanoTime() & 0xffff_ffffL, 36)
-            + "_" + ProcessHandle.current().pid();
+        String name = "casebook_" + c.header().id() + "_" + Long.toString(System.nanoTime() & 0xffff_ffffL, 36) + "_"
+                + ProcessHandle.current().pid();
         var schema = new Schema(address, name);
         Lifeline.get().made(Drop.class, schema.told());
-        try (Connection connection = address.connect(); var statement = connection.createStatement()) {
+        try (Connection connection = address.connect();
+                var statement = connection.createStatement()) {
             statement.execute(address.dialect().create.formatted(name));
             String table = "create table " + name;
             statement.execute(table + ".lists (name varchar(100) primary key, elements text not null)");
@@ -35,10 +37,13 @@ record Schema(Address address, String name) {
         }
     }
 
-    private String told() { return Json.MAPPER.valueToTree(this).toString(); }
+    private String told() {
+        return Json.MAPPER.valueToTree(this).toString();
+    }
 
     private void drop(UnaryOperator<Connection> between) throws SQLException {
-        try (Connection connection = between.apply(address.connect()); var statement = connection.createStatement()) {
+        try (Connection connection = between.apply(address.connect());
+                var statement = connection.createStatement()) {
             statement.execute(address.dialect().drop.formatted(name));
         }
     }

@@ -14,27 +14,34 @@ import kit.SetupError;
  * @param process empty for one that runs already, whose owner alone starts and ends it
  */
 public record Server(Address address, Optional<Node> process) {
-    public static Server standing(Address address) { return new Server(address, Optional.empty()); }
+    public static Server standing(Address address) {
+        return new Server(address, Optional.empty());
+    }
 
     /** The port of a server that the case started. */
-    public String port() { return process.orElseThrow().address().replaceFirst(".*:", ""); }
+    public String port() {
+        return process.orElseThrow().address().replaceFirst(".*:", "");
+    }
 
     /** The connection string by which another PostgreSQL reaches this one. */
     public String connection() {
         return "host=127.0.0.1 dbname=postgres port=%s user=%s password=%s"
-            .formatted(port(), address.user(), address.password());
+                .formatted(port(), address.user(), address.password());
     }
 
     /** Sends statements one by one, each in a transaction of its own. */
     public void run(List<String> statements) {
-        try (Connection connection = address.connect(); var statement = connection.createStatement()) {
+        try (Connection connection = address.connect();
+                var statement = connection.createStatement()) {
             for (String sql : statements) statement.execute(sql);
         } catch (SQLException e) {
             throw new SetupError(address + " cannot be prepared: " + e.getMessage(), e);
         }
     }
 
-    public boolean answers() { return objection().isEmpty(); }
+    public boolean answers() {
+        return objection().isEmpty();
+    }
 
     /** Why it takes no client, in the words of its driver. */
     Optional<String> objection() {
@@ -48,7 +55,8 @@ public record Server(Address address, Optional<Node> process) {
     /** Its product and version, and where it is. */
     String described() {
         try (Connection connection = address.connect()) {
-            return connection.getMetaData().getDatabaseProductName() + " " + connection.getMetaData().getDatabaseProductVersion() + " at " + address;
+            return connection.getMetaData().getDatabaseProductName() + " "
+                    + connection.getMetaData().getDatabaseProductVersion() + " at " + address;
         } catch (SQLException e) {
             throw Refusal.of(address, e);
         }
@@ -56,7 +64,8 @@ public record Server(Address address, Optional<Node> process) {
 
     /** A replica does not. */
     boolean takesWrites() {
-        try (Connection connection = address.connect(); var asked = connection.createStatement().executeQuery(address.dialect().readOnly)) {
+        try (Connection connection = address.connect();
+                var asked = connection.createStatement().executeQuery(address.dialect().readOnly)) {
             return asked.next() && asked.getString(1).equals("off");
         } catch (SQLException e) {
             throw Refusal.of(address, e);
@@ -74,6 +83,8 @@ public record Server(Address address, Optional<Node> process) {
     /** For whoever wants to look into it. */
     List<String> whereabouts() {
         String login = "    " + address + "  user " + address.user() + "  password " + address.password();
-        return process.map(node -> Stream.concat(node.whereabouts().stream(), Stream.of(login)).toList()).orElse(List.of());
+        return process.map(node -> Stream.concat(node.whereabouts().stream(), Stream.of(login))
+                        .toList())
+                .orElse(List.of());
     }
 }

@@ -15,7 +15,10 @@ import kit.Unchecked;
 /** A client with a connection of its own, who does one transaction at a time. */
 public final class Session implements AutoCloseable {
     /** What is done between BEGIN and COMMIT. */
-    @FunctionalInterface public interface Work { void in(Attempt transaction) throws SQLException; }
+    @FunctionalInterface
+    public interface Work {
+        void in(Attempt transaction) throws SQLException;
+    }
 
     private final Connection connection;
     private final Dialect dialect;
@@ -27,7 +30,7 @@ public final class Session implements AutoCloseable {
 
     /** @param client by which the judge knows it */
     Session(Connection connection, Dialect dialect, String schema, int client, Consumer<SQLException> errors)
-        throws SQLException {
+            throws SQLException {
         this.errors = errors;
         this.connection = connection;
         this.dialect = dialect;
@@ -38,10 +41,14 @@ public final class Session implements AutoCloseable {
     }
 
     /** By which the server knows it. */
-    String name() { return name; }
+    String name() {
+        return name;
+    }
 
     /** Whether its server still talks with it, as far as the last answer told. */
-    boolean isOpen() { return Unchecked.orElse(false, () -> !connection.isClosed()); }
+    boolean isOpen() {
+        return Unchecked.orElse(false, () -> !connection.isClosed());
+    }
 
     Attempt begin(Level level, TransactionRecorder recorder, String prefix) throws SQLException {
         open(level);
@@ -55,12 +62,16 @@ public final class Session implements AutoCloseable {
     }
 
     private void execute(String sql) throws SQLException {
-        try (var statement = connection.createStatement()) { statement.execute(sql); }
+        try (var statement = connection.createStatement()) {
+            statement.execute(sql);
+        }
     }
 
     /** Statements outside of what is judged, such as those that make tables. @throws SetupError when one fails */
     public void prepare(String... statements) {
-        Outcome outcome = transact(Level.READ_COMMITTED, t -> { for (String sql : statements) t.update(sql); });
+        Outcome outcome = transact(Level.READ_COMMITTED, t -> {
+            for (String sql : statements) t.update(sql);
+        });
         if (!outcome.isCommitted()) throw new SetupError("the tables of the case cannot be made: " + outcome);
     }
 
@@ -73,23 +84,35 @@ public final class Session implements AutoCloseable {
     }
 
     /** As {@link #ask}, of whole numbers. */
-    public List<Long> numbers(String sql) { return ask(sql).stream().map(found -> ((Number) found).longValue()).toList(); }
+    public List<Long> numbers(String sql) {
+        return ask(sql).stream().map(found -> ((Number) found).longValue()).toList();
+    }
 
     /** One transaction. An error of the server ends it, and is told as its outcome. */
-    public Outcome transact(Level level, Work work) { return transact(level, new TransactionRecorder(), work); }
+    public Outcome transact(Level level, Work work) {
+        return transact(level, new TransactionRecorder(), work);
+    }
 
     /** As {@link #transact(Level, Work)}, taken down for a judge. */
-    public Outcome transact(Level level, TransactionRecorder recorder, Work work) { return attempt(level, recorder, work, Attempt::commit); }
+    public Outcome transact(Level level, TransactionRecorder recorder, Work work) {
+        return attempt(level, recorder, work, Attempt::commit);
+    }
 
     /** The same, but the client changes his mind before COMMIT. */
-    public Outcome giveUp(Level level, Work work) { return attempt(level, new TransactionRecorder(), work, Attempt::rollBack); }
+    public Outcome giveUp(Level level, Work work) {
+        return attempt(level, new TransactionRecorder(), work, Attempt::rollBack);
+    }
 
     /** The same, but the client dies before COMMIT: his connection is gone without a word. */
     public void die(Level level, Work work) {
-        attempt(level, new TransactionRecorder(), t -> {
-            work.in(t);
-            connection.abort(Runnable::run);
-        }, Attempt::rollBack);
+        attempt(
+                level,
+                new TransactionRecorder(),
+                t -> {
+                    work.in(t);
+                    connection.abort(Runnable::run);
+                },
+                Attempt::rollBack);
     }
 
     private Outcome attempt(Level level, TransactionRecorder recorder, Work work, Function<Attempt, Outcome> end) {
@@ -131,5 +154,8 @@ public final class Session implements AutoCloseable {
     }
 
     /** What was not committed is rolled back. */
-    @Override public void close() { Unchecked.quietly(connection::close); }
+    @Override
+    public void close() {
+        Unchecked.quietly(connection::close);
+    }
 }

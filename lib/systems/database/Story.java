@@ -46,22 +46,30 @@ public final class Story implements AutoCloseable {
 
     /** Returns when nobody waits for another one any more. */
     private void settle() {
-        Wait.until("no transaction of the story waits", database.bounds().answer(), database.processes(),
-            () -> Seen.when(actors.stream().allMatch(Actor::isAnswered), "one waits for another one's lock"));
+        Wait.until(
+                "no transaction of the story waits",
+                database.bounds().answer(),
+                database.processes(),
+                () -> Seen.when(actors.stream().allMatch(Actor::isAnswered), "one waits for another one's lock"));
     }
 
     /** Whether everything that was read can be explained, as a level has it. */
     public Judgement judge(Level promised, Order order) {
         settle();
         List<Transaction> all = recorder.transactions();
-        // A story may roll back its only writer, or read nothing, on purpose: any commit shows that the server took part.
-        long commits = all.stream().filter(transaction -> transaction.ending() == Ending.COMMITTED).count();
+        // A story may roll back its only writer, or read nothing, on purpose: any commit shows that the server took
+        // part.
+        long commits = all.stream()
+                .filter(transaction -> transaction.ending() == Ending.COMMITTED)
+                .count();
         return Evidence.ofFinalRead(all.size(), commits, true)
-            .attachTo(Isolation.judge(all, promised, order, Budget.standard()));
+                .attachTo(Isolation.judge(all, promised, order, Budget.standard()));
     }
 
     /** The same, as the level of the story has it. */
-    public Judgement judge() { return judge(level, Order.FREE); }
+    public Judgement judge() {
+        return judge(level, Order.FREE);
+    }
 
     /** How each ended, in the order in which they began. */
     public List<String> said() {
@@ -70,9 +78,12 @@ public final class Story implements AutoCloseable {
     }
 
     /** How they have ended so far, by the alphabet; "goes on" for one that still waits. */
-    public List<String> ends() { return actors.stream().map(Actor::said).sorted().toList(); }
+    public List<String> ends() {
+        return actors.stream().map(Actor::said).sorted().toList();
+    }
 
-    @Override public void close() {
+    @Override
+    public void close() {
         actors.forEach(Actor::close);
         locks.close();
     }

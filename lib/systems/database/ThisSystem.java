@@ -21,50 +21,96 @@ public final class ThisSystem implements TestedSystem {
     private static final String POSTGRES = "postgres";
     private static final List<String> PRODUCTS = List.of(POSTGRES, "mariadb", "mysql");
 
-    @Override public String kind() { return "database"; }
+    @Override
+    public String kind() {
+        return "database";
+    }
 
-    @Override public NumberRange numbers() { return new NumberRange(500, 520); }
+    @Override
+    public NumberRange numbers() {
+        return new NumberRange(500, 520);
+    }
 
-    @Override public List<String> products() { return PRODUCTS; }
+    @Override
+    public List<String> products() {
+        return PRODUCTS;
+    }
 
-    @Override public Set<String> flags() {
+    @Override
+    public Set<String> flags() {
         Set<String> flags = new HashSet<>(OptionsShown.flagsOf(new DatabaseOptions()));
         flags.addAll(List.of("--time-scale", "--minutes", "--moment"));
         return flags;
     }
 
-    @Override public Optional<Object> ownOptions() { return Optional.of(new DatabaseOptions()); }
+    @Override
+    public Optional<Object> ownOptions() {
+        return Optional.of(new DatabaseOptions());
+    }
 
-    @Override public List<String> targets(Repository repository) { return PRODUCTS; }
+    @Override
+    public List<String> targets(Repository repository) {
+        return PRODUCTS;
+    }
 
     /** Another setting makes another thing of it, of which the ledger knows nothing. */
-    @Override public String target(Options options) {
-        Map<String, String> settings = options.ownIfTaken(DatabaseOptions.class).map(DatabaseOptions::settings).orElse(Map.of());
-        return product(options) + settings.entrySet().stream().map(s -> "," + s.getKey() + "=" + s.getValue()).collect(Collectors.joining());
+    @Override
+    public String target(Options options) {
+        Map<String, String> settings = options.ownIfTaken(DatabaseOptions.class)
+                .map(DatabaseOptions::settings)
+                .orElse(Map.of());
+        return product(options)
+                + settings.entrySet().stream()
+                        .map(s -> "," + s.getKey() + "=" + s.getValue())
+                        .collect(Collectors.joining());
     }
 
-    private static String product(Options options) { return options.targetGiven().orElseGet(() -> options.at().stream().findFirst().map(at -> Dialect.of(at.jdbc()).target).orElse(POSTGRES)); }
+    private static String product(Options options) {
+        return options.targetGiven()
+                .orElseGet(() -> options.at().stream()
+                        .findFirst()
+                        .map(at -> Dialect.of(at.jdbc()).target)
+                        .orElse(POSTGRES));
+    }
 
     /** Of what is started; the other one is MariaDB, or MySQL. */
-    public boolean isPostgres(Options options) { return product(options).equals(POSTGRES); }
-
-    @Override public boolean hasVersions(String target) { return target.equals(POSTGRES); }
-
-    @Override public boolean takesBinary(Options options) { return true; }
-
-    @Override public boolean takesAt(Options options) { return true; }
-
-    @Override public Optional<String> announcement(Options options) {
-        return options.at().stream().filter(at -> Secrets.mask(at.jdbc()).contains("=***")).findFirst()
-            .map(at -> "--at has a secret, which the process list shows: move it to " + Address.PARAMETERS);
+    public boolean isPostgres(Options options) {
+        return product(options).equals(POSTGRES);
     }
 
-    @Override public List<SeededDefect> defects(Repository repository) { return Defect.all(name()); }
+    @Override
+    public boolean hasVersions(String target) {
+        return target.equals(POSTGRES);
+    }
 
-    @Override public Map<FaultType, String> faults() {
+    @Override
+    public boolean takesBinary(Options options) {
+        return true;
+    }
+
+    @Override
+    public boolean takesAt(Options options) {
+        return true;
+    }
+
+    @Override
+    public Optional<String> announcement(Options options) {
+        return options.at().stream()
+                .filter(at -> Secrets.mask(at.jdbc()).contains("=***"))
+                .findFirst()
+                .map(at -> "--at has a secret, which the process list shows: move it to " + Address.PARAMETERS);
+    }
+
+    @Override
+    public List<SeededDefect> defects(Repository repository) {
+        return Defect.all(name());
+    }
+
+    @Override
+    public Map<FaultType, String> faults() {
         return Map.of(
-            FaultType.KILL, "508",
-            FaultType.POWER_LOSS, "512",
-            FaultType.CLOCK_SKEW, "520");
+                FaultType.KILL, "508",
+                FaultType.POWER_LOSS, "512",
+                FaultType.CLOCK_SKEW, "520");
     }
 }

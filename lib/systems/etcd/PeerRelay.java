@@ -25,6 +25,7 @@ final class PeerRelay implements AutoCloseable {
     private final Map<String, Integer> known = new ConcurrentHashMap<>();
     /** Connections by the peer's id in hex; empty for what tells none. */
     private final Map<Socket, String> unknown = new ConcurrentHashMap<>();
+
     private final Wire wire;
 
     /** @param front where it listens; @param straight the node itself; @param linkOf the address of a peer's link */
@@ -38,7 +39,9 @@ final class PeerRelay implements AutoCloseable {
     /** From now on this peer, by etcd's own id in hex, goes by its link. */
     void learn(String hex, int node) {
         if (known.put(hex, node) != null) return;
-        unknown.forEach((socket, id) -> { if (id.equals(hex)) Unchecked.run(() -> socket.close()); });
+        unknown.forEach((socket, id) -> {
+            if (id.equals(hex)) Unchecked.run(() -> socket.close());
+        });
     }
 
     private Socket dial(Socket peer) throws IOException {
@@ -47,13 +50,19 @@ final class PeerRelay implements AutoCloseable {
         String hex = from.find() ? from.group(1) : "";
         unknown.keySet().removeIf(Socket::isClosed);
         if (!known.containsKey(hex)) unknown.put(peer, hex);
-        Socket server = Wire.to(known.containsKey(hex) ? linkOf.apply(known.get(hex)) : straight).serverOf(peer);
+        Socket server = Wire.to(known.containsKey(hex) ? linkOf.apply(known.get(hex)) : straight)
+                .serverOf(peer);
         server.getOutputStream().write((hex.isEmpty() ? onlyOne(head) : head).getBytes(StandardCharsets.ISO_8859_1));
         return server;
     }
 
     /** A request that does not tell who asks has its connection to itself: messages could follow it past the links. */
-    private static String onlyOne(String head) { return head.replaceFirst("\r\n", "\r\nConnection: close\r\n"); }
+    private static String onlyOne(String head) {
+        return head.replaceFirst("\r\n", "\r\nConnection: close\r\n");
+    }
 
-    @Override public void close() { wire.close(); }
+    @Override
+    public void close() {
+        wire.close();
+    }
 }

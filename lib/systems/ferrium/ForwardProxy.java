@@ -21,19 +21,25 @@ import wire.Wire;
 record ForwardProxy(Map<String, String> links) implements Wire.Dial {
     /** A tunnel under TLS, else a request with the whole address. */
     private static final Pattern ASKED = Pattern.compile("\\A(?:(CONNECT) |[A-Z]+ http://)([^ /]+)");
+
     private static final String OPENED = "HTTP/1.1 200 Connection established\r\n\r\n";
 
     /** Variables by which a process finds it, whatever this JVM was given. Without a wire, null drops them all. */
     static Map<String, String> environment(Optional<Wire> wire) {
         Map<String, String> words = new TreeMap<>();
         for (String name : new String[] {"http_proxy", "https_proxy", "all_proxy", "no_proxy"}) {
-            words.put(name, wire.filter(w -> name.startsWith("http")).map(w -> "http://" + w.address()).orElse(null));
+            words.put(
+                    name,
+                    wire.filter(w -> name.startsWith("http"))
+                            .map(w -> "http://" + w.address())
+                            .orElse(null));
             words.put(name.toUpperCase(Locale.ROOT), words.get(name));
         }
         return words;
     }
 
-    @Override public Socket serverOf(Socket process) throws IOException {
+    @Override
+    public Socket serverOf(Socket process) throws IOException {
         String head = Wire.head(process);
         Matcher asked = ASKED.matcher(head);
         if (!asked.find() || !links.containsKey(asked.group(2))) throw new IOException("no link leads there");

@@ -18,13 +18,18 @@ import systems.kv.TlsMode;
 final class KeyValueByHand implements ByHand {
     private static final int NODES = 3;
 
-    @Override public String start(Case c) {
+    @Override
+    public String start(Case c) {
         if (c.options().target(c.header()).equals("etcd")) throw new UsageError("--shell ferrium starts no etcd");
         boolean own = c.options().driver().isPresent();
-        KvCluster cluster = KeyValue.cluster(c).nodes(c.options().nodesOr(NODES)).tls(own ? TlsMode.OFF : TlsMode.MTLS)
-            .start();
+        KvCluster cluster = KeyValue.cluster(c)
+                .nodes(c.options().nodesOr(NODES))
+                .tls(own ? TlsMode.OFF : TlsMode.MTLS)
+                .start();
         return String.join("\n", cluster.whereabouts()) + (own ? "" : "\n" + curl(c, cluster))
-            + "\nBound: c, cluster, node(1), client, faults. Lines of a case work here. /exit or Ctrl-D ends the servers.";
+                + "\n"
+                + "Bound: c, cluster, node(1), client, faults. Lines of a case work here. /exit or Ctrl-D ends the"
+                + " servers.";
     }
 
     /** The leader writes and reads; the others say who it is (docs/contracts/key-value.md#http). */
@@ -32,17 +37,23 @@ final class KeyValueByHand implements ByHand {
         Path folder = c.workspace().newDataFolder("curl");
         cluster.certificates().ofClient().writeTo(folder.resolve("client.crt"), folder.resolve("client.key"));
         int leader = cluster.waitForLeader(cluster.bounds().failover());
-        String curl = "curl -s --cacert " + cluster.certificates().files(leader).authorities() + " --cert " + folder.resolve("client.crt") + " --key " + folder.resolve("client.key");
+        String curl = "curl -s --cacert " + cluster.certificates().files(leader).authorities() + " --cert "
+                + folder.resolve("client.crt") + " --key " + folder.resolve("client.key");
         String json = curl + " -H content-type:application/json " + url(cluster.node(leader));
         return "node " + leader + " leads:\n"
-            + "  " + json + "/write -d '{\"Set\":{\"key\":\"a\",\"value\":\"1\"}}'\n"
-            + "  " + json + "/read -d '{\"key\":\"a\"}'\n"
-            + cluster.nodes().stream().map(n -> "  " + curl + " " + url(n) + "/metrics").collect(Collectors.joining("\n"));
+                + "  " + json + "/write -d '{\"Set\":{\"key\":\"a\",\"value\":\"1\"}}'\n"
+                + "  " + json + "/read -d '{\"key\":\"a\"}'\n"
+                + cluster.nodes().stream()
+                        .map(n -> "  " + curl + " " + url(n) + "/metrics")
+                        .collect(Collectors.joining("\n"));
     }
 
-    private static String url(KvNode node) { return "https://" + node.address(Api.HTTP); }
+    private static String url(KvNode node) {
+        return "https://" + node.address(Api.HTTP);
+    }
 
-    @Override public String script() {
+    @Override
+    public String script() {
         return """
             import systems.*;
             import systems.kv.*;

@@ -26,45 +26,98 @@ public final class ThisSystem implements TestedSystem {
     /** Targets whose nodes read a configuration file. */
     static final Set<String> HAVE_FILES = Set.of(REFERENCE, FERRIUM);
 
-    @Override public String kind() { return "key-value store"; }
+    @Override
+    public String kind() {
+        return "key-value store";
+    }
 
-    @Override public NumberRange numbers() { return new NumberRange(201, 299); }
+    @Override
+    public NumberRange numbers() {
+        return new NumberRange(201, 299);
+    }
 
-    @Override public List<String> products() { return List.of(ETCD); }
+    @Override
+    public List<String> products() {
+        return List.of(ETCD);
+    }
 
-    @Override public Optional<Class<?>> driverKind() { return Optional.of(KeyValueServer.class); }
+    @Override
+    public Optional<Class<?>> driverKind() {
+        return Optional.of(KeyValueServer.class);
+    }
 
-    @Override public void tryDriver(Path driver, Repository repository) { OwnServer.of(driver, KeyValueServer.class, repository); }
+    @Override
+    public void tryDriver(Path driver, Repository repository) {
+        OwnServer.of(driver, KeyValueServer.class, repository);
+    }
 
-    @Override public Set<String> flags() {
+    @Override
+    public Set<String> flags() {
         Set<String> flags = new HashSet<>(OptionsShown.flagsOf(new KvOptions()));
-        flags.addAll(List.of("--nodes", "--time-scale", "--max-nodes", "--base-http-port", "--toxiproxy-bin", "--runs", "--schedule", "--shrink-minutes", "--minutes", "--moment", "--duration-seconds"));
+        flags.addAll(List.of(
+                "--nodes",
+                "--time-scale",
+                "--max-nodes",
+                "--base-http-port",
+                "--toxiproxy-bin",
+                "--runs",
+                "--schedule",
+                "--shrink-minutes",
+                "--minutes",
+                "--moment",
+                "--duration-seconds"));
         return flags;
     }
 
-    @Override public List<String> targets(Repository repository) { return List.of(REFERENCE, FERRIUM, ETCD, "mongodb"); }
-
-    @Override public Optional<Path> driverOf(String target) {
-        return Optional.of("drivers/MongoReplicaSet.java").filter(_ -> target.equals("mongodb"))
-            .map(file -> Repository.find().root().resolve(file));
+    @Override
+    public List<String> targets(Repository repository) {
+        return List.of(REFERENCE, FERRIUM, ETCD, "mongodb");
     }
 
-    @Override public String target(Options options) { return options.targetGiven().orElseGet(() -> program(options).isPresent() ? FERRIUM : REFERENCE); }
+    @Override
+    public Optional<Path> driverOf(String target) {
+        return Optional.of("drivers/MongoReplicaSet.java")
+                .filter(_ -> target.equals("mongodb"))
+                .map(file -> Repository.find().root().resolve(file));
+    }
+
+    @Override
+    public String target(Options options) {
+        return options.targetGiven().orElseGet(() -> program(options).isPresent() ? FERRIUM : REFERENCE);
+    }
 
     /** A real {@code ferrium-server}, however it is named. */
-    static Optional<Path> program(Options options) { return options.ferriumBinary().or(() -> options.binary(new ThisSystem())); }
+    static Optional<Path> program(Options options) {
+        return options.ferriumBinary().or(() -> options.binary(new ThisSystem()));
+    }
 
-    @Override public boolean takesBinary(Options options) { return options.targetGiven().filter(REFERENCE::equals).isEmpty(); }
+    @Override
+    public boolean takesBinary(Options options) {
+        return options.targetGiven().filter(REFERENCE::equals).isEmpty();
+    }
 
-    @Override public boolean hasVersions(String target) { return target.equals(ETCD); }
+    @Override
+    public boolean hasVersions(String target) {
+        return target.equals(ETCD);
+    }
 
-    @Override public boolean takesAt(Options options) { return options.driver().isPresent(); }
+    @Override
+    public boolean takesAt(Options options) {
+        return options.driver().isPresent();
+    }
 
-    @Override public Optional<ByHand> byHand() { return Optional.of(new KeyValueByHand()); }
+    @Override
+    public Optional<ByHand> byHand() {
+        return Optional.of(new KeyValueByHand());
+    }
 
-    @Override public List<SeededDefect> defects(Repository repository) { return ReferenceServer.defects(repository, name()); }
+    @Override
+    public List<SeededDefect> defects(Repository repository) {
+        return ReferenceServer.defects(repository, name());
+    }
 
-    @Override public String skeleton() {
+    @Override
+    public String skeleton() {
         var header = List.of("//TAGS quick", "//TIMEOUT 240", "//MEMORY_MIB 900");
         var imports = List.of("systems.KeyValue", "systems.kv.Answer");
         return TestedSystem.newCase(header, "org.hamcrest.Matchers.*", imports, """
@@ -74,15 +127,16 @@ public final class ThisSystem implements TestedSystem {
             """);
     }
 
-    @Override public Map<FaultType, String> faults() {
+    @Override
+    public Map<FaultType, String> faults() {
         return Map.of(
-            FaultType.KILL, "206",
-            FaultType.STOP, "210",
-            FaultType.PAUSE, "231",
-            FaultType.PARTITION, "211",
-            FaultType.POWER_LOSS, "234",
-            FaultType.FULL_DISK, "235",
-            FaultType.CLOCK_SKEW, "237",
-            FaultType.UPGRADE, "236");
+                FaultType.KILL, "206",
+                FaultType.STOP, "210",
+                FaultType.PAUSE, "231",
+                FaultType.PARTITION, "211",
+                FaultType.POWER_LOSS, "234",
+                FaultType.FULL_DISK, "235",
+                FaultType.CLOCK_SKEW, "237",
+                FaultType.UPGRADE, "236");
     }
 }

@@ -22,34 +22,70 @@ import systems.service.ServiceCluster;
 public final class ThisSystem implements TestedSystem {
     private static final String FETCHBOX = "fetchbox";
 
-    @Override public String kind() { return "pipeline"; }
-
-    @Override public NumberRange numbers() { return new NumberRange(301, 399); }
-
-    @Override public Set<String> flags() {
-        return Set.of("--fetchbox-cmd", "--iggy", "--iggy-binary", "--minio-binary", "--include-s3", "--s3-endpoint", "--s3-bucket", "--s3-region", "--s3-access-key", "--s3-secret-key", "--integration", "--runs");
+    @Override
+    public String kind() {
+        return "pipeline";
     }
 
-    @Override public List<String> targets(Repository repository) { return List.of(REFERENCE, FETCHBOX); }
+    @Override
+    public NumberRange numbers() {
+        return new NumberRange(301, 399);
+    }
+
+    @Override
+    public Set<String> flags() {
+        return Set.of(
+                "--fetchbox-cmd",
+                "--iggy",
+                "--iggy-binary",
+                "--minio-binary",
+                "--include-s3",
+                "--s3-endpoint",
+                "--s3-bucket",
+                "--s3-region",
+                "--s3-access-key",
+                "--s3-secret-key",
+                "--integration",
+                "--runs");
+    }
+
+    @Override
+    public List<String> targets(Repository repository) {
+        return List.of(REFERENCE, FETCHBOX);
+    }
 
     /** A command of one's own may have any name: its ledger is yet to be written. */
-    @Override public boolean knows(String target, Options options, Repository repository) { return targets(repository).contains(target) || options.fetchboxCmd().isPresent(); }
+    @Override
+    public boolean knows(String target, Options options, Repository repository) {
+        return targets(repository).contains(target) || options.fetchboxCmd().isPresent();
+    }
 
     /** Whether the pipeline is that of the collection, and no program of one's own. */
-    public static boolean startsReference(Options options) { return command(options).isEmpty(); }
+    public static boolean startsReference(Options options) {
+        return command(options).isEmpty();
+    }
 
     /** The words of a program of one's own, which is API and worker in one, with places for its file and address. */
     static Optional<List<String>> command(Options options) {
-        return options.fetchboxCmd().map(command -> List.of(command.strip().split("\\s+")))
-            .or(() -> options.binary(new ThisSystem())
-                .map(file -> List.of(file.toString(), "server", "--config", "{config}", "--address", "{address}")));
+        return options.fetchboxCmd()
+                .map(command -> List.of(command.strip().split("\\s+")))
+                .or(() -> options.binary(new ThisSystem())
+                        .map(file ->
+                                List.of(file.toString(), "server", "--config", "{config}", "--address", "{address}")));
     }
 
-    @Override public String target(Options options) { return options.targetGiven().orElseGet(() -> startsReference(options) ? REFERENCE : FETCHBOX); }
+    @Override
+    public String target(Options options) {
+        return options.targetGiven().orElseGet(() -> startsReference(options) ? REFERENCE : FETCHBOX);
+    }
 
-    @Override public boolean takesBinary(Options options) { return options.targetGiven().filter(REFERENCE::equals).isEmpty(); }
+    @Override
+    public boolean takesBinary(Options options) {
+        return options.targetGiven().filter(REFERENCE::equals).isEmpty();
+    }
 
-    @Override public Optional<ByHand> byHand() {
+    @Override
+    public Optional<ByHand> byHand() {
         return Optional.of(new ByHand.Of(ThisSystem::startByHand, """
             import systems.*;
             import systems.fetchbox.*;
@@ -64,16 +100,21 @@ public final class ThisSystem implements TestedSystem {
         Pipeline box = FetchBox.pipeline(c).start();
         List<String> where = new ArrayList<>(box.whereabouts());
         c.open(ServiceCluster.class).reversed().forEach(own -> where.addAll(own.whereabouts()));
-        var numbers = IntStream.range(0, box.parts().size()).mapToObj(i -> (i + 1) + " " + box.parts().get(i));
+        var numbers = IntStream.range(0, box.parts().size())
+                .mapToObj(i -> (i + 1) + " " + box.parts().get(i));
         return ByHand.greeting(where, "box, origin, faults (" + String.join(", ", numbers.toList()) + ")");
     }
 
-    @Override public List<SeededDefect> defects(Repository repository) { return ReferenceServer.defects(repository, name(), "start"); }
+    @Override
+    public List<SeededDefect> defects(Repository repository) {
+        return ReferenceServer.defects(repository, name(), "start");
+    }
 
-    @Override public String skeleton() {
+    @Override
+    public String skeleton() {
         var header = List.of("//TAGS pipeline quick", "//TIMEOUT 240", "//MEMORY_MIB 900");
-        var imports = List.of("systems.FetchBox", "systems.fetchbox.Answer", "systems.fetchbox.Manifest",
-            "systems.fetchbox.Origin");
+        var imports = List.of(
+                "systems.FetchBox", "systems.fetchbox.Answer", "systems.fetchbox.Manifest", "systems.fetchbox.Origin");
         return TestedSystem.newCase(header, "org.hamcrest.Matchers.*", imports, """
             try (var box = FetchBox.pipeline(c).start()) {
                 var origin = Origin.of(c).serve("/a", Answer.ok(c.bytes(100)));
@@ -82,10 +123,11 @@ public final class ThisSystem implements TestedSystem {
             """);
     }
 
-    @Override public Map<FaultType, String> faults() {
+    @Override
+    public Map<FaultType, String> faults() {
         return Map.of(
-            FaultType.KILL, "315",
-            FaultType.STOP, "320",
-            FaultType.PAUSE, "314");
+                FaultType.KILL, "315",
+                FaultType.STOP, "320",
+                FaultType.PAUSE, "314");
     }
 }

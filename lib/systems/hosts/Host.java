@@ -42,6 +42,7 @@ final class Host implements AutoCloseable {
     private final SequencedMap<String, String> undo = new LinkedHashMap<>();
     /** The last words of the connection, once it has ended. */
     private final CompletableFuture<Said> ended = new CompletableFuture<>();
+
     private volatile CompletableFuture<Said> answer = new CompletableFuture<>();
     private volatile boolean closed;
 
@@ -56,27 +57,37 @@ final class Host implements AutoCloseable {
         String prelude = TextFile.beside(Host.class, "host.sh").lines().collect(joining("\n"));
         input.println("MARK=" + mark + " HOST_LEASE=" + LEASE.toSeconds() + "\n" + prelude);
         await();
-        if (ended.isDone()) throw new UsageError(name + " gives no shell: " + ended.join().text() + "\n" + remedy);
+        if (ended.isDone())
+            throw new UsageError(name + " gives no shell: " + ended.join().text() + "\n" + remedy);
         Thread.ofPlatform().daemon().start(this::renew);
     }
 
-    static Host local() { return new Host("this machine", List.of("sh"), "It needs a writable /tmp."); }
+    static Host local() {
+        return new Host("this machine", List.of("sh"), "It needs a writable /tmp.");
+    }
 
     /** A command line as a script. */
-    static String script(List<String> words) { return words.stream().map(Typed::quoted).collect(joining(" ")); }
+    static String script(List<String> words) {
+        return words.stream().map(Typed::quoted).collect(joining(" "));
+    }
 
     /** A name that no other run uses. */
-    static String ownName() { return "casebook-" + UUID.randomUUID().toString().substring(0, 8); }
+    static String ownName() {
+        return "casebook-" + UUID.randomUUID().toString().substring(0, 8);
+    }
 
     private void read() {
         var text = new StringBuilder();
         var output = shell.inputReader(UTF_8);
-        Stream.generate(() -> Unchecked.orElse(null, output::readLine)).takeWhile(Objects::nonNull).forEach(line -> {
-            if (line.startsWith(mark)) {
-                answer.complete(new Said(Integer.parseInt(line.substring(mark.length() + 1)), ("" + text).strip()));
-                text.setLength(0);
-            } else text.append(line).append('\n');
-        });
+        Stream.generate(() -> Unchecked.orElse(null, output::readLine))
+                .takeWhile(Objects::nonNull)
+                .forEach(line -> {
+                    if (line.startsWith(mark)) {
+                        answer.complete(
+                                new Said(Integer.parseInt(line.substring(mark.length() + 1)), ("" + text).strip()));
+                        text.setLength(0);
+                    } else text.append(line).append('\n');
+                });
         ended.complete(new Said(-1, text.toString().strip()));
     }
 
@@ -90,8 +101,9 @@ final class Host implements AutoCloseable {
     /** An interrupt does not end the wait: the next script would get the answer to this one. */
     private Said await() {
         var late = new Said(-1, "no answer within " + LIMIT.toSeconds() + " s");
-        Said said = answer.applyToEither(ended, s -> s).completeOnTimeout(late, LIMIT.toSeconds(), TimeUnit.SECONDS)
-            .join();
+        Said said = answer.applyToEither(ended, s -> s)
+                .completeOnTimeout(late, LIMIT.toSeconds(), TimeUnit.SECONDS)
+                .join();
         if (said.equals(late) && ended.complete(late)) shell.destroy();
         return said;
     }
@@ -123,7 +135,8 @@ final class Host implements AutoCloseable {
     /** Sets what the host runs at the end, in place of the script with this key. The newest one runs first. */
     synchronized void onUndo(String key, String script) {
         undo.putFirst(key, script);
-        String all = undo.values().stream().map(s -> "(" + s + ") || failed=1\n").collect(joining()) + "exit $failed";
+        String all =
+                undo.values().stream().map(s -> "(" + s + ") || failed=1\n").collect(joining()) + "exit $failed";
         run("cd \"$HOST_STATE\" && printf %s " + quoted("failed=0\n" + all) + " > next && mv next undo");
     }
 
@@ -135,9 +148,12 @@ final class Host implements AutoCloseable {
         return nanos.matches("\\d{19}") ? Long.parseLong(nanos) / 1_000_000 - middle : 0;
     }
 
-    boolean isOpen() { return !closed && !ended.isDone(); }
+    boolean isOpen() {
+        return !closed && !ended.isDone();
+    }
 
-    @Override public synchronized void close() {
+    @Override
+    public synchronized void close() {
         if (closed) return;
         closed = true;
         try (input) {
@@ -149,5 +165,8 @@ final class Host implements AutoCloseable {
         }
     }
 
-    @Override public String toString() { return name; }
+    @Override
+    public String toString() {
+        return name;
+    }
 }

@@ -32,6 +32,7 @@ public abstract class HostedNode extends Node {
     volatile String ip = "";
     /** Its process, where that is on this machine and the case may look into it; else 0. */
     volatile long localPid;
+
     Duration stopLimit = STOP_LIMIT;
     private final List<Runnable> afterStart = new ArrayList<>();
     private final boolean joined;
@@ -59,7 +60,9 @@ public abstract class HostedNode extends Node {
     abstract String at(String port);
 
     /** The file of its network namespace on the host; empty for the host's own. */
-    String namespace() { return ""; }
+    String namespace() {
+        return "";
+    }
 
     /** Stands before a command that is to run as root in its network namespace. */
     final String inNetwork() {
@@ -67,10 +70,14 @@ public abstract class HostedNode extends Node {
     }
 
     /** The ports at which other nodes reach it; empty if all ports of its namespace are its own. */
-    List<Integer> peerPorts() { return List.of(); }
+    List<Integer> peerPorts() {
+        return List.of();
+    }
 
     /** Brings it up, or finds it running the first time. */
-    void comeUp(boolean first) { if (!first) give(Order.START); }
+    void comeUp(boolean first) {
+        if (!first) give(Order.START);
+    }
 
     /** Hands the host the script that mends a fault before the fault itself. */
     void give(Order order) {
@@ -83,44 +90,69 @@ public abstract class HostedNode extends Node {
         plan.c().trail().note(id() + ": " + order + " on " + host + ": " + script);
     }
 
-    String logText() { return host.attempt(script(Order.LOGS)).text(); }
+    String logText() {
+        return host.attempt(script(Order.LOGS)).text();
+    }
 
     /** The state of a process of the host; a zombie is gone. */
     final String stateOf(String pid) {
-        String letter = host.attempt("sed 's/.*) //; s/ .*//' /proc/" + pid + "/stat").text();
+        String letter =
+                host.attempt("sed 's/.*) //; s/ .*//' /proc/" + pid + "/stat").text();
         return letter.equals(STOPPED) ? STOPPED : letter.matches("[RSDI]") ? RUNS : ProcessTable.GONE;
     }
 
-    final Skipped no(String what) { return new Skipped(id() + " runs already at " + address() + ": " + what); }
+    final Skipped no(String what) {
+        return new Skipped(id() + " runs already at " + address() + ": " + what);
+    }
 
     /** A start may give the node another address and network namespace. */
-    public void afterEachStart(Runnable step) { afterStart.add(step); }
+    public void afterEachStart(Runnable step) {
+        afterStart.add(step);
+    }
 
-    public Place place() { return new HostedPlace(this); }
+    public Place place() {
+        return new HostedPlace(this);
+    }
 
-    @Override public String address() { return place().at(plan.server().ports().getFirst()); }
+    @Override
+    public String address() {
+        return place().at(plan.server().ports().getFirst());
+    }
 
     @SuppressWarnings("UnsynchronizedOverridesSynchronized") // clients ask while a start takes its time
-    @Override public boolean isAlive() { return !down && !crashed; }
+    @Override
+    public boolean isAlive() {
+        return !down && !crashed;
+    }
 
     /** Without a pid on this machine, its runs are counted below 0. */
     @SuppressWarnings("UnsynchronizedOverridesSynchronized")
-    @Override public long pid() { return localPid > 0 ? localPid : -runs; }
-
-    @Override protected synchronized List<ProcessHandle> processes() {
-        return ProcessHandle.of(pid()).filter(_ -> isAlive()).map(ProcessTable::withDescendants).orElse(List.of());
+    @Override
+    public long pid() {
+        return localPid > 0 ? localPid : -runs;
     }
 
-    @Override public String state(long run) {
+    @Override
+    protected synchronized List<ProcessHandle> processes() {
+        return ProcessHandle.of(pid())
+                .filter(_ -> isAlive())
+                .map(ProcessTable::withDescendants)
+                .orElse(List.of());
+    }
+
+    @Override
+    public String state(long run) {
         if (run != pid()) return ProcessTable.GONE;
         return look().orElseGet(() -> plan.serves().test(number) ? RUNS : paused ? STOPPED : ProcessTable.GONE);
     }
 
-    @Override public List<String> whereabouts() {
+    @Override
+    public List<String> whereabouts() {
         return List.of(id() + "  " + address() + "  " + (down ? "ended" : paused ? "paused" : "runs"));
     }
 
-    @Override public synchronized void start() {
+    @Override
+    public synchronized void start() {
         if (isAlive()) throw new SetupError(id() + " is already running");
         comeUp(runs == 0);
         runs++;
@@ -141,34 +173,47 @@ public abstract class HostedNode extends Node {
         is(next, order.docker());
     }
 
-    @Override public synchronized void kill() { change(Order.KILL, NodeState.DEAD); }
+    @Override
+    public synchronized void kill() {
+        change(Order.KILL, NodeState.DEAD);
+    }
 
-    @Override public synchronized void stopWithin(Duration limit) {
+    @Override
+    public synchronized void stopWithin(Duration limit) {
         if (paused) resume();
         stopLimit = limit;
         change(Order.STOP, NodeState.DEAD);
     }
 
-    @Override public synchronized void pause() { change(Order.PAUSE, NodeState.PAUSED); }
+    @Override
+    public synchronized void pause() {
+        change(Order.PAUSE, NodeState.PAUSED);
+    }
 
-    @Override public synchronized void resume() { change(Order.RESUME, NodeState.UP); }
+    @Override
+    public synchronized void resume() {
+        change(Order.RESUME, NodeState.UP);
+    }
 
     /** Fetches its log; a joined node runs afterwards. */
-    @Override public synchronized void discard() {
+    @Override
+    public synchronized void discard() {
         if (!host.isOpen() || runs == 0) return;
         logTail();
         if (paused) resume();
         if (joined && down) start();
     }
 
-    @Override public synchronized void close() {
+    @Override
+    public synchronized void close() {
         if (joined && (down || paused)) discard();
         if (joined) return;
         if (!down) is(NodeState.DEAD, "removed");
         host.close();
     }
 
-    @Override public synchronized boolean endedByItself() {
+    @Override
+    public synchronized boolean endedByItself() {
         if (isAlive() && host.isOpen() && System.nanoTime() - looked > LOOK_NANOS) {
             crashed = look().filter(ProcessTable.GONE::equals).isPresent();
             looked = System.nanoTime();
@@ -176,17 +221,20 @@ public abstract class HostedNode extends Node {
         return crashed;
     }
 
-    @Override public synchronized void requireAlive() {
+    @Override
+    public synchronized void requireAlive() {
         if (!down && !host.isOpen()) host.run(":"); // reports the lost connection
         if (endedByItself())
             throw SetupError.ofServer("cluster.no-node-ends-by-itself", id() + " ended by itself", logTail());
     }
 
-    @Override public synchronized List<String> lastWords(boolean all) {
+    @Override
+    public synchronized List<String> lastWords(boolean all) {
         return crashed ? List.of(id() + " ended by itself; its last log lines:\n" + logTail()) : List.of();
     }
 
-    @Override public String logTail() {
+    @Override
+    public String logTail() {
         try {
             if (host.isOpen()) Files.writeString(log(), Secrets.mask(logText()) + "\n" + AHEAD + host.aheadMs() + "\n");
             return super.logTail();
@@ -195,19 +243,42 @@ public abstract class HostedNode extends Node {
         }
     }
 
-    private Skipped onlyLocal(String what) { return new Skipped(what + " needs a node that is a local process"); }
+    private Skipped onlyLocal(String what) {
+        return new Skipped(what + " needs a node that is a local process");
+    }
 
-    @Override public void becomes(List<String> line) { throw onlyLocal("a change of the release"); }
+    @Override
+    public void becomes(List<String> line) {
+        throw onlyLocal("a change of the release");
+    }
 
-    @Override public Set<Integer> listeningPorts() { throw onlyLocal("a look at open ports"); }
+    @Override
+    public Set<Integer> listeningPorts() {
+        throw onlyLocal("a look at open ports");
+    }
 
-    @Override public int runOnce(List<String> line, Duration limit) { throw onlyLocal("another command line"); }
+    @Override
+    public int runOnce(List<String> line, Duration limit) {
+        throw onlyLocal("another command line");
+    }
 
-    @Override public Ended hearWith(List<String> more, Duration limit) { throw onlyLocal("another command line"); }
+    @Override
+    public Ended hearWith(List<String> more, Duration limit) {
+        throw onlyLocal("another command line");
+    }
 
-    @Override public synchronized void interruptWithin(Duration limit) { throw onlyLocal("SIGINT"); }
+    @Override
+    public synchronized void interruptWithin(Duration limit) {
+        throw onlyLocal("SIGINT");
+    }
 
-    @Override public boolean runsFor(Duration time) { throw onlyLocal("a wait for its end"); }
+    @Override
+    public boolean runsFor(Duration time) {
+        throw onlyLocal("a wait for its end");
+    }
 
-    @Override public synchronized int exitCode() { throw onlyLocal("an exit code"); }
+    @Override
+    public synchronized int exitCode() {
+        throw onlyLocal("an exit code");
+    }
 }

@@ -33,6 +33,7 @@ import links.Question;
 public final class PacketFilter implements Carrier {
     /** Linux takes the ports of outgoing connections from here on. */
     static final int CLIENT_PORTS = 32_768;
+
     private static final Pattern COUNTER = Pattern.compile("counter packets (\\d+) .* comment \"(\\S+)\"");
     private static final String SLOW = "slow";
     private final String table = "table inet " + Host.ownName();
@@ -54,14 +55,17 @@ public final class PacketFilter implements Carrier {
     public static Links between(Case c, List<? extends HostedNode> all) {
         Together.each(all, PacketFilter::requireFit);
         List<Link> wanted = new ArrayList<>();
-        for (HostedNode from : all) for (HostedNode to : all) if (from.number != to.number)
-            wanted.add(Link.of("" + from.number, "" + to.number, "peer", to.ip, to.ip, Question.HTTP));
+        for (HostedNode from : all)
+            for (HostedNode to : all)
+                if (from.number != to.number)
+                    wanted.add(Link.of("" + from.number, "" + to.number, "peer", to.ip, to.ip, Question.HTTP));
         return Links.carriedBy(c, links -> new PacketFilter(links, all), wanted);
     }
 
     private static void requireFit(HostedNode node) {
         node.plan.requireSize();
-        if (!node.ip.matches("[\\d.]+") || (node.peerPorts().isEmpty() && node.namespace().isEmpty()))
+        if (!node.ip.matches("[\\d.]+")
+                || (node.peerPorts().isEmpty() && node.namespace().isEmpty()))
             throw new Skipped("a cut needs an IPv4 network or peer ports that " + node + " has for itself");
         requireRights(node.host, node.inNetwork());
         String second = node.inNetwork() + "ip -o address show scope global | sed 1d | grep -q .";
@@ -72,8 +76,9 @@ public final class PacketFilter implements Carrier {
     /** Changes nothing. @param asRoot stands before a command that needs root */
     static void requireRights(Host host, String asRoot) {
         Said said = host.attempt("{ " + asRoot + "nft list tables && ss -V && bash -c :; } > /dev/null");
-        if (said.exitCode() != 0) throw new Skipped(
-            "a cut needs nft, ss and bash on " + host + ", and root or sudo without a password: " + said.text());
+        if (said.exitCode() != 0)
+            throw new Skipped("a cut needs nft, ss and bash on " + host + ", and root or sudo without a password: "
+                    + said.text());
     }
 
     /** A node's peer ports; in a container all ports but those of outgoing connections. */
@@ -89,19 +94,28 @@ public final class PacketFilter implements Carrier {
         return known;
     }
 
-    @Override public void impair(Collection<Link> over, String id, Impairment impairment) { follow(); }
+    @Override
+    public void impair(Collection<Link> over, String id, Impairment impairment) {
+        follow();
+    }
 
-    @Override public void release(Collection<Link> over, String id, Impairment impairment) { follow(); }
+    @Override
+    public void release(Collection<Link> over, String id, Impairment impairment) {
+        follow();
+    }
 
     /** Makes the tables say what the links have recorded. */
     private synchronized void follow() {
         impaired.clear();
-        links.impaired().forEach(link -> impaired.put(link, links.impairmentsOf(link).values()));
+        links.impaired()
+                .forEach(link -> impaired.put(link, links.impairmentsOf(link).values()));
         nodes.keySet().forEach(this::portsOf);
         write();
     }
 
-    private List<HostedNode> running() { return nodes.values().stream().filter(HostedNode::isAlive).toList(); }
+    private List<HostedNode> running() {
+        return nodes.values().stream().filter(HostedNode::isAlive).toList();
+    }
 
     /** Replaces the table of each node in one transaction, and its classes of slow links. */
     private synchronized void write() {
@@ -120,10 +134,11 @@ public final class PacketFilter implements Carrier {
         for (Shaping old : shaped) if (old.node().equals(node) && shaped.remove(old)) node.host.run(old.removal());
         Map<Link, Shaping> slow = new HashMap<>();
         for (Link link : impaired.keySet())
-            if (verdict(link).equals(SLOW)) peerOf("" + node.number, link).ifPresent(peer -> {
-                slow.put(link, Shaping.of(node, peer, table + link));
-                impaired.get(link).forEach(slow.get(link)::requireFit);
-            });
+            if (verdict(link).equals(SLOW))
+                peerOf("" + node.number, link).ifPresent(peer -> {
+                    slow.put(link, Shaping.of(node, peer, table + link));
+                    impaired.get(link).forEach(slow.get(link)::requireFit);
+                });
         shaped.addAll(slow.values());
         slow.forEach((link, shaping) -> shaping.add(link, impaired.get(link)));
     }
@@ -142,39 +157,52 @@ public final class PacketFilter implements Carrier {
 
     private String rules(String id) {
         StringBuilder input = new StringBuilder(), output = new StringBuilder();
-        for (Link link : impaired.keySet()) peerOf(id, link).ifPresent(peer -> {
-            boolean listens = link.to().equals(id);
-            String match = "ip %s " + peer.ip + " meta l4proto { tcp, udp } th %s { "
-                + String.join(", ", ports.get(link.to())) + " } %s; ";
-            if (verdict(link).equals(SLOW)) output.append(match.formatted("daddr", listens ? "sport" : "dport",
-                "meta priority set \"" + Shaping.classOf(table + link) + "\""));
-            else if (listens) input.append(
-                match.formatted("saddr", "dport", "counter " + verdict(link) + " comment " + link));
-            else input.append(match.formatted("saddr", "sport", verdict(link)));
-        });
+        for (Link link : impaired.keySet())
+            peerOf(id, link).ifPresent(peer -> {
+                boolean listens = link.to().equals(id);
+                String match = "ip %s " + peer.ip + " meta l4proto { tcp, udp } th %s { "
+                        + String.join(", ", ports.get(link.to())) + " } %s; ";
+                if (verdict(link).equals(SLOW))
+                    output.append(match.formatted(
+                            "daddr",
+                            listens ? "sport" : "dport",
+                            "meta priority set \"" + Shaping.classOf(table + link) + "\""));
+                else if (listens)
+                    input.append(match.formatted("saddr", "dport", "counter " + verdict(link) + " comment " + link));
+                else input.append(match.formatted("saddr", "sport", verdict(link)));
+            });
         return "; " + table + " { chain refuse { tcp flags & rst != 0 accept; reject with tcp reset; reject; };"
-            + " chain input { type filter hook input priority -9; " + input + "};"
-            + " chain output { type filter hook output priority -9; " + output + "}; }";
+                + " chain input { type filter hook input priority -9; " + input + "};"
+                + " chain output { type filter hook output priority -9; " + output + "}; }";
     }
 
-    @Override public synchronized List<String> deviations() {
+    @Override
+    public synchronized List<String> deviations() {
         List<Link> seen = links.all().stream()
-            .filter(link -> nodes.get(link.from()).isAlive() && nodes.get(link.to()).isAlive()).toList();
+                .filter(link ->
+                        nodes.get(link.from()).isAlive() && nodes.get(link.to()).isAlive())
+                .toList();
         Together.each(seen.stream().filter(impaired::containsKey).toList(), this::knock);
         Map<String, Long> counted = new ConcurrentHashMap<>();
         Together.each(running(), node -> {
-            String rules = node.host.attempt(node.inNetwork() + "nft list " + table).text();
+            String rules =
+                    node.host.attempt(node.inNetwork() + "nft list " + table).text();
             COUNTER.matcher(rules).results().forEach(rule -> counted.put(rule.group(2), Long.valueOf(rule.group(1))));
         });
-        return seen.stream().map(link -> deviation(link, counted.get(link.name()))).filter(Objects::nonNull).toList();
+        return seen.stream()
+                .map(link -> deviation(link, counted.get(link.name())))
+                .filter(Objects::nonNull)
+                .toList();
     }
 
     /** Null if there is none. @param packets that its rule has counted; null without a rule */
     private String deviation(Link link, Long packets) {
         if (!impaired.containsKey(link)) return packets == null ? null : link + ": its rule is still there";
         if (verdict(link).equals(SLOW))
-            return Shaping.of(nodes.get(link.from()), nodes.get(link.to()), table + link).carries() ? null
-                : link + ": its class has carried no packet";
+            return Shaping.of(nodes.get(link.from()), nodes.get(link.to()), table + link)
+                            .carries()
+                    ? null
+                    : link + ": its class has carried no packet";
         if (packets == null) return link + ": its rule is gone";
         return packets == 0 ? link + ": its rule has counted no packet" : null;
     }
@@ -186,14 +214,22 @@ public final class PacketFilter implements Carrier {
         from.host.attempt(from.inNetwork() + "bash -c 'echo > /dev/udp/" + nodes.get(link.to()).ip + "/" + port + "'");
     }
 
-    @Override public int connections(Link link) {
+    @Override
+    public int connections(Link link) {
         HostedNode to = nodes.get(link.to());
         if (!to.isAlive()) return 0;
-        String local = portsOf(link.to()).stream().map(p -> "sport " + (p.contains("-") ? "<= :" : "= :")
-            + p.replace("1-", "")).collect(joining(" or ", " and ( ", " )"));
+        String local = portsOf(link.to()).stream()
+                .map(p -> "sport " + (p.contains("-") ? "<= :" : "= :") + p.replace("1-", ""))
+                .collect(joining(" or ", " and ( ", " )"));
         String filter = quoted("dst " + nodes.get(link.from()).ip + local);
-        return (int) to.host.run(to.inNetwork() + "ss -Htn state established " + filter).lines().count();
+        return (int) to.host
+                .run(to.inNetwork() + "ss -Htn state established " + filter)
+                .lines()
+                .count();
     }
 
-    @Override public String whole() { return "have no rule in the packet filter"; }
+    @Override
+    public String whole() {
+        return "have no rule in the packet filter";
+    }
 }

@@ -20,12 +20,18 @@ record Shaping(HostedNode node, String device, String id) {
         return new Shaping(node, route.replaceFirst("(?s).* dev (\\S+).*", "$1"), classOf(name));
     }
 
-    static String classOf(String name) { return HANDLE + Integer.toHexString(name.hashCode() & 0xffff | 0x8000); }
+    static String classOf(String name) {
+        return HANDLE + Integer.toHexString(name.hashCode() & 0xffff | 0x8000);
+    }
 
     /** Keeps another case from removing the root between the commands of a script. */
-    private static String alone(String script) { return "(flock 9; " + script + ") 9< /"; }
+    private static String alone(String script) {
+        return "(flock 9; " + script + ") 9< /";
+    }
 
-    private String tc(String verb) { return node.inNetwork() + "tc " + verb + " dev " + device + " "; }
+    private String tc(String verb) {
+        return node.inNetwork() + "tc " + verb + " dev " + device + " ";
+    }
 
     /** Tries the kernel in a namespace of its own, so that nothing is changed. */
     void requireFit(Impairment wanted) {
@@ -40,7 +46,7 @@ record Shaping(HostedNode node, String device, String id) {
     /** The script that removes the class, and the root with the last one. */
     String removal() {
         return alone(tc("class del") + "classid " + id + "; ! " + tc("qdisc show") + "| grep -q " + HANDLE + " || "
-            + tc("class show") + "| grep -q 'htb " + HANDLE + "' || " + tc("qdisc del") + "root");
+                + tc("class show") + "| grep -q 'htb " + HANDLE + "' || " + tc("qdisc del") + "root");
     }
 
     /** Adds the class of a link. Its rate holds in both directions, its delay for what the opening side sends. */
@@ -48,14 +54,15 @@ record Shaping(HostedNode node, String device, String id) {
         int rate = UNLIMITED_KBPS, delay = 0, jitter = 0;
         for (Impairment impairment : impairments) {
             if (impairment instanceof Impairment.Throttle(int most)) rate = Math.min(rate, most);
-            if (impairment instanceof Impairment.Delay(int ms, int more) && link.from().equals("" + node.number)) {
+            if (impairment instanceof Impairment.Delay(int ms, int more)
+                    && link.from().equals("" + node.number)) {
                 delay += ms;
                 jitter += more;
             }
         }
         node.host.onUndo(tc("class") + id, removal());
-        node.host.run(alone(tc("qdisc add") + "root handle " + HANDLE + " htb; "
-            + tc("class add") + "parent " + HANDLE + " classid " + id + " htb rate " + rate + "kbps"));
+        node.host.run(alone(tc("qdisc add") + "root handle " + HANDLE + " htb; " + tc("class add") + "parent " + HANDLE
+                + " classid " + id + " htb rate " + rate + "kbps"));
         if (delay > 0) node.host.run(tc("qdisc add") + "parent %s netem delay %dms %dms".formatted(id, delay, jitter));
     }
 

@@ -24,23 +24,32 @@ public abstract class Site implements AutoCloseable {
     }
 
     private static Optional<Site> named(Case c) {
-        return c.options().on().<Site>map(on -> switch (on.way()) {
-            case "ssh" -> new SshHosts(c, on);
-            case "compose" -> new ComposeProject(c, on);
-            default -> new StatefulSet(c, on);
-        }).or(() -> c.options().at().isEmpty() ? Optional.empty() : Optional.of(new GivenAddresses(c)));
+        return c.options()
+                .on()
+                .<Site>map(on -> switch (on.way()) {
+                    case "ssh" -> new SshHosts(c, on);
+                    case "compose" -> new ComposeProject(c, on);
+                    default -> new StatefulSet(c, on);
+                })
+                .or(() -> c.options().at().isEmpty() ? Optional.empty() : Optional.of(new GivenAddresses(c)));
     }
 
     /** The nodes that a case gets when it asks for these. */
-    public List<Integer> ids(List<Integer> wanted) { return IntStream.rangeClosed(1, size()).boxed().toList(); }
+    public List<Integer> ids(List<Integer> wanted) {
+        return IntStream.rangeClosed(1, size()).boxed().toList();
+    }
 
     abstract int size();
 
     /** Whether a cluster of so many nodes can be had here. */
-    public boolean gives(int nodes) { return nodes == size(); }
+    public boolean gives(int nodes) {
+        return nodes == size();
+    }
 
     /** Whether the cluster was there before the case, so that its data must stay. */
-    public boolean isJoined() { return true; }
+    public boolean isJoined() {
+        return true;
+    }
 
     /** Skips a case that cuts links where a host cannot do so, before anything is copied to it or started there. */
     public void requireCuts() {}
@@ -55,9 +64,17 @@ public abstract class Site implements AutoCloseable {
      * @param wanted how many nodes the case counts on
      * @param serves whether the node with this id answers now
      */
-    public record Plan(Case c, Server server, String libraries, String prefix, List<Integer> ids, int wanted,
-                       IntPredicate serves) {
-        String name(int id) { return prefix + "n" + id; }
+    public record Plan(
+            Case c,
+            Server server,
+            String libraries,
+            String prefix,
+            List<Integer> ids,
+            int wanted,
+            IntPredicate serves) {
+        String name(int id) {
+            return prefix + "n" + id;
+        }
 
         /** Skips a case that breaks a cluster of another size: its idea of a majority would be wrong. */
         void requireSize() {
@@ -66,5 +83,8 @@ public abstract class Site implements AutoCloseable {
         }
     }
 
-    @Override public void close() { local.close(); }
+    @Override
+    public void close() {
+        local.close();
+    }
 }

@@ -21,20 +21,34 @@ final class SshHosts extends Site {
         this.on = on;
     }
 
-    @Override int size() { return on.where().size(); }
+    @Override
+    int size() {
+        return on.where().size();
+    }
 
-    @Override public boolean gives(int nodes) { return nodes <= size(); }
+    @Override
+    public boolean gives(int nodes) {
+        return nodes <= size();
+    }
 
-    @Override public boolean isJoined() { return false; }
+    @Override
+    public boolean isJoined() {
+        return false;
+    }
 
-    @Override public List<Integer> ids(List<Integer> wanted) { return wanted; }
+    @Override
+    public List<Integer> ids(List<Integer> wanted) {
+        return wanted;
+    }
 
-    @Override public void requireCuts() {
+    @Override
+    public void requireCuts() {
         Together.each(on.where(), name -> PacketFilter.requireRights(logIn(name), "$AS_ROOT "));
     }
 
     /** No file is copied before all hosts are known to be fit. */
-    @Override public List<? extends HostedNode> nodes(Plan plan) {
+    @Override
+    public List<? extends HostedNode> nodes(Plan plan) {
         int count = plan.ids().size();
         if (count > size()) throw new Skipped("it needs " + count + " hosts, and --on names " + size());
         List<SshNode> nodes = new ArrayList<>();
@@ -51,8 +65,12 @@ final class SshHosts extends Site {
     }
 
     private Host logIn(String name) {
-        return c.closeAtEnd(new Host(name, List.of("sh", "-c", "exec " + ssh(name) + " sh"), "ssh ssh://" + name
-            + " has to log in without a question: check the name, accept the host key once, and use ssh-copy-id."));
+        return c.closeAtEnd(new Host(
+                name,
+                List.of("sh", "-c", "exec " + ssh(name) + " sh"),
+                "ssh ssh://" + name
+                        + " has to log in without a question: check the name, accept the host key once, and"
+                        + " use ssh-copy-id."));
     }
 
     private SshNode connect(Plan plan, int index, List<SshNode> all) {

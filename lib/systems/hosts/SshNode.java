@@ -48,22 +48,30 @@ final class SshNode extends HostedNode {
         ip = host.run("set -- $SSH_CONNECTION; echo $3");
         if (!ip.matches("[\\d.]+")) throw new UsageError(host + " was reached at '" + ip + "': name it by IPv4");
         String taken = host.attempt("cat /proc/net/tcp*").text();
-        var free = new Random().ints(LOWEST_PORT, PacketFilter.CLIENT_PORTS).distinct()
-            .filter(port -> !taken.contains(":%04X ".formatted(port))).iterator();
+        var free = new Random()
+                .ints(LOWEST_PORT, PacketFilter.CLIENT_PORTS)
+                .distinct()
+                .filter(port -> !taken.contains(":%04X ".formatted(port)))
+                .iterator();
         plan.server().ports().forEach(port -> ports.put(port, free.next()));
         plan.server().peerPorts().forEach(port -> peers.put(port, free.next()));
     }
 
     /** Asks the driver for the command line, and the host whether it can run that. */
     void prepare() {
-        Unchecked.run(() -> Files.writeString(root.resolve("hosts"), all.stream()
-            .map(node -> node.ip + " n" + node.number + "\n").collect(joining("", "127.0.0.1 localhost\n", ""))));
-        String program = Unchecked.orThrow(() -> {
-            List<String> command = plan.server().command(place(), plan.ids());
-            plan.server().environment(place()).forEach((name, value) -> line.add(name + "=" + value));
-            line.addAll(command);
-            return command.getFirst();
-        }, e -> new SetupError("command(node " + number + ") failed: " + e, e));
+        Unchecked.run(() -> Files.writeString(
+                root.resolve("hosts"),
+                all.stream()
+                        .map(node -> node.ip + " n" + node.number + "\n")
+                        .collect(joining("", "127.0.0.1 localhost\n", ""))));
+        String program = Unchecked.orThrow(
+                () -> {
+                    List<String> command = plan.server().command(place(), plan.ids());
+                    plan.server().environment(place()).forEach((name, value) -> line.add(name + "=" + value));
+                    line.addAll(command);
+                    return command.getFirst();
+                },
+                e -> new SetupError("command(node " + number + ") failed: " + e, e));
         if (program.startsWith("" + root)) Unchecked.run("cannot read " + program, () -> requireFit(Path.of(program)));
         else requireProgram(program);
         List.of("setsid", "tar").forEach(this::requireProgram);
@@ -82,7 +90,7 @@ final class SshNode extends HostedNode {
             if (script.lookingAt()) requireProgram(script.group(1));
             else if (!head.startsWith("" + (char) Integer.parseInt(host.run("od -An -tu1 -j18 -N1 /bin/sh")), 18))
                 throw new UsageError(program.getFileName() + " is no program for " + host + ": build it for "
-                    + host.run("uname -sm"));
+                        + host.run("uname -sm"));
         }
     }
 
@@ -97,15 +105,21 @@ final class SshNode extends HostedNode {
         if (said.exitCode() != 0) throw new UsageError("files cannot be copied to " + host + ": " + said.text());
     }
 
-    @Override void comeUp(boolean first) { give(Order.START); }
+    @Override
+    void comeUp(boolean first) {
+        give(Order.START);
+    }
 
-    @Override String script(Order order) {
+    @Override
+    String script(Order order) {
         String end = "; for _ in $(seq " + stopLimit.toMillis() / 50 + "); do [ -s " + root + "/exit ] && break;"
-            + " sleep 0.05; done";
+                + " sleep 0.05; done";
         return switch (order) {
-            case START -> "cd " + root + "/data && rm -f ../pid ../exit || exit; (trap '' HUP; setsid sh -c"
-                + " 'echo $$ > ../pid; exec \"$@\"' - " + Host.script(line) + "; echo $? > ../exit) >> ../log 2>&1 &"
-                + " for _ in $(seq 500); do [ -s ../pid ] && exit; sleep 0.01; done; exit 1";
+            case START ->
+                "cd " + root + "/data && rm -f ../pid ../exit || exit; (trap '' HUP; setsid sh -c"
+                        + " 'echo $$ > ../pid; exec \"$@\"' - " + Host.script(line)
+                        + "; echo $? > ../exit) >> ../log 2>&1 &"
+                        + " for _ in $(seq 500); do [ -s ../pid ] && exit; sleep 0.01; done; exit 1";
             case STOP -> signal("TERM") + end + "; " + script(Order.KILL);
             case KILL -> "if " + signal("KILL") + "; then :" + end + "; fi";
             case PAUSE -> signal("STOP");
@@ -114,15 +128,29 @@ final class SshNode extends HostedNode {
         };
     }
 
-    private String signal(String name) { return "[ -s " + root + "/pid ] && kill -" + name + " -" + pid; }
+    private String signal(String name) {
+        return "[ -s " + root + "/pid ] && kill -" + name + " -" + pid;
+    }
 
-    @Override Optional<String> look() { return Optional.of(stateOf(pid)); }
+    @Override
+    Optional<String> look() {
+        return Optional.of(stateOf(pid));
+    }
 
-    @Override String at(String port) { return ip + ":" + ports.get(port); }
+    @Override
+    String at(String port) {
+        return ip + ":" + ports.get(port);
+    }
 
-    @Override List<Integer> peerPorts() { return List.copyOf(peers.values()); }
+    @Override
+    List<Integer> peerPorts() {
+        return List.copyOf(peers.values());
+    }
 
-    @Override public synchronized int exitCode() { return Integer.parseInt(host.run("cat " + root + "/exit")); }
+    @Override
+    public synchronized int exitCode() {
+        return Integer.parseInt(host.run("cat " + root + "/exit"));
+    }
 
     /** The path that a local file or folder has on the host. */
     private String shipped(Path file) {
@@ -132,24 +160,37 @@ final class SshNode extends HostedNode {
         return there.toString();
     }
 
-    @Override public Place place() {
+    @Override
+    public Place place() {
         return new HostedPlace(this) {
-            @Override public Path folder() { return root.resolve("data"); }
+            @Override
+            public Path folder() {
+                return root.resolve("data");
+            }
 
-            @Override public Path hosts() { return root.resolve("hosts"); }
+            @Override
+            public Path hosts() {
+                return root.resolve("hosts");
+            }
 
-            @Override public Place member(int id) { return all.get(plan.ids().indexOf(id)).place(); }
+            @Override
+            public Place member(int id) {
+                return all.get(plan.ids().indexOf(id)).place();
+            }
 
-            @Override public String program(String usual) {
+            @Override
+            public String program(String usual) {
                 return plan.c().options().binary().map(SshNode.this::shipped).orElse(usual);
             }
 
-            @Override public List<String> java() {
+            @Override
+            public List<String> java() {
                 var files = ClassPath.paths(plan.libraries()).stream();
                 return List.of("java", "-cp", files.map(SshNode.this::shipped).collect(joining(":")));
             }
 
-            @Override public String peer(int id, String port) {
+            @Override
+            public String peer(int id, String port) {
                 if (!peers.containsKey(port)) throw new IllegalArgumentException("peerPorts() has no " + port);
                 SshNode other = all.get(plan.ids().indexOf(id));
                 return other.ip + ":" + other.peers.get(port);

@@ -19,6 +19,7 @@ final class StatefulSet extends Site {
     private static final String CONSENT = "casebook/may-break";
     /** Names the context, so that a switch to another one does not reach a case that has begun. */
     final String kubectl;
+
     final JsonNode spec;
     private final String name;
     private final Map<String, Host> machines = new ConcurrentHashMap<>();
@@ -33,12 +34,16 @@ final class StatefulSet extends Site {
         spec = set.path("spec");
         if (!set.at("/metadata/labels").path(CONSENT).asText().equals("true"))
             throw new UsageError(name + " in the context " + context + " may be in production. If cases may kill and"
-                + " cut off its pods: " + kubectl + " label statefulset " + name + " " + CONSENT + "=true");
+                    + " cut off its pods: " + kubectl + " label statefulset " + name + " " + CONSENT + "=true");
     }
 
-    @Override int size() { return spec.path("replicas").asInt(); }
+    @Override
+    int size() {
+        return spec.path("replicas").asInt();
+    }
 
-    @Override public List<? extends HostedNode> nodes(Plan plan) {
+    @Override
+    public List<? extends HostedNode> nodes(Plan plan) {
         int first = spec.at("/ordinals/start").asInt();
         return Together.atOnce(size(), i -> new PodNode(plan, i + 1, this, name + "-" + (first + i)));
     }
@@ -48,8 +53,8 @@ final class StatefulSet extends Site {
             {"spec": {"nodeName": "%s", "hostPID": true, "automountServiceAccountToken": false,
               "terminationGracePeriodSeconds": 90, "tolerations": [{"operator": "Exists"}],
               "containers": [{"name": "shell", "image": "%s", "command": ["nsenter", "-t", "1", "-m", "/bin/sh"],
-                "stdin": true, "stdinOnce": true, "securityContext": {"privileged": true}}]}}"""
-            .formatted(machine, image);
+                "stdin": true, "stdinOnce": true, "securityContext": {"privileged": true}}]}}\
+            """.formatted(machine, image);
     }
 
     /** A root shell on a machine of the Kubernetes cluster. */
@@ -59,9 +64,12 @@ final class StatefulSet extends Site {
             String image = c.options().environment("CASEBOOK_HELPER_IMAGE").orElse("busybox:1.37");
             local.onUndo(pod, kubectl + " delete pod " + pod + " --ignore-not-found --wait=false");
             String run = "exec " + kubectl + " run " + pod + " -i --quiet --restart=Never --image " + quoted(image)
-                + " --overrides " + quoted(helper(machine, image));
-            return c.closeAtEnd(new Host(machine, List.of("sh", "-c", run), "Faults need a privileged pod of the image "
-                + image + " (CASEBOOK_HELPER_IMAGE). Where that is not allowed, use --at in place of --on."));
+                    + " --overrides " + quoted(helper(machine, image));
+            return c.closeAtEnd(new Host(
+                    machine,
+                    List.of("sh", "-c", run),
+                    "Faults need a privileged pod of the image " + image
+                            + " (CASEBOOK_HELPER_IMAGE). Where that is not allowed, use --at in place of --on."));
         });
     }
 }

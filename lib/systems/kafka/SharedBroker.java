@@ -28,11 +28,15 @@ public record SharedBroker(OneBroker broker, SharedNode node) {
     public void giveBack(Case c, String namespace) {
         if (!node.giveBack(c)) return;
         try (var admin = Admin.create(Map.of("bootstrap.servers", broker.address(), "enable.metrics.push", false))) {
-            List<String> mine = topics(admin).stream().filter(name -> name.startsWith(namespace)).toList();
+            List<String> mine = topics(admin).stream()
+                    .filter(name -> name.startsWith(namespace))
+                    .toList();
             admin.deleteTopics(mine).all().get(LIMIT_S, TimeUnit.SECONDS);
             // the broker hears of it after the controller
-            List<String> left = Patience.lastWhile(all -> all.stream().anyMatch(mine::contains),
-                Duration.ofSeconds(LIMIT_S), () -> Unchecked.get(() -> topics(admin)));
+            List<String> left = Patience.lastWhile(
+                    all -> all.stream().anyMatch(mine::contains),
+                    Duration.ofSeconds(LIMIT_S),
+                    () -> Unchecked.get(() -> topics(admin)));
             CaseLeftovers.tell("topic", left);
             if (!left.isEmpty()) node.end();
         } catch (Exception e) {

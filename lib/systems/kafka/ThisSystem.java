@@ -26,36 +26,76 @@ public final class ThisSystem implements TestedSystem {
     private static final String KAFKA = "kafka";
     private static final String CHRONIK = "chronik";
 
-    @Override public String kind() { return "replicated log"; }
+    @Override
+    public String kind() {
+        return "replicated log";
+    }
 
-    @Override public NumberRange numbers() { return new NumberRange(101, 199); }
+    @Override
+    public NumberRange numbers() {
+        return new NumberRange(101, 199);
+    }
 
-    @Override public List<String> products() { return List.of(CHRONIK); }
+    @Override
+    public List<String> products() {
+        return List.of(CHRONIK);
+    }
 
-    @Override public Optional<Class<?>> driverKind() { return Optional.of(LogServer.class); }
+    @Override
+    public Optional<Class<?>> driverKind() {
+        return Optional.of(LogServer.class);
+    }
 
-    @Override public void tryDriver(Path driver, Repository repository) { OwnServer.of(driver, LogServer.class, repository); }
+    @Override
+    public void tryDriver(Path driver, Repository repository) {
+        OwnServer.of(driver, LogServer.class, repository);
+    }
 
-    @Override public Set<String> flags() {
+    @Override
+    public Set<String> flags() {
         Set<String> flags = new HashSet<>(OptionsShown.flagsOf(new LogOptions()));
-        flags.addAll(List.of("--profile", "--nodes", "--time-scale", "--max-nodes", "--base-http-port", "--chronik-binary", "--toxiproxy-bin"));
+        flags.addAll(List.of(
+                "--profile",
+                "--nodes",
+                "--time-scale",
+                "--max-nodes",
+                "--base-http-port",
+                "--chronik-binary",
+                "--toxiproxy-bin"));
         return flags;
     }
 
-    @Override public List<String> targets(Repository repository) { return List.of(KAFKA, CHRONIK, REFERENCE); }
+    @Override
+    public List<String> targets(Repository repository) {
+        return List.of(KAFKA, CHRONIK, REFERENCE);
+    }
 
     /** Kafka is what other systems have a reference server for. */
-    @Override public String target(Options options) { return options.targetGiven().filter(named -> named.equals(CHRONIK) || options.driver().isPresent()).orElse(KAFKA); }
+    @Override
+    public String target(Options options) {
+        return options.targetGiven()
+                .filter(named -> named.equals(CHRONIK) || options.driver().isPresent())
+                .orElse(KAFKA);
+    }
 
-    @Override public boolean hasVersions(String target) { return !target.equals(CHRONIK); }
+    @Override
+    public boolean hasVersions(String target) {
+        return !target.equals(CHRONIK);
+    }
 
     /** Of the servers of Kafka. */
-    static String version(Options options) { return options.targetVersion().orElseGet(options.log()::kafkaVersion); }
+    static String version(Options options) {
+        return options.targetVersion().orElseGet(options.log()::kafkaVersion);
+    }
 
     /** Kafka comes from Maven Central. */
-    @Override public boolean takesBinary(Options options) { return !target(options).equals(KAFKA); }
+    @Override
+    public boolean takesBinary(Options options) {
+        return !target(options).equals(KAFKA);
+    }
 
-    @Override public Optional<ByHand> byHand() {
+    @Override
+    public Optional<ByHand> byHand() {
         return Optional.of(new ByHand.Of(ThisSystem::startByHand, """
             import systems.*;
             import systems.log.*;
@@ -73,9 +113,13 @@ public final class ThisSystem implements TestedSystem {
         return ByHand.greeting(cluster.whereabouts(), "cluster, node(1), topic, producer, faults");
     }
 
-    @Override public List<SeededDefect> defects(Repository repository) { return Defect.all(name()); }
+    @Override
+    public List<SeededDefect> defects(Repository repository) {
+        return Defect.all(name());
+    }
 
-    @Override public String skeleton() {
+    @Override
+    public String skeleton() {
         var header = List.of("//TAGS replication", "//TIMEOUT 300", "//MEMORY_MIB 1250");
         var imports = List.of("systems.ReplicatedLog", "systems.log.Topic");
         return TestedSystem.newCase(header, "org.hamcrest.Matchers.*", imports, """
@@ -86,14 +130,15 @@ public final class ThisSystem implements TestedSystem {
             """);
     }
 
-    @Override public Map<FaultType, String> faults() {
+    @Override
+    public Map<FaultType, String> faults() {
         return Map.of(
-            FaultType.KILL, "102",
-            FaultType.STOP, "129",
-            FaultType.PARTITION, "115",
-            FaultType.SLOW_NETWORK, "122",
-            FaultType.POWER_LOSS, "138",
-            FaultType.CLOCK_SKEW, "142",
-            FaultType.UPGRADE, "139");
+                FaultType.KILL, "102",
+                FaultType.STOP, "129",
+                FaultType.PARTITION, "115",
+                FaultType.SLOW_NETWORK, "122",
+                FaultType.POWER_LOSS, "138",
+                FaultType.CLOCK_SKEW, "142",
+                FaultType.UPGRADE, "139");
     }
 }

@@ -50,7 +50,9 @@ public abstract class HttpDriver extends Nodes implements Driver {
     protected final void connect(int id) {
         String address = reached(id, Api.HTTP);
         clients.put(id, c.closeAtEnd(http(id, address, config.client(), c.trail())));
-        looks.put(id, c.closeAtEnd(http(id, address, config.client(), Listener.NONE)).within(LOOK_LIMIT));
+        looks.put(
+                id,
+                c.closeAtEnd(http(id, address, config.client(), Listener.NONE)).within(LOOK_LIMIT));
     }
 
     /** The address at which the cluster's own clients find a node: that of a new recorder, if there is to be one. */
@@ -63,29 +65,40 @@ public abstract class HttpDriver extends Nodes implements Driver {
 
     private Http http(int id, String address, ClientTls tls, Listener listener) {
         return new Http(config.nodeName(id), tls.scheme() + "://" + address, tls, KvClient.ATTEMPT, listener)
-            .reusing(ConnectionReuse.ALWAYS);
+                .reusing(ConnectionReuse.ALWAYS);
     }
 
     /** A client whose answers no case tampers with. */
-    protected final Http look(int id) { return looks.get(id); }
+    protected final Http look(int id) {
+        return looks.get(id);
+    }
 
-    @Override public Http raw(int id) { return clients.get(id); }
+    @Override
+    public Http raw(int id) {
+        return clients.get(id);
+    }
 
-    @Override public Answer ask(int id, Api api, Request request, Duration limit) {
+    @Override
+    public Answer ask(int id, Api api, Request request, Duration limit) {
         return attempt(() -> ask(raw(id).within(limit), id, request));
     }
 
-    @Override public Answer askAs(ClientTls stranger, int id, Api api, Request request, Duration limit) {
+    @Override
+    public Answer askAs(ClientTls stranger, int id, Api api, Request request, Duration limit) {
         try (Http http = http(id, address(id, api), stranger, c.trail())) {
             return attempt(() -> ask(http.within(limit), id, request));
         }
     }
 
-    @Override public long lastLogAs(ClientTls stranger, int id) {
+    @Override
+    public long lastLogAs(ClientTls stranger, int id) {
         try (Http http = http(id, address(id, Api.HTTP), stranger, Listener.NONE)) {
             return lastLog(http.within(LOOK_LIMIT)).orElse(-1L);
         }
     }
 
-    @Override public Recordings recordings() { return recordings; }
+    @Override
+    public Recordings recordings() {
+        return recordings;
+    }
 }

@@ -11,6 +11,7 @@ final class KeyNames {
     private static final String JUDGE = "222";
     /** Each kind of name and its twin come at least once. */
     private static final int BITING = 64;
+
     private final String prefix;
     private final Names names;
     /** Plain names of these. */

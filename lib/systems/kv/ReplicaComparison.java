@@ -43,11 +43,13 @@ record ReplicaComparison(Case c, Driver driver, KvCluster cluster, KvHistory his
         List<Difference> found = differences(members);
         List<Difference> diverged = List.of();
         while (!found.isEmpty() && diverged.isEmpty() && !patience.isOver()) {
-            List<Difference> suspects = found.stream().filter(Difference::definite).toList();
+            List<Difference> suspects =
+                    found.stream().filter(Difference::definite).toList();
             boolean caughtUp = !suspects.isEmpty() && markerReaches(members);
             patience.pause(POLL);
             found = differences(members);
-            if (caughtUp) diverged = found.stream().filter(Set.copyOf(suspects)::contains).toList();
+            if (caughtUp)
+                diverged = found.stream().filter(Set.copyOf(suspects)::contains).toList();
         }
         if (diverged.isEmpty()) c.check(CHECK, texts(found), liveness(empty()));
         else c.check(CHECK, texts(diverged), safety(empty()));
@@ -61,8 +63,11 @@ record ReplicaComparison(Case c, Driver driver, KvCluster cluster, KvHistory his
         String key = cluster.probeKey("marker");
         String value = "marker-" + System.nanoTime();
         if (!cluster.clientAmong(members).set(key, value).acked()) return false;
-        return Patience.lastWhile(arrived -> !arrived, CATCH_UP,
-            () -> members.stream().allMatch(id -> cluster.node(id).held(key).value().equals(Optional.of(value))));
+        return Patience.lastWhile(
+                arrived -> !arrived,
+                CATCH_UP,
+                () -> members.stream()
+                        .allMatch(id -> cluster.node(id).held(key).value().equals(Optional.of(value))));
     }
 
     /** Returns the living members once all have applied the same index, or the time is over. */
@@ -93,11 +98,14 @@ record ReplicaComparison(Case c, Driver driver, KvCluster cluster, KvHistory his
         if (members.isEmpty()) return List.of(new Difference("no node leads, so that nothing can be read", false));
         List<String> keys = List.copyOf(history.keys());
         int first = members.iterator().next();
-        Map<String, Answer> reference = read(keys, key -> cluster.clientFrom(first).get(key));
+        Map<String, Answer> reference =
+                read(keys, key -> cluster.clientFrom(first).get(key));
         boolean localReads = cluster.has(Capability.PER_NODE_READ);
         List<Difference> found = new ArrayList<>();
         for (int id : members) {
-            Map<String, Answer> seen = id == first ? reference : read(keys, key -> cluster.clientFrom(id).get(key));
+            Map<String, Answer> seen = id == first
+                    ? reference
+                    : read(keys, key -> cluster.clientFrom(id).get(key));
             found.addAll(compare("a client that begins at node " + id, seen, reference));
             if (!localReads) continue;
             found.addAll(compare("what node " + id + " has applied", read(keys, cluster.node(id)::local), reference));

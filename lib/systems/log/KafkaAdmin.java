@@ -37,10 +37,19 @@ public class KafkaAdmin implements LogAdmin {
     public KafkaAdmin(IntUnaryOperator node, String bootstrap, Duration limit) {
         this.node = node;
         this.limit = limit;
-        client = Admin.create(Map.of("bootstrap.servers", bootstrap, "request.timeout.ms", 1500, "default.api.timeout.ms", (int) limit.toMillis(), "reconnect.backoff.max.ms", 200));
+        client = Admin.create(Map.of(
+                "bootstrap.servers",
+                bootstrap,
+                "request.timeout.ms",
+                1500,
+                "default.api.timeout.ms",
+                (int) limit.toMillis(),
+                "reconnect.backoff.max.ms",
+                200));
     }
 
-    @Override public void create(NewTopic topic) throws Exception {
+    @Override
+    public void create(NewTopic topic) throws Exception {
         try {
             get(client.createTopics(List.of(topic)).all());
         } catch (TopicExistsException e) {
@@ -48,7 +57,8 @@ public class KafkaAdmin implements LogAdmin {
         }
     }
 
-    @Override public void delete(String topic) throws Exception {
+    @Override
+    public void delete(String topic) throws Exception {
         try {
             get(client.deleteTopics(List.of(topic)).all());
         } catch (UnknownTopicOrPartitionException e) {
@@ -56,21 +66,30 @@ public class KafkaAdmin implements LogAdmin {
         }
     }
 
-    @Override public void addPartitions(String topic, int count) throws Exception { get(client.createPartitions(Map.of(topic, NewPartitions.increaseTo(count))).all()); }
+    @Override
+    public void addPartitions(String topic, int count) throws Exception {
+        get(client.createPartitions(Map.of(topic, NewPartitions.increaseTo(count)))
+                .all());
+    }
 
-    @Override public Map<String, Partition> describe(Collection<String> topics) throws Exception {
+    @Override
+    public Map<String, Partition> describe(Collection<String> topics) throws Exception {
         Map<String, Partition> found = new TreeMap<>();
-        for (TopicDescription topic : get(client.describeTopics(topics).allTopicNames()).values())
+        for (TopicDescription topic :
+                get(client.describeTopics(topics).allTopicNames()).values())
             for (TopicPartitionInfo p : topic.partitions())
                 found.put(topic.name() + "-" + p.partition(), partition(p.leader(), p.replicas(), p.isr()));
         return found;
     }
 
-    @Override public Map<String, Long> ends(Collection<Topic> topics) throws Exception {
+    @Override
+    public Map<String, Long> ends(Collection<Topic> topics) throws Exception {
         Map<TopicPartition, OffsetSpec> asked = new HashMap<>();
-        for (Topic t : topics) for (int p : t.numbers()) asked.put(new TopicPartition(t.name(), p), OffsetSpec.latest());
+        for (Topic t : topics)
+            for (int p : t.numbers()) asked.put(new TopicPartition(t.name(), p), OffsetSpec.latest());
         Map<String, Long> ends = new TreeMap<>();
-        get(client.listOffsets(asked).all()).forEach((p, told) -> ends.put(p.topic() + "-" + p.partition(), told.offset()));
+        get(client.listOffsets(asked).all())
+                .forEach((p, told) -> ends.put(p.topic() + "-" + p.partition(), told.offset()));
         return ends;
     }
 
@@ -79,7 +98,12 @@ public class KafkaAdmin implements LogAdmin {
         return new Partition(ids(Stream.ofNullable(leader).toList()).stream().findAny(), ids(replicas), ids(inSync));
     }
 
-    private Set<Integer> ids(Collection<Node> nodes) { return nodes.stream().filter(n -> !n.isEmpty()).map(n -> node.applyAsInt(n.id())).collect(Collectors.toSet()); }
+    private Set<Integer> ids(Collection<Node> nodes) {
+        return nodes.stream()
+                .filter(n -> !n.isEmpty())
+                .map(n -> node.applyAsInt(n.id()))
+                .collect(Collectors.toSet());
+    }
 
     private <T> T get(KafkaFuture<T> answer) throws Exception {
         try {
@@ -87,9 +111,15 @@ public class KafkaAdmin implements LogAdmin {
         } catch (ExecutionException e) {
             throw e.getCause() instanceof Exception cause ? cause : e;
         } catch (TimeoutException e) {
-            throw new SetupError("an admin client outlived its time-out of " + limit.toSeconds() + " s by more than " + GRACE.toSeconds() + " s", e);
+            throw new SetupError(
+                    "an admin client outlived its time-out of " + limit.toSeconds() + " s by more than "
+                            + GRACE.toSeconds() + " s",
+                    e);
         }
     }
 
-    @Override public void close() { client.close(Duration.ofSeconds(1)); }
+    @Override
+    public void close() {
+        client.close(Duration.ofSeconds(1));
+    }
 }

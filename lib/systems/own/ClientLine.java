@@ -40,7 +40,10 @@ final class ClientLine implements AutoCloseable {
             try {
                 var server = new Socket("127.0.0.1", nodes.place(id).portOf(nodes.clientPort())) {
                     /** Silence hides the client's goodbye, too: the server must notice by itself. */
-                    @Override public void close() throws IOException { if (!silent) super.close(); }
+                    @Override
+                    public void close() throws IOException {
+                        if (!silent) super.close();
+                    }
                 };
                 node = id;
                 return server;
@@ -52,7 +55,9 @@ final class ClientLine implements AutoCloseable {
     }
 
     /** The place of the client's node, with this wire as its first port. */
-    Place place() { return ((OwnPlace) nodes.place(node)).by(nodes.clientPort(), wire.address()); }
+    Place place() {
+        return ((OwnPlace) nodes.place(node)).by(nodes.clientPort(), wire.address());
+    }
 
     Fault cut() {
         return new Broken("client cut", wire, () -> {
@@ -73,39 +78,63 @@ final class ClientLine implements AutoCloseable {
         });
     }
 
-    private String connections() { return wire.connections() + " connections to the server"; }
+    private String connections() {
+        return wire.connections() + " connections to the server";
+    }
 
     private String mend() {
         cut = false;
         silent = false;
         wire.carry(Effects.NONE, Effects.NONE);
-        return Witness.of(wire + " can connect", PROOF, () -> {
-            long before = wire.bytesOfClients();
-            Probe.of(wire.address(), Question.HTTP, 0, PROBE);
-            return wire.bytesOfClients() - before + " bytes went to the server";
-        }, s -> !s.startsWith("0 "));
+        return Witness.of(
+                wire + " can connect",
+                PROOF,
+                () -> {
+                    long before = wire.bytesOfClients();
+                    Probe.of(wire.address(), Question.HTTP, 0, PROBE);
+                    return wire.bytesOfClients() - before + " bytes went to the server";
+                },
+                s -> !s.startsWith("0 "));
     }
 
     private record Broken(String name, Wire line, Supplier<Witness> injection) implements Fault {
-        @Override public String target() { return line.toString(); }
-
-        @Override public Impact watch() {
-            boolean used = line.accepted() > 0;
-            return () -> Optional.of("the client never connected to the address that connect() was given. Use only"
-                + " that one, and turn off the library's server discovery").filter(_ -> !used);
+        @Override
+        public String target() {
+            return line.toString();
         }
 
-        @Override public Witness inject() { return injection.get(); }
+        @Override
+        public Impact watch() {
+            boolean used = line.accepted() > 0;
+            return () -> Optional.of("the client never connected to the address that connect() was given. Use only"
+                            + " that one, and turn off the library's server discovery")
+                    .filter(_ -> !used);
+        }
 
-        @Override public boolean mendedAtEnd() { return false; }
+        @Override
+        public Witness inject() {
+            return injection.get();
+        }
 
-        @Override public String toString() { return name + " of " + line; }
+        @Override
+        public boolean mendedAtEnd() {
+            return false;
+        }
+
+        @Override
+        public String toString() {
+            return name + " of " + line;
+        }
     }
 
-    @Override public void close() {
+    @Override
+    public void close() {
         silent = false;
         wire.close();
     }
 
-    @Override public String toString() { return wire + " on n" + node; }
+    @Override
+    public String toString() {
+        return wire + " on n" + node;
+    }
 }

@@ -42,7 +42,10 @@ final class Clients<C extends AnyClient> implements AutoCloseable {
     private long pid;
 
     /** What is asked of a client. */
-    @FunctionalInterface interface Question<C, A> { A ask(C client) throws Exception; }
+    @FunctionalInterface
+    interface Question<C, A> {
+        A ask(C client) throws Exception;
+    }
 
     Clients(Trail trail, Callable<C> connect, Node process) {
         this.trail = trail;
@@ -54,14 +57,15 @@ final class Clients<C extends AnyClient> implements AutoCloseable {
     <A> A ask(String what, Question<C, A> question, Duration limit) throws NotTaken, IOException {
         long start = System.nanoTime();
         Function<Object, String> told = came -> "asked " + what + " on " + process + " -> " + came + " after "
-            + (System.nanoTime() - start) / 1_000_000 + " ms";
+                + (System.nanoTime() - start) / 1_000_000 + " ms";
         try {
             A answer = ask(question, limit);
             trail.exchange(told.apply(answer));
             return answer;
         } catch (NotTaken | IOException e) {
-            trail.failed(RequestOutcome.of(e),
-                told.apply((e instanceof NotTaken ? "not taken: " : "unknown: ") + e.getMessage()));
+            trail.failed(
+                    RequestOutcome.of(e),
+                    told.apply((e instanceof NotTaken ? "not taken: " : "unknown: ") + e.getMessage()));
             throw e;
         }
     }
@@ -88,11 +92,15 @@ final class Clients<C extends AnyClient> implements AutoCloseable {
         C asked = client;
         try {
             A answer = within(threads, deadline, () -> question.ask(asked));
-            synchronized (idle) { idle.push(asked); }
+            synchronized (idle) {
+                idle.push(asked);
+            }
             return answer;
         } catch (ExecutionException e) {
             if (e.getCause() instanceof NotTaken refused) {
-                synchronized (idle) { idle.push(asked); }
+                synchronized (idle) {
+                    idle.push(asked);
+                }
                 throw refused;
             }
             drop(asked);
@@ -134,7 +142,9 @@ final class Clients<C extends AnyClient> implements AutoCloseable {
     private C opened() throws Exception {
         if (!process.isAlive()) throw new IOException("its process is gone");
         C client = connect.call();
-        synchronized (idle) { all.add(client); }
+        synchronized (idle) {
+            all.add(client);
+        }
         while (!client.isConnected()) {
             if (!process.isAlive()) throw new IOException("its process is gone");
             Thread.sleep(POLL);
@@ -143,17 +153,30 @@ final class Clients<C extends AnyClient> implements AutoCloseable {
     }
 
     private void drop(C client) {
-        synchronized (idle) { all.remove(client); }
-        threads.submit(() -> { client.close(); return true; });
+        synchronized (idle) {
+            all.remove(client);
+        }
+        threads.submit(() -> {
+            client.close();
+            return true;
+        });
     }
 
     /** All at once: to close a client of a dead node may take its time. */
-    @Override public void close() {
+    @Override
+    public void close() {
         List<C> open;
-        synchronized (idle) { open = List.copyOf(all); }
+        synchronized (idle) {
+            open = List.copyOf(all);
+        }
         long deadline = System.nanoTime() + CLOSING.toNanos();
-        Together.each(open, client -> // one whose server is gone may fail; it goes with this JVM
-            Unchecked.quietly(() -> within(threads, deadline, () -> { client.close(); return true; })));
+        Together.each(
+                open,
+                client -> // one whose server is gone may fail; it goes with this JVM
+                Unchecked.quietly(() -> within(threads, deadline, () -> {
+                    client.close();
+                    return true;
+                })));
         threads.shutdownNow();
     }
 }

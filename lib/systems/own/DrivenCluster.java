@@ -29,7 +29,11 @@ import systems.quorum.JudgedCluster;
 /** The nodes of a {@link SessionServer} and its clients. A kind of server adds its requests and its history. */
 public abstract class DrivenCluster<T extends SessionServer, S extends Session<?>> extends JudgedCluster {
     /** A case names these at the start of a cluster, beside the features that it needs. */
-    public enum Need { LINKS, LOSSY_DISKS, TWO_RELEASES }
+    public enum Need {
+        LINKS,
+        LOSSY_DISKS,
+        TWO_RELEASES
+    }
 
     protected final T server;
     final OwnServer<T> driver;
@@ -52,14 +56,18 @@ public abstract class DrivenCluster<T extends SessionServer, S extends Session<?
         driver = c.settingUp(() -> system.load(c, c.options().targetVersion()));
         server = driver.server();
         for (Enum<?> need : needs) if (!(need instanceof Need) && !has(need)) throw new Skipped(lacks(need));
-        List<Integer> ids = IntStream.rangeClosed(1, c.options().nodesOr(server.nodes())).boxed().toList();
+        List<Integer> ids = IntStream.rangeClosed(1, c.options().nodesOr(server.nodes()))
+                .boxed()
+                .toList();
         if (ids.isEmpty()) throw new UsageError("a cluster needs a node: --nodes or the driver's nodes() gives none");
         var shape = new Shape("", ids, needs.contains(Need.LINKS), ids.size());
         if (shape.links() && (ids.size() == 1 || server.peerPorts().isEmpty()))
             throw new Skipped(driver.name() + " has no links between nodes that could be cut");
-        Optional<OlderRelease> older = Optional.of(system).filter(_ -> needs.contains(Need.TWO_RELEASES))
-            .map(this::olderRelease);
-        if (needs.contains(Need.LOSSY_DISKS)) LossyDisks.under(c, ids.stream().map(shape::name).toList());
+        Optional<OlderRelease> older = Optional.of(system)
+                .filter(_ -> needs.contains(Need.TWO_RELEASES))
+                .map(this::olderRelease);
+        if (needs.contains(Need.LOSSY_DISKS))
+            LossyDisks.under(c, ids.stream().map(shape::name).toList());
         own = new OwnNodes(c, shape, driver);
         nodes = ids.stream().map(id -> new DrivenNode(this, id)).toList();
         older.ifPresent(release -> nodes.forEach(node -> node.begin(release)));
@@ -69,7 +77,9 @@ public abstract class DrivenCluster<T extends SessionServer, S extends Session<?
     private OlderRelease olderRelease(DrivenSystem<T> system) {
         if (c.options().olderVersion().isEmpty()) return OlderRelease.ofProgram(c.options());
         String older = system.load(c, c.options().olderVersion()).libraries();
-        return new OlderRelease(line -> line.stream().map(word -> word.replace(driver.libraries(), older)).toList());
+        return new OlderRelease(line -> line.stream()
+                .map(word -> word.replace(driver.libraries(), older))
+                .toList());
     }
 
     /** Starts all nodes and waits until each answers the trial. Until then a failure is one of the set-up. */
@@ -79,7 +89,9 @@ public abstract class DrivenCluster<T extends SessionServer, S extends Session<?
         List<DrivenNode> untried = new ArrayList<>(nodes);
         waiting.setUp("a client of " + driver.name() + " is served at each node", bound(), () -> {
             for (; !untried.isEmpty() && unfinishedDriver == null; untried.removeFirst())
-                try (S client = open(untried.getFirst().id())) { trial.accept(client); }
+                try (S client = open(untried.getFirst().id())) {
+                    trial.accept(client);
+                }
             return own.notFormed().isEmpty() ? Seen.done(true) : Seen.notYet("no cluster" + own.notFormed());
         });
         requireWholeDriver();
@@ -90,9 +102,13 @@ public abstract class DrivenCluster<T extends SessionServer, S extends Session<?
     /** Connects a client at this node, counted round and round. */
     protected abstract S open(int node);
 
-    List<Integer> idsFrom(int node) { return nodes.stream().map(n -> (n.id() + node - 2) % nodes.size() + 1).toList(); }
+    List<Integer> idsFrom(int node) {
+        return nodes.stream().map(n -> (n.id() + node - 2) % nodes.size() + 1).toList();
+    }
 
-    long now() { return System.nanoTime() - began; }
+    long now() {
+        return System.nanoTime() - began;
+    }
 
     /** Ends the case, also from within a wait: a method that the driver lacks is no fault of the server. */
     void driverLacks(UnsupportedOperationException missing) {
@@ -100,7 +116,9 @@ public abstract class DrivenCluster<T extends SessionServer, S extends Session<?
         throw unfinishedDriver;
     }
 
-    void requireWholeDriver() { if (unfinishedDriver != null) throw unfinishedDriver; }
+    void requireWholeDriver() {
+        if (unfinishedDriver != null) throw unfinishedDriver;
+    }
 
     private <A> A within(String check, Callable<Seen<A>> probe) {
         Seen<A> seen = waiting.within(check, bound(), () -> {
@@ -116,12 +134,16 @@ public abstract class DrivenCluster<T extends SessionServer, S extends Session<?
     }
 
     /** A new client; each is at the next node. */
-    public S client() { return atAnyNode(this::open); }
+    public S client() {
+        return atAnyNode(this::open);
+    }
 
     /** Asks by a new client, and again by another one while that fails, as it may soon after a fault. */
     public <A> A patiently(Function<S, A> question) {
         return atAnyNode(node -> {
-            try (S client = open(node)) { return question.apply(client); }
+            try (S client = open(node)) {
+                return question.apply(client);
+            }
         });
     }
 
@@ -136,7 +158,9 @@ public abstract class DrivenCluster<T extends SessionServer, S extends Session<?
         stopWork();
     }
 
-    public void stopWork() { workers.stop(); }
+    public void stopWork() {
+        workers.stop();
+    }
 
     /** Checks that the working clients of each role get more done, within the bound. */
     public void carriesOn() {
@@ -158,11 +182,17 @@ public abstract class DrivenCluster<T extends SessionServer, S extends Session<?
         c.setUp(() -> down.forEach(DrivenNode::awaitAnswer));
     }
 
-    public List<DrivenNode> nodes() { return nodes; }
+    public List<DrivenNode> nodes() {
+        return nodes;
+    }
 
-    public boolean has(Enum<?> feature) { return server.features().contains(feature); }
+    public boolean has(Enum<?> feature) {
+        return server.features().contains(feature);
+    }
 
-    private String lacks(Enum<?> feature) { return driver.name() + " does not promise " + feature + " in features()"; }
+    private String lacks(Enum<?> feature) {
+        return driver.name() + " does not promise " + feature + " in features()";
+    }
 
     /** A step for servers that have this feature; for others a note says that it is left out. */
     public void step(Enum<?> feature, String title, Case.Work work) {
@@ -171,18 +201,24 @@ public abstract class DrivenCluster<T extends SessionServer, S extends Session<?
     }
 
     /** So many seconds, times {@code --time-scale}. */
-    public Duration seconds(int seconds) { return Duration.ofMillis((long) (seconds * 1e3 * c.options().timeScale())); }
+    public Duration seconds(int seconds) {
+        return Duration.ofMillis((long) (seconds * 1e3 * c.options().timeScale()));
+    }
 
     /** The time in which a cluster must serve, after a start or a fault. */
-    public Duration bound() { return seconds(60); }
+    public Duration bound() {
+        return seconds(60);
+    }
 
-    @Override protected void judgeAtEnd() {
+    @Override
+    protected void judgeAtEnd() {
         if (served) super.judgeAtEnd();
         workers.stop();
         Together.each(List.copyOf(sessions), Session::close);
     }
 
-    @Override protected void end() {
+    @Override
+    protected void end() {
         nodes.forEach(node -> node.process().discard());
         processes.close();
     }

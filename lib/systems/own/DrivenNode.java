@@ -26,9 +26,13 @@ public final class DrivenNode extends Machine {
         configuration = Set.copyOf(files());
     }
 
-    @Override protected boolean answers() { return runs() && cluster.own.view(id()).answered(); }
+    @Override
+    protected boolean answers() {
+        return runs() && cluster.own.view(id()).answered();
+    }
 
-    @Override protected void awaitAnswer() {
+    @Override
+    protected void awaitAnswer() {
         try {
             cluster.own.awaitAnswer(id(), cluster.bound());
         } catch (DriverCheck.Wrong e) {
@@ -38,26 +42,36 @@ public final class DrivenNode extends Machine {
     }
 
     /** SIGTERM, and time to end in good order. */
-    public void stop() { stopWithin(stopLimit()); }
+    public void stop() {
+        stopWithin(stopLimit());
+    }
 
     /** Kills it and deletes all that it wrote, as when a container without a volume is replaced. */
     public void loseData() {
         kill();
-        List<Path> data = files().stream().filter(file -> !configuration.contains(file)).toList();
+        List<Path> data =
+                files().stream().filter(file -> !configuration.contains(file)).toList();
         data.reversed().forEach(file -> Unchecked.run(() -> Files.delete(file)));
         c.trail().note(this + " lost " + data.size() + " files and folders");
         cluster.own.startsAnew(id());
     }
 
-    private List<Path> files() { return Leftovers.tree(cluster.own.place(id()).folder()).toList(); }
+    private List<Path> files() {
+        return Leftovers.tree(cluster.own.place(id()).folder()).toList();
+    }
 
     /** Cuts it off from the other nodes until the end of the block. Its clients still reach it. */
     public Injected cut(CutMode mode) {
         Links links = cluster.own.links();
-        c.witness("connections between nodes by the addresses of peer()",
-            links.all().stream().mapToInt(links::connections).sum(), greaterThan(0));
+        c.witness(
+                "connections between nodes by the addresses of peer()",
+                links.all().stream().mapToInt(links::connections).sum(),
+                greaterThan(0));
         return Cut.isolating(links, mode, Set.of("" + id())).in(cluster.c);
     }
 
-    @Override public String toString() { return process().id(); }
+    @Override
+    public String toString() {
+        return process().id();
+    }
 }

@@ -32,32 +32,56 @@ public abstract class DrivenSystem<T extends SessionServer> implements TestedSys
 
     /** Loads the file of {@code --driver}, or else the usual one in this version. */
     OwnServer<T> load(Case c, Optional<String> version) {
-        Path file = c.options().driver().or(() -> version.map(v -> {
-            String library = libraries.get(c.options().targetGiven().orElseThrow());
-            return ShelfDriver.ofLibrary(usualDriver, library + ":" + v).file(c);
-        })).orElse(c.repository().root().resolve("drivers/" + usualDriver + ".java"));
+        Path file = c.options()
+                .driver()
+                .or(() -> version.map(v -> {
+                    String library = libraries.get(c.options().targetGiven().orElseThrow());
+                    return ShelfDriver.ofLibrary(usualDriver, library + ":" + v).file(c);
+                }))
+                .orElse(c.repository().root().resolve("drivers/" + usualDriver + ".java"));
         return OwnServer.of(file, kind, c.repository());
     }
 
-    @Override public List<String> targets(Repository repository) {
-        return Stream.concat(Stream.of(usualDriver), libraries.keySet().stream()).toList();
+    @Override
+    public List<String> targets(Repository repository) {
+        return Stream.concat(Stream.of(usualDriver), libraries.keySet().stream())
+                .toList();
     }
 
-    @Override public String target(Options options) {
+    @Override
+    public String target(Options options) {
         return options.driver().flatMap(_ -> options.targetGiven()).orElse(usualDriver);
     }
 
-    @Override public boolean hasVersions(String target) { return libraries.containsKey(target); }
+    @Override
+    public boolean hasVersions(String target) {
+        return libraries.containsKey(target);
+    }
 
-    @Override public boolean takesBinary(Options options) { return options.driver().isPresent(); }
+    @Override
+    public boolean takesBinary(Options options) {
+        return options.driver().isPresent();
+    }
 
-    @Override public Set<String> flags() { return Set.of("--nodes", "--time-scale", "--toxiproxy-bin"); }
+    @Override
+    public Set<String> flags() {
+        return Set.of("--nodes", "--time-scale", "--toxiproxy-bin");
+    }
 
-    @Override public Optional<Class<?>> driverKind() { return Optional.of(kind); }
+    @Override
+    public Optional<Class<?>> driverKind() {
+        return Optional.of(kind);
+    }
 
-    @Override public void tryDriver(Path driver, Repository repository) { OwnServer.of(driver, kind, repository); }
+    @Override
+    public void tryDriver(Path driver, Repository repository) {
+        OwnServer.of(driver, kind, repository);
+    }
 
-    @Override public List<SeededDefect> defects(Repository repository) {
-        return planted().stream().map(d -> new SeededDefect(name(), d.name(), d.clauses(), d.text())).toList();
+    @Override
+    public List<SeededDefect> defects(Repository repository) {
+        return planted().stream()
+                .map(d -> new SeededDefect(name(), d.name(), d.clauses(), d.text()))
+                .toList();
     }
 }

@@ -44,7 +44,10 @@ final class DriverCheck {
     private final boolean standing;
 
     /** Prepares a cluster for a trial. */
-    @FunctionalInterface interface Trials { Trial of(List<Integer> ids, boolean links); }
+    @FunctionalInterface
+    interface Trials {
+        Trial of(List<Integer> ids, boolean links);
+    }
 
     private DriverCheck(Case c, OwnServer<?> own) {
         this.c = c;
@@ -59,7 +62,12 @@ final class DriverCheck {
         if (caseCuts) Site.of(c).ifPresent(Site::requireCuts);
         var check = new DriverCheck(c, own);
         Path ofRun = c.workspace().caseFolder().resolveSibling("driver-check.json");
-        Path good = check.standing ? ofRun : c.repository().cache().resolve("drivers").resolve("checked-" + own.fingerprint() + "-" + program(c) + ".json");
+        Path good = check.standing
+                ? ofRun
+                : c.repository()
+                        .cache()
+                        .resolve("drivers")
+                        .resolve("checked-" + own.fingerprint() + "-" + program(c) + ".json");
         String aroundLinks = Unchecked.get("what is known of the driver cannot be kept", () -> {
             if (!Files.exists(good)) check.inTurn(trials, good, ofRun.resolveSibling("driver-check.txt"));
             return Json.MAPPER.readTree(good.toFile()).path("aroundLinks").asText();
@@ -79,7 +87,14 @@ final class DriverCheck {
 
     /** Changes with the program that the driver starts. */
     private static String program(Case c) {
-        return c.options().binary().map(file -> Digests.sha256((file.toAbsolutePath() + " " + file.toFile().length() + " " + file.toFile().lastModified()).getBytes(StandardCharsets.UTF_8)).substring(0, 8)).orElse("own");
+        return c.options()
+                .binary()
+                .map(file -> Digests.sha256(
+                                (file.toAbsolutePath() + " " + file.toFile().length() + " "
+                                                + file.toFile().lastModified())
+                                        .getBytes(StandardCharsets.UTF_8))
+                        .substring(0, 8))
+                .orElse("own");
     }
 
     private void run(Trials trials, Path good, Path bad) throws IOException {
@@ -105,12 +120,17 @@ final class DriverCheck {
     /** Where time ran out, how there is more of it. */
     private String slower(String why) {
         boolean late = why.contains("waited ") || why.contains("within ");
-        return late ? ". For a slower server or machine, --time-scale " + Math.max(2, Math.round(2 * c.options().timeScale())) + " stretches all limits" : "";
+        return late
+                ? ". For a slower server or machine, --time-scale "
+                        + Math.max(2, Math.round(2 * c.options().timeScale())) + " stretches all limits"
+                : "";
     }
 
     /** What the driver does not do. */
     static final class Wrong extends RuntimeException {
-        Wrong(String what) { super(what); }
+        Wrong(String what) {
+            super(what);
+        }
     }
 
     static void must(String what, String got, String wanted) {
@@ -148,8 +168,11 @@ final class DriverCheck {
             if (!nodes.notFormed().isEmpty()) return Seen.notYet("no cluster" + nodes.notFormed());
             List<Told> told = new ArrayList<>();
             for (int id : ids) told.add(nodes.tell(id));
-            List<Integer> named = told.stream().map(t -> t.leader().orElse(0)).distinct().toList();
-            return named.size() == 1 && ids.contains(named.getFirst()) ? Seen.done(named.getFirst()) : Seen.notYet("" + told);
+            List<Integer> named =
+                    told.stream().map(t -> t.leader().orElse(0)).distinct().toList();
+            return named.size() == 1 && ids.contains(named.getFirst())
+                    ? Seen.done(named.getFirst())
+                    : Seen.notYet("" + told);
         });
     }
 
@@ -168,7 +191,9 @@ final class DriverCheck {
         long before = applied(trial.driver(), leader).orElse(-1);
         must(trial.writes() + " at node " + leader, trial.write(leader, "b", request), Trial.DONE);
         long after = applied(trial.driver(), leader).orElse(0);
-        if (after <= before) throw new Wrong("tell() says of node " + leader + " that it has applied " + after + " after a write, and " + before + " before; it must grow with each write, or not be told");
+        if (after <= before)
+            throw new Wrong("tell() says of node " + leader + " that it has applied " + after + " after a write, and "
+                    + before + " before; it must grow with each write, or not be told");
     }
 
     private static OptionalLong applied(OwnNodes nodes, int id) {
@@ -188,8 +213,11 @@ final class DriverCheck {
             var patience = Patience.of(request);
             for (int reads = 0; reads < MIN_READS || !patience.isOver(); reads++) {
                 if (Unchecked.get(() -> waiting.join(BETWEEN))) return; // the driver's own time-out ended it
-                must(trial.reads() + " at node " + leader + " while another client waits for node " + follower
-                    + ", which is paused,", trial.read(leader, request.dividedBy(2)), "value b");
+                must(
+                        trial.reads() + " at node " + leader + " while another client waits for node " + follower
+                                + ", which is paused,",
+                        trial.read(leader, request.dividedBy(2)),
+                        "value b");
             }
         } finally {
             paused.resume();
@@ -199,7 +227,8 @@ final class DriverCheck {
 
     private void dies(OwnNodes nodes, int follower) {
         nodes.process(follower).kill();
-        if (nodes.view(follower).answered()) throw new Wrong("tell() answers for node " + follower + ", which was killed: it must ask that node itself");
+        if (nodes.view(follower).answered())
+            throw new Wrong("tell() answers for node " + follower + ", which was killed: it must ask that node itself");
         nodes.process(follower).start();
         serves(nodes, follower);
     }
@@ -211,11 +240,15 @@ final class DriverCheck {
         Links links = trial.driver().links();
         var fault = links.impair(links.isolating(Set.of("" + cut)), new Impairment.Refusal());
         try {
-            String said = Patience.lastWhile(it -> !it.equals(Trial.DONE), bound,
-                () -> trial.write(leader, "c", request)); // the node may have led a part of the data
+            String said = Patience.lastWhile(
+                    it -> !it.equals(Trial.DONE),
+                    bound,
+                    () -> trial.write(leader, "c", request)); // the node may have led a part of the data
             must(trial.writes() + " at node " + leader + " while node " + cut + " is cut off", said, Trial.DONE);
-            return trial.read(cut, request).equals("value c") ? "a node that is cut off learns what is written:"
-                + " nodes tell each other other addresses than those of peer()" : "";
+            return trial.read(cut, request).equals("value c")
+                    ? "a node that is cut off learns what is written:"
+                            + " nodes tell each other other addresses than those of peer()"
+                    : "";
         } finally {
             fault.release();
         }

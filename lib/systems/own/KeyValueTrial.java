@@ -16,31 +16,59 @@ import systems.kv.Request;
 record KeyValueTrial(OwnKeyValue driver, Duration request) implements Trial {
     private static final String KEY = "casebook-check";
     /** Pairs that a careless encoding makes one: a plus is a space in forms, a percent sign begins a code. */
-    private static final Map<String, String> TWINS = Map.of("casebook a+b", "casebook a b", "casebook%2Fc", "casebook/c");
+    private static final Map<String, String> TWINS =
+            Map.of("casebook a+b", "casebook a b", "casebook%2Fc", "casebook/c");
 
     static Trial of(Case c, OwnServer<KeyValueServer> own, List<Integer> ids, boolean links) {
-        var config = new KvConfig("check-", ids, List.of(), links, false, Optional.empty(), Map.of(), new Bounds(c.options().timeScale()));
+        var config = new KvConfig(
+                "check-",
+                ids,
+                List.of(),
+                links,
+                false,
+                Optional.empty(),
+                Map.of(),
+                new Bounds(c.options().timeScale()));
         return new KeyValueTrial(new OwnKeyValue(c, config, own, true, ids.size()), own.request(c));
     }
 
-    @Override public String writes() { return "set()"; }
+    @Override
+    public String writes() {
+        return "set()";
+    }
 
-    @Override public String reads() { return "get()"; }
+    @Override
+    public String reads() {
+        return "get()";
+    }
 
-    private String said(int id, Request request, Duration limit) { return driver.ask(id, Api.HTTP, request, limit).said(); }
+    private String said(int id, Request request, Duration limit) {
+        return driver.ask(id, Api.HTTP, request, limit).said();
+    }
 
-    @Override public String write(int id, String value, Duration limit) { return said(id, new Request.Put(KEY, value), limit); }
+    @Override
+    public String write(int id, String value, Duration limit) {
+        return said(id, new Request.Put(KEY, value), limit);
+    }
 
-    @Override public String read(int id, Duration limit) { return said(id, new Request.Get(KEY), limit); }
+    @Override
+    public String read(int id, Duration limit) {
+        return said(id, new Request.Get(KEY), limit);
+    }
 
-    @Override public void more(int leader) {
+    @Override
+    public void more(int leader) {
         DriverCheck.must("delete() at node " + leader, said(leader, new Request.Delete(KEY), request), DONE);
-        DriverCheck.must("get() at node " + leader + " of what was deleted there", read(leader, request), Answer.ABSENT);
+        DriverCheck.must(
+                "get() at node " + leader + " of what was deleted there", read(leader, request), Answer.ABSENT);
         TWINS.forEach((key, twin) -> {
             said(leader, new Request.Put(key, "one"), request);
             said(leader, new Request.Put(twin, "other"), request);
             String met = said(leader, new Request.Get(key), request);
-            if (met.equals(Answer.value("other"))) throw new DriverCheck.Wrong("'" + key + "' and '" + twin + "' are one key: let the driver encode keys so that each has a code of its own, such as in base 64");
+            if (met.equals(Answer.value("other")))
+                throw new DriverCheck.Wrong("'" + key + "' and '" + twin
+                        + "' are one key: let the driver encode keys so that each has a code of its own, such"
+                        + " as in base 64");
             for (String done : List.of(key, twin)) said(leader, new Request.Delete(done), request);
         });
     }

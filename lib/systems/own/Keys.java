@@ -20,12 +20,16 @@ record Keys(Case c, String prefix, Set<String> written, Collection<Clients<Clien
 
     /** @param clients at the nodes of a server that runs already; none of one that ends with the case */
     static Keys of(Case c, Collection<Clients<Client>> clients) {
-        String prefix = clients.isEmpty() ? "" : "casebook-" + UUID.randomUUID().toString().substring(0, 8) + "-";
+        String prefix = clients.isEmpty()
+                ? ""
+                : "casebook-" + UUID.randomUUID().toString().substring(0, 8) + "-";
         return new Keys(c, prefix, ConcurrentHashMap.newKeySet(), clients);
     }
 
     /** As the server knows it. */
-    String of(String key) { return prefix + key; }
+    String of(String key) {
+        return prefix + key;
+    }
 
     /** As {@link #of(String)}, of one that a value is written to. */
     String written(String key) {
@@ -33,10 +37,13 @@ record Keys(Case c, String prefix, Set<String> written, Collection<Clients<Clien
         return of(key);
     }
 
-    @Override public void close() {
+    @Override
+    public void close() {
         var patience = Patience.of(ALL);
         written.removeIf(key -> !patience.isOver() && clients.stream().anyMatch(at -> deletes(at, key)));
-        if (!written.isEmpty()) c.note(written.size() + " keys that begin with " + prefix + " are left in the server: it did not take their deletion");
+        if (!written.isEmpty())
+            c.note(written.size() + " keys that begin with " + prefix
+                    + " are left in the server: it did not take their deletion");
     }
 
     private static boolean deletes(Clients<Client> at, String key) {

@@ -23,13 +23,26 @@ record LogTrial(OwnLog driver, LogServer server, Duration request) implements Tr
     private static final String PLACES = "casebook-places";
 
     static Trial of(Case c, OwnServer<LogServer> own, List<Integer> ids, boolean links) {
-        var config = new ClusterConfig("check-", ids.size(), links, 0, 0, Map.of(), new Bounds(c.options().timeScale()));
+        var config = new ClusterConfig(
+                "check-",
+                ids.size(),
+                links,
+                0,
+                0,
+                Map.of(),
+                new Bounds(c.options().timeScale()));
         return new LogTrial(new OwnLog(c, config, own, true), own.server(), own.request(c));
     }
 
-    @Override public String writes() { return "append()"; }
+    @Override
+    public String writes() {
+        return "append()";
+    }
 
-    @Override public String reads() { return "read()"; }
+    @Override
+    public String reads() {
+        return "read()";
+    }
 
     private String said(int id, Clients.Question<Client, String> question, Duration limit) {
         try {
@@ -39,40 +52,63 @@ record LogTrial(OwnLog driver, LogServer server, Duration request) implements Tr
         }
     }
 
-    @Override public String write(int id, String value, Duration limit) {
-        return said(id, client -> {
-            client.create(LOG);
-            client.append(LOG, value.getBytes(UTF_8));
-            return DONE;
-        }, limit);
+    @Override
+    public String write(int id, String value, Duration limit) {
+        return said(
+                id,
+                client -> {
+                    client.create(LOG);
+                    client.append(LOG, value.getBytes(UTF_8));
+                    return DONE;
+                },
+                limit);
     }
 
-    @Override public int leader(int named) {
+    @Override
+    public int leader(int named) {
         return Wait.until("leader() names the leader of a log", request, () -> {}, () -> {
             OptionalInt told = driver.leader(named, LOG);
             return told.isPresent() ? Seen.done(told.getAsInt()) : Seen.notYet("no leader");
         });
     }
 
-    private static String last(List<byte[]> records) { return records.isEmpty() ? "nothing" : "value " + new String(records.getLast(), UTF_8); }
+    private static String last(List<byte[]> records) {
+        return records.isEmpty() ? "nothing" : "value " + new String(records.getLast(), UTF_8);
+    }
 
-    @Override public String read(int id, Duration limit) { return said(id, client -> last(OwnLog.rest(client, LOG, 0, false)), limit); }
+    @Override
+    public String read(int id, Duration limit) {
+        return said(id, client -> last(OwnLog.rest(client, LOG, 0, false)), limit);
+    }
 
-    @Override public void more(int leader) {
+    @Override
+    public void more(int leader) {
         for (int place = 0; place < 3; place++) {
             String value = "r" + place;
             long expected = place;
-            String told = said(leader, client -> {
-                client.create(PLACES);
-                long at = client.append(PLACES, value.getBytes(UTF_8));
-                return "place " + (at < 0 ? expected : at);
-            }, request);
-            DriverCheck.must("append() at node " + leader + ", of record " + (place + 1) + " of a log,", told, "place " + place);
+            String told = said(
+                    leader,
+                    client -> {
+                        client.create(PLACES);
+                        long at = client.append(PLACES, value.getBytes(UTF_8));
+                        return "place " + (at < 0 ? expected : at);
+                    },
+                    request);
+            DriverCheck.must(
+                    "append() at node " + leader + ", of record " + (place + 1) + " of a log,", told, "place " + place);
         }
-        DriverCheck.must("read() at node " + leader + " from place 1 on", said(leader, client -> places(OwnLog.rest(client, PLACES, 1, false)), request), "r1, r2");
+        DriverCheck.must(
+                "read() at node " + leader + " from place 1 on",
+                said(leader, client -> places(OwnLog.rest(client, PLACES, 1, false)), request),
+                "r1, r2");
         if (server.features().contains(Feature.LOCAL_READS))
-            DriverCheck.must("readLocally() at node " + leader + ", which leads,", said(leader, client -> places(OwnLog.rest(client, PLACES, 0, true)), request), "r0, r1, r2");
+            DriverCheck.must(
+                    "readLocally() at node " + leader + ", which leads,",
+                    said(leader, client -> places(OwnLog.rest(client, PLACES, 0, true)), request),
+                    "r0, r1, r2");
     }
 
-    private static String places(List<byte[]> records) { return String.join(", ", records.stream().map(r -> new String(r, UTF_8)).toList()); }
+    private static String places(List<byte[]> records) {
+        return String.join(", ", records.stream().map(r -> new String(r, UTF_8)).toList());
+    }
 }

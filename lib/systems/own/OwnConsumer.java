@@ -31,28 +31,46 @@ final class OwnConsumer extends MockConsumer<byte[], byte[]> {
         this.nodes = nodes;
     }
 
-    @Override public synchronized Set<TopicPartition> assignment() { return Set.copyOf(positions.keySet()); }
+    @Override
+    public synchronized Set<TopicPartition> assignment() {
+        return Set.copyOf(positions.keySet());
+    }
 
-    @Override public synchronized void assign(Collection<TopicPartition> partitions) { positions.keySet().retainAll(partitions); }
+    @Override
+    public synchronized void assign(Collection<TopicPartition> partitions) {
+        positions.keySet().retainAll(partitions);
+    }
 
-    @Override public synchronized void seekToBeginning(Collection<TopicPartition> partitions) { partitions.forEach(p -> positions.put(p, 0L)); }
+    @Override
+    public synchronized void seekToBeginning(Collection<TopicPartition> partitions) {
+        partitions.forEach(p -> positions.put(p, 0L));
+    }
 
-    @Override public synchronized Map<TopicPartition, Long> endOffsets(Collection<TopicPartition> partitions) { return endOffsets(partitions, LIMIT); }
+    @Override
+    public synchronized Map<TopicPartition, Long> endOffsets(Collection<TopicPartition> partitions) {
+        return endOffsets(partitions, LIMIT);
+    }
 
-    @Override public synchronized Map<TopicPartition, Long> endOffsets(Collection<TopicPartition> partitions, Duration limit) {
+    @Override
+    public synchronized Map<TopicPartition, Long> endOffsets(Collection<TopicPartition> partitions, Duration limit) {
         Map<TopicPartition, Long> ends = new HashMap<>();
         for (TopicPartition p : partitions)
-            ends.put(p, Unchecked.orThrow(() -> driver.end(nodes, p.toString(), positions.getOrDefault(p, 0L), limit),
-                e -> new TimeoutException(e.getMessage(), e)));
+            ends.put(
+                    p,
+                    Unchecked.orThrow(
+                            () -> driver.end(nodes, p.toString(), positions.getOrDefault(p, 0L), limit),
+                            e -> new TimeoutException(e.getMessage(), e)));
         return ends;
     }
 
-    @Override public synchronized ConsumerRecords<byte[], byte[]> poll(Duration limit) {
+    @Override
+    public synchronized ConsumerRecords<byte[], byte[]> poll(Duration limit) {
         Map<TopicPartition, List<ConsumerRecord<byte[], byte[]>>> found = new HashMap<>();
         for (TopicPartition p : assignment()) {
             long from = positions.get(p);
-            List<byte[]> more = Unchecked.orElse(List.of(), // where no node answers now, the next poll goes on
-                () -> driver.askAny(nodes, client -> client.read(p.toString(), from), LIMIT));
+            List<byte[]> more = Unchecked.orElse(
+                    List.of(), // where no node answers now, the next poll goes on
+                    () -> driver.askAny(nodes, client -> client.read(p.toString(), from), LIMIT));
             List<ConsumerRecord<byte[], byte[]>> records = new ArrayList<>();
             for (byte[] bytes : more) records.add(record(p, from + records.size(), Packed.of(bytes)));
             if (!records.isEmpty()) found.put(p, records);
@@ -62,10 +80,25 @@ final class OwnConsumer extends MockConsumer<byte[], byte[]> {
     }
 
     private static ConsumerRecord<byte[], byte[]> record(TopicPartition p, long place, Packed r) {
-        return new ConsumerRecord<>(p.topic(), p.partition(), place, 0, TimestampType.CREATE_TIME, 0, 0, r.key(), r.value(), new RecordHeaders(r.headers()), Optional.empty());
+        return new ConsumerRecord<>(
+                p.topic(),
+                p.partition(),
+                place,
+                0,
+                TimestampType.CREATE_TIME,
+                0,
+                0,
+                r.key(),
+                r.value(),
+                new RecordHeaders(r.headers()),
+                Optional.empty());
     }
 
-    @Override public synchronized long position(TopicPartition p, Duration limit) { return positions.get(p); }
+    @Override
+    public synchronized long position(TopicPartition p, Duration limit) {
+        return positions.get(p);
+    }
 
-    @Override public void close(CloseOptions options) {}
+    @Override
+    public void close(CloseOptions options) {}
 }

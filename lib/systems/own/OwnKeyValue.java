@@ -30,9 +30,15 @@ import systems.kv.Request;
 
 /** A {@link KeyValueServer} in the cases of key-value stores: what the collection does for every server, so that nobody has to write it again. */
 public final class OwnKeyValue extends OwnNodes implements Driver {
-    private static final Map<Feature, Capability> CAPABILITIES = Map.of(Feature.BATCHES, Capability.BATCH,
-        Feature.LOCAL_READS, Capability.PER_NODE_READ, Feature.DELETES_TELL, Capability.EXISTED_FLAG,
-        Feature.BACKUPS, Capability.BACKUP);
+    private static final Map<Feature, Capability> CAPABILITIES = Map.of(
+            Feature.BATCHES,
+            Capability.BATCH,
+            Feature.LOCAL_READS,
+            Capability.PER_NODE_READ,
+            Feature.DELETES_TELL,
+            Capability.EXISTED_FLAG,
+            Feature.BACKUPS,
+            Capability.BACKUP);
     private final KeyValueServer server;
     private final Map<Integer, Clients<Client>> clients = new TreeMap<>();
     private final Keys keys;
@@ -40,14 +46,16 @@ public final class OwnKeyValue extends OwnNodes implements Driver {
 
     /** By the file of {@code --driver}, once it has been checked. @param wanted how many nodes the case counts on */
     public static OwnKeyValue of(Case c, KvConfig config, int wanted) {
-        OwnServer<KeyValueServer> own = OwnServer.of(c.options().driver().orElseThrow(), KeyValueServer.class, c.repository());
+        OwnServer<KeyValueServer> own =
+                OwnServer.of(c.options().driver().orElseThrow(), KeyValueServer.class, c.repository());
         var cuttable = DriverCheck.once(c, own, config.links(), (ids, links) -> KeyValueTrial.of(c, own, ids, links));
         return new OwnKeyValue(c, config, own, cuttable, wanted);
     }
 
     /** By a driver that needs no check. */
     public static OwnKeyValue of(Case c, KvConfig config, ShelfDriver shelf, int wanted) {
-        return new OwnKeyValue(c, config, OwnServer.of(shelf.file(c), KeyValueServer.class, c.repository()), true, wanted);
+        return new OwnKeyValue(
+                c, config, OwnServer.of(shelf.file(c), KeyValueServer.class, c.repository()), true, wanted);
     }
 
     /** Prepares addresses, folders and command lines of all nodes; nothing is started. */
@@ -64,15 +72,20 @@ public final class OwnKeyValue extends OwnNodes implements Driver {
         keys = c.closeAtEnd(Keys.of(c, Site.of(c).filter(Site::isJoined).isEmpty() ? List.of() : clients.values()));
     }
 
-    @Override public Answer ask(int id, Api api, Request request, Duration limit) {
+    @Override
+    public Answer ask(int id, Api api, Request request, Duration limit) {
         try {
-            return clients.get(id).ask("" + request, client -> {
-                try {
-                    return answer(client, request);
-                } catch (Refused e) {
-                    return Answer.rejected(e.getMessage());
-                }
-            }, limit);
+            return clients.get(id)
+                    .ask(
+                            "" + request,
+                            client -> {
+                                try {
+                                    return answer(client, request);
+                                } catch (Refused e) {
+                                    return Answer.rejected(e.getMessage());
+                                }
+                            },
+                            limit);
         } catch (NotTaken e) {
             return Answer.notSent(e.getMessage());
         } catch (IOException e) {
@@ -83,14 +96,23 @@ public final class OwnKeyValue extends OwnNodes implements Driver {
     private Answer answer(Client client, Request request) throws Exception {
         switch (request) {
             case Request.Put put -> client.set(keys.written(put.key()), put.value());
-            case Request.Get get -> { return Answer.read(client.get(keys.of(get.key()))); }
-            case Request.LocalGet get -> { return Answer.read(client.getLocally(keys.of(get.key()))); }
-            case Request.Exists exists -> { return Answer.exists(client.get(keys.of(exists.key())).isPresent()); }
+            case Request.Get get -> {
+                return Answer.read(client.get(keys.of(get.key())));
+            }
+            case Request.LocalGet get -> {
+                return Answer.read(client.getLocally(keys.of(get.key())));
+            }
+            case Request.Exists exists -> {
+                return Answer.exists(client.get(keys.of(exists.key())).isPresent());
+            }
             case Request.Delete delete -> {
                 boolean existed = client.delete(keys.of(delete.key()));
-                return Answer.deleted(server.features().contains(Feature.DELETES_TELL) ? Optional.of(existed) : Optional.empty());
+                return Answer.deleted(
+                        server.features().contains(Feature.DELETES_TELL) ? Optional.of(existed) : Optional.empty());
             }
-            case Request.Initialize again -> { return Answer.rejected("its nodes form a cluster by themselves"); }
+            case Request.Initialize again -> {
+                return Answer.rejected("its nodes form a cluster by themselves");
+            }
             case Request.Batch batch -> {
                 Map<String, String> pairs = new LinkedHashMap<>();
                 batch.pairs().forEach(pair -> pairs.put(keys.written(pair.key()), pair.value()));
@@ -102,7 +124,8 @@ public final class OwnKeyValue extends OwnNodes implements Driver {
         return Answer.ok();
     }
 
-    @Override public Set<Capability> capabilities() {
+    @Override
+    public Set<Capability> capabilities() {
         Set<Capability> all = EnumSet.noneOf(Capability.class);
         server.features().forEach(feature -> all.add(CAPABILITIES.get(feature)));
         if (cuttable) all.add(Capability.LINK_FAULTS);
@@ -110,15 +133,33 @@ public final class OwnKeyValue extends OwnNodes implements Driver {
         return all;
     }
 
-    @Override public void backup(int id, Path file) throws Exception { server.backup(place(id), file); }
+    @Override
+    public void backup(int id, Path file) throws Exception {
+        server.backup(place(id), file);
+    }
 
-    @Override public void restore(int id, Path file) throws Exception { server.restore(place(id), file); }
+    @Override
+    public void restore(int id, Path file) throws Exception {
+        server.restore(place(id), file);
+    }
 
-    @Override public boolean serves(int id) { return view(id).answered(); }
+    @Override
+    public boolean serves(int id) {
+        return view(id).answered();
+    }
 
-    @Override public Map<String, OptionalInt> leaderByEachWay(int id) { return Map.of("tell", view(id).currentLeader()); }
+    @Override
+    public Map<String, OptionalInt> leaderByEachWay(int id) {
+        return Map.of("tell", view(id).currentLeader());
+    }
 
-    @Override public Link feed(int leader, int follower) { return busiest(leader, follower); }
+    @Override
+    public Link feed(int leader, int follower) {
+        return busiest(leader, follower);
+    }
 
-    @Override public Recordings recordings() { return new Recordings(); }
+    @Override
+    public Recordings recordings() {
+        return new Recordings();
+    }
 }

@@ -60,20 +60,28 @@ public final class OwnLog extends OwnNodes implements Driver {
             clients.put(id, c.closeAtEnd(new Clients<>(c.trail(), () -> server.connect(place(id)), process(id))));
     }
 
-    Set<Integer> ids() { return nodes.keySet(); }
+    Set<Integer> ids() {
+        return nodes.keySet();
+    }
 
-    <A> A ask(int id, Clients.Question<Client, A> question, Duration limit) throws NotTaken, IOException { return clients.get(id).ask(question, limit); }
+    <A> A ask(int id, Clients.Question<Client, A> question, Duration limit) throws NotTaken, IOException {
+        return clients.get(id).ask(question, limit);
+    }
 
     /** Returns its place. */
     long append(int id, String log, byte[] record, Duration limit) throws NotTaken, IOException {
-        return clients.get(id).ask("append of " + record.length + " bytes to " + log, client -> client.append(log, record), limit);
+        return clients.get(id)
+                .ask("append of " + record.length + " bytes to " + log, client -> client.append(log, record), limit);
     }
 
     /** Where a record stands that was acknowledged without its place; -1 where no node shows it now. @param from where it may stand at first */
     long placeOf(List<Integer> ids, String log, byte[] record, long from, Duration limit) {
         List<byte[]> later = Unchecked.orElse(List.of(), () -> askAny(ids, it -> rest(it, log, from, false), limit));
-        return IntStream.range(0, later.size()).filter(i -> Arrays.equals(later.get(i), record))
-            .mapToLong(i -> from + i).findFirst().orElse(Client.NO_PLACE);
+        return IntStream.range(0, later.size())
+                .filter(i -> Arrays.equals(later.get(i), record))
+                .mapToLong(i -> from + i)
+                .findFirst()
+                .orElse(Client.NO_PLACE);
     }
 
     /** Of the first of these nodes that answers. @throws IOException when none does in time */
@@ -96,7 +104,8 @@ public final class OwnLog extends OwnNodes implements Driver {
     static List<byte[]> rest(Client client, String log, long from, boolean locally) throws Exception {
         List<byte[]> all = new ArrayList<>();
         while (true) {
-            List<byte[]> more = locally ? client.readLocally(log, from + all.size()) : client.read(log, from + all.size());
+            List<byte[]> more =
+                    locally ? client.readLocally(log, from + all.size()) : client.read(log, from + all.size());
             if (more.isEmpty()) return all;
             all.addAll(more);
         }
@@ -104,13 +113,18 @@ public final class OwnLog extends OwnNodes implements Driver {
 
     /** @param known an end that was told before: where the record before it is gone, the log is counted anew */
     long end(List<Integer> ids, String log, long known, Duration limit) throws IOException {
-        return askAny(ids, client -> {
-            long from = known > 0 && client.read(log, known - 1).isEmpty() ? 0 : known;
-            return from + rest(client, log, from, false).size();
-        }, limit);
+        return askAny(
+                ids,
+                client -> {
+                    long from = known > 0 && client.read(log, known - 1).isEmpty() ? 0 : known;
+                    return from + rest(client, log, from, false).size();
+                },
+                limit);
     }
 
-    void made(String topic, int partitions) { topics.put(topic, partitions); }
+    void made(String topic, int partitions) {
+        topics.put(topic, partitions);
+    }
 
     int partitions(String topic) throws IOException {
         Integer count = topics.get(topic);
@@ -127,14 +141,20 @@ public final class OwnLog extends OwnNodes implements Driver {
         }
     }
 
-    @Override public LogListing listing(int id) throws IOException {
+    @Override
+    public LogListing listing(int id) throws IOException {
         if (!view(id).answered()) throw new IOException("node " + id + " does not answer");
         var leaders = new TreeMap<String, Integer>();
-        for (var topic : topics.entrySet()) for (int p = 0; p < topic.getValue(); p++) leaders.put(topic.getKey() + "-" + p, leader(id, topic.getKey() + "-" + p).orElse(-1));
+        for (var topic : topics.entrySet())
+            for (int p = 0; p < topic.getValue(); p++)
+                leaders.put(
+                        topic.getKey() + "-" + p,
+                        leader(id, topic.getKey() + "-" + p).orElse(-1));
         return new LogListing(ids(), leaders);
     }
 
-    @Override public Set<Capability> capabilities() {
+    @Override
+    public Set<Capability> capabilities() {
         Set<Capability> all = EnumSet.noneOf(Capability.class);
         if (server.features().contains(Feature.LOCAL_READS)) all.add(Capability.PER_NODE_READ);
         if (tellsTerms()) all.add(Capability.TERM_VISIBLE);
@@ -147,21 +167,43 @@ public final class OwnLog extends OwnNodes implements Driver {
         return ids().stream().filter(id -> named.contains(address(id))).toList();
     }
 
-    @Override public Link raftLink(int from, int to) { return busiest(from, to); }
-
-    @Override public LogAdmin logAdmin(String bootstrap, Duration limit) { return new OwnLogAdmin(this, at(bootstrap), limit); }
-
-    @Override public Producer<byte[], byte[]> producer(Map<String, Object> settings) { return new OwnProducer(this, at(settings.get("bootstrap.servers")), Duration.ofMillis((int) settings.get("delivery.timeout.ms"))); }
-
-    @Override public Consumer<byte[], byte[]> consumer(Map<String, Object> settings) { return new OwnConsumer(this, at(settings.get("bootstrap.servers"))); }
-
-    /** Where the driver cannot read it, what a client is given that asks this node. */
-    @Override public List<Entry> replicaContent(int id, String topic, int partition) {
-        boolean locally = server.features().contains(Feature.LOCAL_READS);
-        List<byte[]> held = Unchecked.orElse(List.of(),
-            () -> ask(id, client -> rest(client, topic + "-" + partition, 0, locally), LIMIT.multipliedBy(2)));
-        return IntStream.range(0, held.size()).mapToObj(place -> Packed.of(held.get(place)).at(place)).toList();
+    @Override
+    public Link raftLink(int from, int to) {
+        return busiest(from, to);
     }
 
-    @Override public List<String> replicaBatches(int id, String topic, int partition) { return replicaContent(id, topic, partition).stream().map(Entry::toString).toList(); }
+    @Override
+    public LogAdmin logAdmin(String bootstrap, Duration limit) {
+        return new OwnLogAdmin(this, at(bootstrap), limit);
+    }
+
+    @Override
+    public Producer<byte[], byte[]> producer(Map<String, Object> settings) {
+        return new OwnProducer(this, at(settings.get("bootstrap.servers")), Duration.ofMillis((int)
+                settings.get("delivery.timeout.ms")));
+    }
+
+    @Override
+    public Consumer<byte[], byte[]> consumer(Map<String, Object> settings) {
+        return new OwnConsumer(this, at(settings.get("bootstrap.servers")));
+    }
+
+    /** Where the driver cannot read it, what a client is given that asks this node. */
+    @Override
+    public List<Entry> replicaContent(int id, String topic, int partition) {
+        boolean locally = server.features().contains(Feature.LOCAL_READS);
+        List<byte[]> held = Unchecked.orElse(
+                List.of(),
+                () -> ask(id, client -> rest(client, topic + "-" + partition, 0, locally), LIMIT.multipliedBy(2)));
+        return IntStream.range(0, held.size())
+                .mapToObj(place -> Packed.of(held.get(place)).at(place))
+                .toList();
+    }
+
+    @Override
+    public List<String> replicaBatches(int id, String topic, int partition) {
+        return replicaContent(id, topic, partition).stream()
+                .map(Entry::toString)
+                .toList();
+    }
 }

@@ -17,29 +17,43 @@ import systems.log.Topic;
 
 /** Topics of a log of one's own: each node has all of them. @param ends as they were told last */
 record OwnLogAdmin(OwnLog driver, List<Integer> nodes, Duration limit, Map<String, Long> ends) implements LogAdmin {
-    OwnLogAdmin(OwnLog driver, List<Integer> nodes, Duration limit) { this(driver, nodes, limit, new HashMap<>()); }
+    OwnLogAdmin(OwnLog driver, List<Integer> nodes, Duration limit) {
+        this(driver, nodes, limit, new HashMap<>());
+    }
 
-    @Override public void create(NewTopic topic) throws IOException {
+    @Override
+    public void create(NewTopic topic) throws IOException {
         for (int p = 0; p < topic.numPartitions(); p++) {
             String log = topic.name() + "-" + p;
-            driver.askAny(nodes, client -> {
-                client.create(log);
-                return log;
-            }, limit);
+            driver.askAny(
+                    nodes,
+                    client -> {
+                        client.create(log);
+                        return log;
+                    },
+                    limit);
         }
         driver.made(topic.name(), topic.numPartitions());
     }
 
-    @Override public void delete(String topic) { throw new UnsupportedOperationException(Capability.TOPIC_CHANGES.otherwise()); }
+    @Override
+    public void delete(String topic) {
+        throw new UnsupportedOperationException(Capability.TOPIC_CHANGES.otherwise());
+    }
 
-    @Override public void addPartitions(String topic, int count) { throw new UnsupportedOperationException(Capability.TOPIC_CHANGES.otherwise()); }
+    @Override
+    public void addPartitions(String topic, int count) {
+        throw new UnsupportedOperationException(Capability.TOPIC_CHANGES.otherwise());
+    }
 
-    @Override public Map<String, Partition> describe(Collection<String> topics) throws IOException {
+    @Override
+    public Map<String, Partition> describe(Collection<String> topics) throws IOException {
         Map<String, Partition> found = new TreeMap<>();
-        for (String topic : topics) for (int p = 0; p < driver.partitions(topic); p++) {
-            Set<Integer> all = driver.ids();
-            found.put(topic + "-" + p, new Partition(leader(topic + "-" + p), all, all));
-        }
+        for (String topic : topics)
+            for (int p = 0; p < driver.partitions(topic); p++) {
+                Set<Integer> all = driver.ids();
+                found.put(topic + "-" + p, new Partition(leader(topic + "-" + p), all, all));
+            }
         return found;
     }
 
@@ -57,12 +71,18 @@ record OwnLogAdmin(OwnLog driver, List<Integer> nodes, Duration limit, Map<Strin
         throw last;
     }
 
-    @Override public Map<String, Long> ends(Collection<Topic> topics) throws IOException {
+    @Override
+    public Map<String, Long> ends(Collection<Topic> topics) throws IOException {
         Map<String, Long> now = new TreeMap<>();
-        for (Topic t : topics) for (int p : t.numbers()) now.put(t.partition(p), driver.end(nodes, t.partition(p), ends.getOrDefault(t.partition(p), 0L), limit));
+        for (Topic t : topics)
+            for (int p : t.numbers())
+                now.put(
+                        t.partition(p),
+                        driver.end(nodes, t.partition(p), ends.getOrDefault(t.partition(p), 0L), limit));
         ends.putAll(now);
         return now;
     }
 
-    @Override public void close() {}
+    @Override
+    public void close() {}
 }

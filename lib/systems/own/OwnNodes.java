@@ -51,12 +51,14 @@ import wire.Wire;
 class OwnNodes extends Nodes {
     /** Of what a request may take. */
     private static final double LOOK = 0.3;
+
     private static final long AGAIN_NANOS = 200_000_000;
     private final Shape shape;
     private final OwnServer<? extends Server> own;
     private final Server server;
     /** By the names that the driver gives them. */
     final Map<String, Ports> ports = new LinkedHashMap<>();
+
     final Map<String, Ports> peers = new LinkedHashMap<>();
     private final Map<Integer, Place> places = new TreeMap<>();
     private final ExecutorService looks = Executors.newVirtualThreadPerTaskExecutor();
@@ -65,6 +67,7 @@ class OwnNodes extends Nodes {
     private volatile String notFormed = "";
     /** Whether any node has told such a thing. */
     private volatile boolean terms;
+
     private volatile boolean applied;
 
     /** Prepares addresses, folders and command lines; no local process is started. */
@@ -83,13 +86,30 @@ class OwnNodes extends Nodes {
                 links().connecting(id -> id.matches("\\d+") ? nodes.get(Integer.valueOf(id)) : null);
             }
             for (int id : shape.ids())
-                places.put(id, new OwnPlace(c, id, c.workspace().newDataFolder(shape.name(id)),
-                    addresses.writeHosts(id, shown(shape.name(id) + ".hosts")), own.libraries(), this, Map.of()));
-            places.forEach((id, place) -> nodes.put(id, Unchecked.orThrow(() -> prepare(place),
-                e -> new SetupError(own.name() + ".command(node " + id + ") failed: " + e, e))));
+                places.put(
+                        id,
+                        new OwnPlace(
+                                c,
+                                id,
+                                c.workspace().newDataFolder(shape.name(id)),
+                                addresses.writeHosts(id, shown(shape.name(id) + ".hosts")),
+                                own.libraries(),
+                                this,
+                                Map.of()));
+            places.forEach((id, place) -> nodes.put(
+                    id,
+                    Unchecked.orThrow(
+                            () -> prepare(place),
+                            e -> new SetupError(own.name() + ".command(node " + id + ") failed: " + e, e))));
         } else {
-            var plan = new Site.Plan(c, server, own.libraries(), shape.prefix(), List.copyOf(shape.ids()),
-                shape.wanted(), id -> view(id).answered());
+            var plan = new Site.Plan(
+                    c,
+                    server,
+                    own.libraries(),
+                    shape.prefix(),
+                    List.copyOf(shape.ids()),
+                    shape.wanted(),
+                    id -> view(id).answered());
             List<? extends HostedNode> hosted = site.get().nodes(plan);
             for (HostedNode node : hosted) {
                 Place place = node.place();
@@ -107,7 +127,12 @@ class OwnNodes extends Nodes {
     }
 
     synchronized Certificate certificate(int id) {
-        if (certificates == null) certificates = Certificates.of(TlsMode.MTLS, c.workspace().newDataFolder(shape.prefix() + "certificates"), KeyKind.EC_P256, shape.ids());
+        if (certificates == null)
+            certificates = Certificates.of(
+                    TlsMode.MTLS,
+                    c.workspace().newDataFolder(shape.prefix() + "certificates"),
+                    KeyKind.EC_P256,
+                    shape.ids());
         Certificates.Files files = certificates.files(id);
         return new Certificate(files.authorities(), files.certificate(), files.key());
     }
@@ -115,7 +140,8 @@ class OwnNodes extends Nodes {
     private Node prepare(Place place) throws Exception {
         List<String> line = server.command(place, addresses.ids);
         return new Node(c, shape.name(place.id()), addresses.boundBy(place.id()), line, server.environment(place)) {
-            @Override public synchronized void start(List<String> command, Path folder) {
+            @Override
+            public synchronized void start(List<String> command, Path folder) {
                 super.start(command, folder);
                 hasStarted(place.id());
             }
@@ -137,7 +163,9 @@ class OwnNodes extends Nodes {
     }
 
     /** The node has lost its data: its next start is a first one, which {@code afterStart()} follows. */
-    void startsAnew(int id) { started.remove(id); }
+    void startsAnew(int id) {
+        started.remove(id);
+    }
 
     /** Waits until {@code tell()} answers for a node; else a {@link DriverCheck.Wrong} says what to look at. */
     void awaitAnswer(int id, Duration limit) {
@@ -148,14 +176,19 @@ class OwnNodes extends Nodes {
             if (!process.isAlive()) throw e;
             String why = e.getMessage() + notFormed;
             if (process instanceof HostedNode) why = "node " + id + " at " + address(id) + ": " + why;
-            else why += process.listensElsewhere().map(port -> "; it listens on port " + port + ", and not where"
-                + " command() has to send it: node.at(\"" + clientPort() + "\") is " + address(id)).orElse("");
+            else
+                why += process.listensElsewhere()
+                        .map(port -> "; it listens on port " + port + ", and not where"
+                                + " command() has to send it: node.at(\"" + clientPort() + "\") is " + address(id))
+                        .orElse("");
             throw new DriverCheck.Wrong(why + "; the node's last log lines:\n" + process.logTail());
         }
     }
 
     /** Why the nodes are no cluster, as the end of a sentence; empty where nothing hinders them. */
-    String notFormed() { return notFormed; }
+    String notFormed() {
+        return notFormed;
+    }
 
     /**
      * A server may open its port a moment after others dial it. A link has taken the connection by then and would end
@@ -163,25 +196,40 @@ class OwnNodes extends Nodes {
      */
     private List<Link> patient(List<Link> links) {
         Map<String, String> doors = new TreeMap<>();
-        return links.stream().map(link -> link.leadingTo(doors.computeIfAbsent(link.upstream(), at -> {
-            Wire.Dial dial = Wire.toLate(at, () -> process(Integer.parseInt(link.to())).isAlive());
-            return c.closeAtEnd(new Wire("relay-" + at, "127.0.0.1:0", dial)).address();
-        }))).toList();
+        return links.stream()
+                .map(link -> link.leadingTo(doors.computeIfAbsent(link.upstream(), at -> {
+                    Wire.Dial dial = Wire.toLate(
+                            at, () -> process(Integer.parseInt(link.to())).isAlive());
+                    return c.closeAtEnd(new Wire("relay-" + at, "127.0.0.1:0", dial))
+                            .address();
+                })))
+                .toList();
     }
 
-    Place place(int id) { return places.get(id); }
+    Place place(int id) {
+        return places.get(id);
+    }
 
     /** Where the driver asks for more than the contract allows, that. */
-    @Override public Duration longestStop(Duration usual) {
-        Duration own = Duration.ofNanos((long) (server.longestStop().toNanos() * c.options().timeScale()));
+    @Override
+    public Duration longestStop(Duration usual) {
+        Duration own = Duration.ofNanos(
+                (long) (server.longestStop().toNanos() * c.options().timeScale()));
         return own.compareTo(usual) > 0 ? own : usual;
     }
 
-    public String target() { return own.name(); }
+    public String target() {
+        return own.name();
+    }
 
-    @Override public String address(int id) { return places.get(id).at(clientPort()); }
+    @Override
+    public String address(int id) {
+        return places.get(id).at(clientPort());
+    }
 
-    String clientPort() { return server.ports().getFirst(); }
+    String clientPort() {
+        return server.ports().getFirst();
+    }
 
     /** @throws Exception that the driver threw, when the node does not serve */
     Told tell(int id) throws Exception {
@@ -201,11 +249,17 @@ class OwnNodes extends Nodes {
         }
     }
 
-    public boolean tellsTerms() { return terms; }
+    public boolean tellsTerms() {
+        return terms;
+    }
 
-    public boolean tellsApplied() { return applied; }
+    public boolean tellsApplied() {
+        return applied;
+    }
 
-    public NodeView view(int id) { return status(id).view(); }
+    public NodeView view(int id) {
+        return status(id).view();
+    }
 
     public Status status(int id) {
         try {

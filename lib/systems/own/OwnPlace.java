@@ -18,29 +18,46 @@ record OwnPlace(Case c, int id, Path folder, Path hosts, String libraries, OwnNo
         return new OwnPlace(c, id, folder, hosts, libraries, all, Map.of(port, address));
     }
 
-    @Override public Place member(int other) { return all.place(other); }
-
-    @Override public String program(String usual) {
-        return c.options().binary().map(file -> "" + Program.executable("--binary", file)).orElse(usual);
+    @Override
+    public Place member(int other) {
+        return all.place(other);
     }
 
-    @Override public List<String> java() {
+    @Override
+    public String program(String usual) {
+        return c.options()
+                .binary()
+                .map(file -> "" + Program.executable("--binary", file))
+                .orElse(usual);
+    }
+
+    @Override
+    public List<String> java() {
         return List.of(ChildProcess.OWN_JAVA, "-cp", ClassPath.of(libraries, ClassPath.OWN));
     }
 
-    @Override public String at(String port) {
+    @Override
+    public String at(String port) {
         if (!all.ports.containsKey(port))
             throw new IllegalArgumentException("at(\"" + port + "\"): ports() has " + all.ports.keySet());
         return detours.getOrDefault(port, all.ports.get(port).at(id));
     }
 
-    @Override public String peer(int other, String port) {
-        if (!all.peers.containsKey(port)) throw new IllegalArgumentException(
-            "peer(" + other + ", \"" + port + "\"): peerPorts() has " + all.peers.keySet());
+    @Override
+    public String peer(int other, String port) {
+        if (!all.peers.containsKey(port))
+            throw new IllegalArgumentException(
+                    "peer(" + other + ", \"" + port + "\"): peerPorts() has " + all.peers.keySet());
         return all.peers.get(port).told(id, other);
     }
 
-    @Override public Certificate certificate() { return all.certificate(id); }
+    @Override
+    public Certificate certificate() {
+        return all.certificate(id);
+    }
 
-    @Override public String secret(String variable) { return c.options().secret(variable); }
+    @Override
+    public String secret(String variable) {
+        return c.options().secret(variable);
+    }
 }

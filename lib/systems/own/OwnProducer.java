@@ -33,9 +33,11 @@ final class OwnProducer extends MockProducer<byte[], byte[]> {
     private final OwnLog driver;
     private final List<Integer> nodes;
     private final Duration patience;
-    private final ExecutorService turn = Executors.newSingleThreadExecutor(Thread.ofPlatform().daemon().name("appends").factory());
+    private final ExecutorService turn = Executors.newSingleThreadExecutor(
+            Thread.ofPlatform().daemon().name("appends").factory());
     /** Of its last record in each log: the next one stands behind it. */
     private final Map<TopicPartition, Long> places = new HashMap<>();
+
     private int at;
     private long takenNanos = System.nanoTime();
 
@@ -47,9 +49,12 @@ final class OwnProducer extends MockProducer<byte[], byte[]> {
         this.patience = patience;
     }
 
-    @Override public synchronized Future<RecordMetadata> send(ProducerRecord<byte[], byte[]> record, Callback callback) {
+    @Override
+    public synchronized Future<RecordMetadata> send(ProducerRecord<byte[], byte[]> record, Callback callback) {
         long sentNanos = System.nanoTime();
-        byte[] bytes = new Packed(record.key(), record.value(), List.of(record.headers().toArray())).bytes();
+        byte[] bytes = new Packed(
+                        record.key(), record.value(), List.of(record.headers().toArray()))
+                .bytes();
         turn.execute(() -> append(new TopicPartition(record.topic(), record.partition()), bytes, sentNanos, callback));
         return new CompletableFuture<>();
     }
@@ -60,8 +65,11 @@ final class OwnProducer extends MockProducer<byte[], byte[]> {
             long left = Math.max(sentNanos, takenNanos) + patience.toNanos() - System.nanoTime();
             if (left <= 0) break;
             try {
-                long told = driver.append(nodes.get(at), to.toString(), bytes, Duration.ofNanos(Math.min(left, ATTEMPT.toNanos())));
-                long place = told < 0 ? driver.placeOf(nodes, to.toString(), bytes, places.getOrDefault(to, -1L) + 1, ATTEMPT) : told;
+                long told = driver.append(
+                        nodes.get(at), to.toString(), bytes, Duration.ofNanos(Math.min(left, ATTEMPT.toNanos())));
+                long place = told < 0
+                        ? driver.placeOf(nodes, to.toString(), bytes, places.getOrDefault(to, -1L) + 1, ATTEMPT)
+                        : told;
                 if (place >= 0) places.put(to, place);
                 takenNanos = System.nanoTime();
                 callback.onCompletion(new RecordMetadata(to, place, 0, 0, 0, 0), null);
@@ -83,7 +91,8 @@ final class OwnProducer extends MockProducer<byte[], byte[]> {
         callback.onCompletion(null, new TimeoutException(last));
     }
 
-    @Override public void close(Duration limit) {
+    @Override
+    public void close(Duration limit) {
         turn.shutdown();
         Unchecked.await(() -> turn.awaitTermination(limit.toMillis(), TimeUnit.MILLISECONDS));
         turn.shutdownNow();

@@ -39,24 +39,31 @@ public record OwnServer<T extends Server>(T server, String name, String fingerpr
     }
 
     /** What a request may take while the driver is checked, or a node is looked at; a scale below 1 is for bounds alone. */
-    Duration request(Case c) { return Duration.ofMillis(Math.round(5000 * Math.max(1, c.options().timeScale()))); }
+    Duration request(Case c) {
+        return Duration.ofMillis(Math.round(5000 * Math.max(1, c.options().timeScale())));
+    }
 
     /** @throws UsageError that names the file, the line and what to do */
     public static <T extends Server> OwnServer<T> of(Path file, Class<T> kind, Repository repository) {
         String name = nameOf(file);
-        if (!Files.isRegularFile(file)) throw new UsageError("--driver " + file + ": no such file; " + Typed.script("new_driver.java") + " writes one to begin with");
+        if (!Files.isRegularFile(file))
+            throw new UsageError("--driver " + file + ": no such file; " + Typed.script("new_driver.java")
+                    + " writes one to begin with");
         try {
             String text = TextFile.typed(file);
             List<Path> classes = compiled(file.toAbsolutePath(), text, repository);
             var packaged = PACKAGE.matcher(text);
             String main = (packaged.find() ? packaged.group(1) + "." : "") + name;
             Class<?> own = Class.forName(main, true, ClassPath.loader(classes, OwnServer.class.getClassLoader()));
-            if (!kind.isAssignableFrom(own)) throw new UsageError("--driver " + file + ": " + name + " does not implement " + kind.getName());
+            if (!kind.isAssignableFrom(own))
+                throw new UsageError("--driver " + file + ": " + name + " does not implement " + kind.getName());
             var constructor = own.getDeclaredConstructor();
             constructor.setAccessible(true);
             T server = kind.cast(constructor.newInstance());
-            if (server.ports().isEmpty()) throw new UsageError("--driver " + file + ": ports() is empty, and clients need one");
-            return new OwnServer<>(server, name, classes.getFirst().getFileName().toString(), ClassPath.of(classes));
+            if (server.ports().isEmpty())
+                throw new UsageError("--driver " + file + ": ports() is empty, and clients need one");
+            return new OwnServer<>(
+                    server, name, classes.getFirst().getFileName().toString(), ClassPath.of(classes));
         } catch (CompileError e) {
             throw new UsageError("--driver " + file + " " + e.getMessage());
         } catch (ClassNotFoundException e) {
@@ -64,24 +71,33 @@ public record OwnServer<T extends Server>(T server, String name, String fingerpr
         } catch (NoSuchMethodException e) {
             throw new UsageError("--driver " + file + ": " + name + " has no constructor without parameters");
         } catch (ReflectiveOperationException e) {
-            throw new UsageError("--driver " + file + ": " + name + " cannot be made: " + (e.getCause() == null ? e : e.getCause()));
+            throw new UsageError(
+                    "--driver " + file + ": " + name + " cannot be made: " + (e.getCause() == null ? e : e.getCause()));
         } catch (IOException e) {
             throw new UsageError("--driver " + file + " cannot be read: " + e.getMessage());
         }
     }
 
     /** What reports and the ledger call the server of this file. */
-    public static String nameOf(Path file) { return file.getFileName().toString().replaceFirst("\\.java$", ""); }
+    public static String nameOf(Path file) {
+        return file.getFileName().toString().replaceFirst("\\.java$", "");
+    }
 
     /** The classes of a driver's file and of those that its {@code //SOURCES} name, then the jars of all. */
     private static List<Path> compiled(Path file, String text, Repository repository) throws IOException {
         Map<Path, String> all = new LinkedHashMap<>(Map.of(file, text));
-        for (String name : SOURCES.matcher(text).results().flatMap(m -> Stream.of(m.group(1).split("\\s+"))).toList()) {
+        for (String name : SOURCES.matcher(text)
+                .results()
+                .flatMap(m -> Stream.of(m.group(1).split("\\s+")))
+                .toList()) {
             Path other = file.resolveSibling(name);
             if (!Files.isRegularFile(other)) throw new CompileError("names //SOURCES " + name + ", which is no file");
             all.put(other, TextFile.typed(other));
         }
-        var deps = DEPS.matcher(String.join("\n", all.values())).results().map(m -> m.group(1).strip()).toList();
+        var deps = DEPS.matcher(String.join("\n", all.values()))
+                .results()
+                .map(m -> m.group(1).strip())
+                .toList();
         return new CaseCompiler(repository).compile(List.copyOf(all.keySet()), new Jbang(repository).jars(file, deps));
     }
 }

@@ -57,5 +57,7 @@ record Packed(byte[] key, byte[] value, List<Header> headers) {
     }
 
     /** In the history, which knows no terms of single records. */
-    Entry at(long place) { return Payload.entry(place, key, value, headers, -1); }
+    Entry at(long place) {
+        return Payload.entry(place, key, value, headers, -1);
+    }
 }

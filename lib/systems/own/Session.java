@@ -24,15 +24,22 @@ public abstract class Session<C extends AnyClient> implements AutoCloseable {
     private final DrivenCluster<?, ?> cluster;
     private final String name;
     private final ClientLine line;
-    private final ExecutorService thread = Executors.newSingleThreadExecutor(Thread.ofPlatform().daemon().factory());
+    private final ExecutorService thread =
+            Executors.newSingleThreadExecutor(Thread.ofPlatform().daemon().factory());
     private volatile C client;
     private Call last;
 
     /** A call of the driver that has an answer. */
-    @FunctionalInterface public interface Question<T, A> { A ask(T of) throws Exception; }
+    @FunctionalInterface
+    public interface Question<T, A> {
+        A ask(T of) throws Exception;
+    }
 
     /** A call of the driver that has none. */
-    @FunctionalInterface public interface Command<T> { void give(T to) throws Exception; }
+    @FunctionalInterface
+    public interface Command<T> {
+        void give(T to) throws Exception;
+    }
 
     protected Session(DrivenCluster<?, ?> cluster, int node, Class<C> type, Question<Place, C> connect) {
         this.cluster = cluster;
@@ -41,7 +48,8 @@ public abstract class Session<C extends AnyClient> implements AutoCloseable {
         cluster.sessions.add(this);
         try {
             tell("connect", _ -> {
-                Thread.currentThread().setContextClassLoader(cluster.server.getClass().getClassLoader());
+                Thread.currentThread()
+                        .setContextClassLoader(cluster.server.getClass().getClassLoader());
                 client = type.cast(cluster.defects.apply(connect.ask(line.place())));
                 while (!client.isConnected()) Thread.sleep(10);
             });
@@ -73,7 +81,9 @@ public abstract class Session<C extends AnyClient> implements AutoCloseable {
         throw SetupError.ofServer("request.gets-an-answer", told, "");
     }
 
-    protected final <A> A ask(String what, Question<C, A> question) { return ask(what, question, String::valueOf); }
+    protected final <A> A ask(String what, Question<C, A> question) {
+        return ask(what, question, String::valueOf);
+    }
 
     protected final void tell(String what, Command<C> command) {
         ask(what, it -> {
@@ -94,7 +104,8 @@ public abstract class Session<C extends AnyClient> implements AutoCloseable {
     }
 
     private <A> A inTime(Question<C, A> question) throws ExecutionException, TimeoutException {
-        long deadline = System.nanoTime() + Processors.stretched(cluster.driver.request(cluster.c)).toNanos();
+        long deadline = System.nanoTime()
+                + Processors.stretched(cluster.driver.request(cluster.c)).toNanos();
         return Clients.within(thread, deadline, () -> question.ask(client));
     }
 
@@ -104,21 +115,32 @@ public abstract class Session<C extends AnyClient> implements AutoCloseable {
     }
 
     /** The request that ended last, with or without an answer. */
-    protected final Call last() { return last; }
+    protected final Call last() {
+        return last;
+    }
 
     /** As the log calls it: {@code c1}, {@code c2} and so on. */
-    public String name() { return name; }
+    public String name() {
+        return name;
+    }
 
     /** Ends its connections without a goodbye, as the death of its process would. It gets no new ones meanwhile. */
-    public Injected cut() { return line.cut().in(cluster.c); }
+    public Injected cut() {
+        return line.cut().in(cluster.c);
+    }
 
     /** Drops all bytes from and to it: to the server, the client sleeps or its machine is gone. */
-    public Injected silence() { return line.silence().in(cluster.c); }
+    public Injected silence() {
+        return line.silence().in(cluster.c);
+    }
 
-    @Override public final void close() {
+    @Override
+    public final void close() {
         if (!cluster.sessions.remove(this)) return;
         try (line) {
-            tell("close", it -> { if (it != null) it.close(); });
+            tell("close", it -> {
+                if (it != null) it.close();
+            });
         } catch (SetupError e) {
             // the log has it, and the end of the line ends its connections
         } finally {
@@ -126,5 +148,8 @@ public abstract class Session<C extends AnyClient> implements AutoCloseable {
         }
     }
 
-    @Override public String toString() { return name; }
+    @Override
+    public String toString() {
+        return name;
+    }
 }

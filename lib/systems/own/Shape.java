@@ -10,5 +10,7 @@ import java.util.Collection;
  * @param wanted how many nodes the case counts on; servers that run already may be more or fewer
  */
 record Shape(String prefix, Collection<Integer> ids, boolean links, int wanted) {
-    String name(int id) { return prefix + "n" + id; }
+    String name(int id) {
+        return prefix + "n" + id;
+    }
 }

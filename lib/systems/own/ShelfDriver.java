@@ -19,19 +19,27 @@ import kit.Unchecked;
 public record ShelfDriver(String name, Pattern place, String release) {
     /** @param library as {@code group:artifact:version}; the file names it in another version */
     public static ShelfDriver ofLibrary(String name, String library) {
-        return new ShelfDriver(name, Pattern.compile("(?m)^//DEPS " + Pattern.quote(library.substring(0, library.lastIndexOf(':') + 1)) + "\\S+$"), "//DEPS " + library);
+        return new ShelfDriver(
+                name,
+                Pattern.compile(
+                        "(?m)^//DEPS " + Pattern.quote(library.substring(0, library.lastIndexOf(':') + 1)) + "\\S+$"),
+                "//DEPS " + library);
     }
 
     /** @param program in place of the one that the file looks for */
-    public static ShelfDriver ofProgram(String name, Path program) { return new ShelfDriver(name, Pattern.compile("node\\.program\\(\"[^\"]*\"\\)"), '"' + program.toString() + '"'); }
+    public static ShelfDriver ofProgram(String name, Path program) {
+        return new ShelfDriver(name, Pattern.compile("node\\.program\\(\"[^\"]*\"\\)"), '"' + program.toString() + '"');
+    }
 
     /** The copy, for this case alone. */
     Path file(Case c) {
         Path original = c.repository().root().resolve("drivers").resolve(name + ".java");
         Matcher found = place.matcher(Unchecked.get(() -> TextFile.typed(original)));
         if (!found.find()) throw new SetupError(original + " has no place for " + release);
-        return Unchecked.get("cannot copy " + original, () ->
-            Files.writeString(c.workspace().freshDataFolder("driver").resolve(name + ".java"),
-            found.replaceFirst(Matcher.quoteReplacement(release))));
+        return Unchecked.get(
+                "cannot copy " + original,
+                () -> Files.writeString(
+                        c.workspace().freshDataFolder("driver").resolve(name + ".java"),
+                        found.replaceFirst(Matcher.quoteReplacement(release))));
     }
 }

@@ -21,7 +21,9 @@ interface Trial {
     String read(int id, Duration limit);
 
     /** Who leads what is written, where the cluster's nodes name this one. */
-    default int leader(int named) { return named; }
+    default int leader(int named) {
+        return named;
+    }
 
     /** What else the kind owes, at the node that leads. @throws DriverCheck.Wrong that says what it does not do */
     void more(int leader);

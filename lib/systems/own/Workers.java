@@ -28,7 +28,9 @@ final class Workers<S extends Session<?>> {
     private final Map<String, String> lastFailure = new ConcurrentHashMap<>();
     private volatile boolean stopped;
 
-    Workers(IntFunction<S> open) { this.open = open; }
+    Workers(IntFunction<S> open) {
+        this.open = open;
+    }
 
     void add(String role, Predicate<S> turn) {
         int node = running.size() + 1;
@@ -56,9 +58,11 @@ final class Workers<S extends Session<?>> {
     Callable<Seen<Boolean>> progress() {
         Map<String, Integer> before = new TreeMap<>(done);
         lastFailure.clear();
-        return () -> before.keySet().stream().filter(role -> done.get(role) < before.get(role) + ENOUGH_TURNS)
-            .map(role -> Seen.<Boolean>notYet(role + " get nothing done" + lastFailure.getOrDefault(role, "")))
-            .findFirst().orElse(Seen.done(true));
+        return () -> before.keySet().stream()
+                .filter(role -> done.get(role) < before.get(role) + ENOUGH_TURNS)
+                .map(role -> Seen.<Boolean>notYet(role + " get nothing done" + lastFailure.getOrDefault(role, "")))
+                .findFirst()
+                .orElse(Seen.done(true));
     }
 
     /** Lets each client finish its turn. */

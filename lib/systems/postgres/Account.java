@@ -19,18 +19,23 @@ final class Account {
 
     /** @param own a folder that this process made */
     Account(Path own) {
-        isRoot = Unchecked.get("cannot tell the owner of " + own, () -> Files.getAttribute(own, "unix:uid")).equals(0);
+        isRoot = Unchecked.get("cannot tell the owner of " + own, () -> Files.getAttribute(own, "unix:uid"))
+                .equals(0);
         if (isRoot && OperatingSystem.onPath("setpriv").isEmpty())
             throw new Skipped("PostgreSQL refuses to run as root, and there is no setpriv to start it as another"
-                + " user: install util-linux, or run this as an ordinary user");
+                    + " user: install util-linux, or run this as an ordinary user");
         if (System.getProperty("user.name").equals("?"))
-            throw new Skipped("PostgreSQL does not start for a user without a name: add one to /etc/passwd, or run this as another user");
+            throw new Skipped(
+                    "PostgreSQL does not start for a user without a name: add one to /etc/passwd, or run this as"
+                            + " another user");
     }
 
     /** The same command, as that user. */
     List<String> command(List<String> line) {
         if (!isRoot) return line;
-        return Stream.concat(Stream.of("setpriv", "--reuid=" + NOBODY, "--regid=" + NOBODY, "--clear-groups"), line.stream()).toList();
+        return Stream.concat(
+                        Stream.of("setpriv", "--reuid=" + NOBODY, "--regid=" + NOBODY, "--clear-groups"), line.stream())
+                .toList();
     }
 
     /** Gives a folder and all in it to that user, who can enter those above it. */
@@ -40,8 +45,10 @@ final class Account {
 
     /** Lets that user pass through a folder of ours, whose list it does not get to see. */
     void letThrough(Path folder) {
-        if (isRoot) Unchecked.run("cannot open " + folder + " to the user of PostgreSQL", () ->
-            Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwx--x--x")));
+        if (isRoot)
+            Unchecked.run(
+                    "cannot open " + folder + " to the user of PostgreSQL",
+                    () -> Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwx--x--x")));
     }
 
     /** A folder whose files that user can read: this one, or a copy where a folder above it is shut. */
@@ -53,7 +60,8 @@ final class Account {
 
     private static boolean isOpen(Path folder) {
         return Unchecked.orElse(false, () -> {
-            for (Path p = folder.toAbsolutePath(); p != null; p = p.getParent()) if (!Files.getPosixFilePermissions(p).contains(PosixFilePermission.OTHERS_EXECUTE)) return false;
+            for (Path p = folder.toAbsolutePath(); p != null; p = p.getParent())
+                if (!Files.getPosixFilePermissions(p).contains(PosixFilePermission.OTHERS_EXECUTE)) return false;
             return true;
         });
     }

@@ -11,11 +11,14 @@ import kit.Skipped;
  */
 public record Program(String name, String releases) {
     public static final Program ETCD = new Program("etcd", "https://github.com/etcd-io/etcd/releases/tag/v");
-    public static final Program NATS = new Program("nats-server", "https://github.com/nats-io/nats-server/releases/tag/v");
+    public static final Program NATS =
+            new Program("nats-server", "https://github.com/nats-io/nats-server/releases/tag/v");
 
     /** @throws Skipped that says where to get it */
     public Path of(String release) {
         String file = name + "-" + release;
-        return OperatingSystem.onPath(file).orElseThrow(() -> new Skipped(file + " is not on the PATH: put " + name + " of " + releases + release + " there under this name"));
+        return OperatingSystem.onPath(file)
+                .orElseThrow(() -> new Skipped(file + " is not on the PATH: put " + name + " of " + releases + release
+                        + " there under this name"));
     }
 }

@@ -16,11 +16,14 @@ public record Releases(String affected, String fixed) {
     /** @param number of the try, by which its servers can be told from those of the others */
     public record Run(String release, int number) {
         /** For {@code named()} of a cluster. */
-        public String name() { return "try" + number; }
+        public String name() {
+            return "try" + number;
+        }
     }
 
     /** What a user does and sees. */
-    @FunctionalInterface public interface Steps {
+    @FunctionalInterface
+    public interface Steps {
         /** Returns what is wrong, in words; nothing where the bug does not show. */
         Optional<String> on(Run run);
     }
@@ -33,7 +36,9 @@ public record Releases(String affected, String fixed) {
     }
 
     /** For a bug that shows each time. */
-    public void judge(Case c, Steps steps) { judge(c, 1, steps); }
+    public void judge(Case c, Steps steps) {
+        judge(c, 1, steps);
+    }
 
     /** @param tries for the affected release; the fixed one gets as many as that took, by chance at least two */
     public void judge(Case c, int tries, Steps steps) {
@@ -56,6 +61,7 @@ public record Releases(String affected, String fixed) {
             c.note(affected + (tries == 1 ? "" : ", try " + i) + ": " + seen.get());
             return i;
         }
-        throw new Inconclusive(affected + " did not show the bug" + (tries == 1 ? "" : " in " + tries + " tries") + ", so that nothing is proven by " + fixed);
+        throw new Inconclusive(affected + " did not show the bug" + (tries == 1 ? "" : " in " + tries + " tries")
+                + ", so that nothing is proven by " + fixed);
     }
 }

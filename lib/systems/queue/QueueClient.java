@@ -30,7 +30,10 @@ public final class QueueClient extends Session<Client> {
 
     /** A message as it was delivered. */
     public record Message(String queue, String body, boolean redelivered, Reason reason) {
-        @Override public String toString() { return QueueHistory.shown(body) + (redelivered ? ", redelivered" : ""); }
+        @Override
+        public String toString() {
+            return QueueHistory.shown(body) + (redelivered ? ", redelivered" : "");
+        }
     }
 
     QueueClient(Queues queues, int node, QueueServer server, QueueHistory history) {
@@ -71,7 +74,9 @@ public final class QueueClient extends Session<Client> {
 
     /** Sends so many new messages, such as {@code c2-17}, and returns their bodies. */
     public List<String> send(String queue, int count) {
-        return IntStream.range(0, count).mapToObj(_ -> send(queue, name() + "-" + ++sent)).toList();
+        return IntStream.range(0, count)
+                .mapToObj(_ -> send(queue, name() + "-" + ++sent))
+                .toList();
     }
 
     public void sendUrgent(String queue, String body) {
@@ -81,9 +86,11 @@ public final class QueueClient extends Session<Client> {
 
     /** Asks once for a message, and holds it. An empty answer does not prove that the queue is empty. */
     public Optional<Message> poll(String queue) {
-        Optional<Message> got = ask("receive from " + queue, it -> it.receive(queue)
-                .map(d -> new Message(queue, new String(d.body(), ISO_8859_1), d.redelivered(), d.reason())),
-            answer -> answer.map(Message::toString).orElse("nothing"));
+        Optional<Message> got = ask(
+                "receive from " + queue,
+                it -> it.receive(queue)
+                        .map(d -> new Message(queue, new String(d.body(), ISO_8859_1), d.redelivered(), d.reason())),
+                answer -> answer.map(Message::toString).orElse("nothing"));
         got.ifPresent(message -> {
             held = message;
             history.add(queue, held.body(), held.redelivered() ? Step.REDELIVERED : Step.DELIVERED, last());
@@ -123,7 +130,9 @@ public final class QueueClient extends Session<Client> {
     }
 
     /** As {@link #take}, the bodies alone. */
-    public List<String> bodies(String queue, int due) { return take(queue, due).stream().map(Message::body).toList(); }
+    public List<String> bodies(String queue, int due) {
+        return take(queue, due).stream().map(Message::body).toList();
+    }
 
     public void ack() {
         Step step = Step.PERHAPS_ACKED;
@@ -140,9 +149,15 @@ public final class QueueClient extends Session<Client> {
         history.add(held.queue(), held.body(), Step.GIVEN_BACK, last());
     }
 
-    public void begin() { tell("begin", Client::begin); }
+    public void begin() {
+        tell("begin", Client::begin);
+    }
 
-    public void commit() { tell("commit", Client::commit); }
+    public void commit() {
+        tell("commit", Client::commit);
+    }
 
-    public void rollback() { tell("roll back", Client::rollback); }
+    public void rollback() {
+        tell("roll back", Client::rollback);
+    }
 }

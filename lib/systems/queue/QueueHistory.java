@@ -21,26 +21,45 @@ import systems.own.Call;
 final class QueueHistory {
     /** Begins the body of a marker message, which probes a queue and is not judged. */
     static final String MARKER = "casebook-marker-";
+
     private static final int LONGEST_SHOWN = 40;
     private static final int STEPS_SHOWN = 8;
     private final Map<List<String>, Life> lives = new LinkedHashMap<>();
 
     /** A request without an answer may have taken effect, or may yet. */
-    enum Step { CONFIRMED, PERHAPS_SENT, REFUSED, DELIVERED, REDELIVERED, ACKED, PERHAPS_ACKED, GIVEN_BACK }
+    enum Step {
+        CONFIRMED,
+        PERHAPS_SENT,
+        REFUSED,
+        DELIVERED,
+        REDELIVERED,
+        ACKED,
+        PERHAPS_ACKED,
+        GIVEN_BACK
+    }
 
     private record Event(Step step, Call call) {}
 
     private record Life(String queue, String body, List<Event> events) {
         List<Call> calls(Step... steps) {
-            return events.stream().filter(e -> List.of(steps).contains(e.step)).map(Event::call)
-                .sorted(Comparator.comparingLong(Call::answered)).toList();
+            return events.stream()
+                    .filter(e -> List.of(steps).contains(e.step))
+                    .map(Event::call)
+                    .sorted(Comparator.comparingLong(Call::answered))
+                    .toList();
         }
 
-        boolean has(Step... steps) { return !calls(steps).isEmpty(); }
+        boolean has(Step... steps) {
+            return !calls(steps).isEmpty();
+        }
 
-        List<Call> deliveries() { return calls(Step.DELIVERED, Step.REDELIVERED); }
+        List<Call> deliveries() {
+            return calls(Step.DELIVERED, Step.REDELIVERED);
+        }
 
-        boolean isOwed() { return has(Step.CONFIRMED) && !has(Step.ACKED, Step.PERHAPS_ACKED); }
+        boolean isOwed() {
+            return has(Step.CONFIRMED) && !has(Step.ACKED, Step.PERHAPS_ACKED);
+        }
 
         String argument(String title, String conclusion) {
             List<Call> first = calls(Step.values()).stream().limit(STEPS_SHOWN).toList();
@@ -56,23 +75,31 @@ final class QueueHistory {
     synchronized void add(String queue, String body, Step step, Call call) {
         if (body.startsWith(MARKER)) return;
         lives.computeIfAbsent(List.of(queue, body), _ -> new Life(queue, body, new ArrayList<>()))
-            .events.add(new Event(step, call));
+                .events
+                .add(new Event(step, call));
     }
 
     /** The bodies that were confirmed, and that no consumer has tried to acknowledge. */
     synchronized Set<String> owed(String queue) {
-        return lives.values().stream().filter(life -> life.queue.equals(queue) && life.isOwed()).map(Life::body)
-            .collect(Collectors.toCollection(HashSet::new));
+        return lives.values().stream()
+                .filter(life -> life.queue.equals(queue) && life.isOwed())
+                .map(Life::body)
+                .collect(Collectors.toCollection(HashSet::new));
     }
 
     private synchronized List<String> breaking(Predicate<Life> broken, String title, String conclusion) {
-        return lives.values().stream().filter(broken).map(life -> life.argument(title, conclusion)).toList();
+        return lives.values().stream()
+                .filter(broken)
+                .map(life -> life.argument(title, conclusion))
+                .toList();
     }
 
     /** To be asked once the queues are drained. */
     synchronized Evidence evidence() {
-        long confirmed = lives.values().stream().filter(life -> life.has(Step.CONFIRMED)).count();
-        boolean delivered = lives.values().stream().anyMatch(life -> !life.deliveries().isEmpty());
+        long confirmed =
+                lives.values().stream().filter(life -> life.has(Step.CONFIRMED)).count();
+        boolean delivered =
+                lives.values().stream().anyMatch(life -> !life.deliveries().isEmpty());
         return Evidence.ofFinalRead(lives.size(), confirmed, delivered);
     }
 
@@ -82,31 +109,47 @@ final class QueueHistory {
     }
 
     List<String> invented() {
-        return breaking(life -> !life.deliveries().isEmpty() && !life.has(Step.CONFIRMED, Step.PERHAPS_SENT),
-            "invented message", "was delivered, though this queue never accepted it.");
+        return breaking(
+                life -> !life.deliveries().isEmpty() && !life.has(Step.CONFIRMED, Step.PERHAPS_SENT),
+                "invented message",
+                "was delivered, though this queue never accepted it.");
     }
 
     List<String> repeated() {
-        return breaking(life -> life.calls(Step.ACKED).stream()
-                .anyMatch(ack -> life.calls(Step.DELIVERED).stream().anyMatch(ack::precedes)),
-            "repeated message", "was acknowledged, and then delivered as a new message.");
+        return breaking(
+                life -> life.calls(Step.ACKED).stream()
+                        .anyMatch(ack -> life.calls(Step.DELIVERED).stream().anyMatch(ack::precedes)),
+                "repeated message",
+                "was acknowledged, and then delivered as a new message.");
     }
 
     /** For runs without faults: a second delivery needs a consumer that gave the message back or kept it too long. */
     List<String> shared() {
-        return breaking(life -> life.deliveries().size() > 1 && !life.has(Step.GIVEN_BACK)
-                && life.deliveries().get(1).answered() - life.deliveries().stream().mapToLong(Call::asked).min()
-                    .orElseThrow() < QueueServer.HOLD.toNanos(),
-            "shared message", "was delivered twice within the time that one consumer may keep it.");
+        return breaking(
+                life -> life.deliveries().size() > 1
+                        && !life.has(Step.GIVEN_BACK)
+                        && life.deliveries().get(1).answered()
+                                        - life.deliveries().stream()
+                                                .mapToLong(Call::asked)
+                                                .min()
+                                                .orElseThrow()
+                                < QueueServer.HOLD.toNanos(),
+                "shared message",
+                "was delivered twice within the time that one consumer may keep it.");
     }
 
     /** For a queue with one consumer: the first deliveries of one producer's messages keep the order of its sends. */
     synchronized List<String> overtaken(String queue) {
         List<String> arguments = new ArrayList<>();
         Map<String, Life> previous = new HashMap<>();
-        List<Life> fresh = lives.values().stream().filter(life -> life.queue.equals(queue) && life.has(Step.CONFIRMED)
-                && life.has(Step.DELIVERED) && !life.has(Step.REDELIVERED))
-            .sorted(Comparator.comparingLong(life -> life.calls(Step.CONFIRMED).getFirst().asked())).toList();
+        List<Life> fresh = lives.values().stream()
+                .filter(life -> life.queue.equals(queue)
+                        && life.has(Step.CONFIRMED)
+                        && life.has(Step.DELIVERED)
+                        && !life.has(Step.REDELIVERED))
+                .sorted(Comparator.comparingLong(
+                        life -> life.calls(Step.CONFIRMED).getFirst().asked()))
+                .toList();
         for (Life later : fresh) {
             Call sent = later.calls(Step.CONFIRMED).getFirst();
             Life earlier = previous.put(sent.client(), later);
@@ -114,9 +157,10 @@ final class QueueHistory {
             Call first = later.deliveries().getFirst();
             Call second = earlier.deliveries().getFirst();
             if (first.client().equals(second.client()) && first.precedes(second))
-                arguments.add(Call.argument("wrong order of " + queue,
-                    List.of(earlier.calls(Step.CONFIRMED).getFirst(), sent, first, second),
-                    "A was confirmed before B was sent, yet B's message came first, and neither was redelivered."));
+                arguments.add(Call.argument(
+                        "wrong order of " + queue,
+                        List.of(earlier.calls(Step.CONFIRMED).getFirst(), sent, first, second),
+                        "A was confirmed before B was sent, yet B's message came first, and neither was redelivered."));
         }
         return arguments;
     }

@@ -21,9 +21,12 @@ public final class Queues extends DrivenCluster<QueueServer, QueueClient> {
     public static final String JOBS = "jobs";
     /** The queue that {@link #work} only fills, so that old messages meet every fault. */
     public static final String BACKLOG = "backlog";
+
     private final QueueHistory history = new QueueHistory();
 
-    private Queues(Case c, List<Enum<?>> needs) { super(c, new ThisSystem(), needs); }
+    private Queues(Case c, List<Enum<?>> needs) {
+        super(c, new ThisSystem(), needs);
+    }
 
     /** Starts the cluster, or skips the case where the server lacks a feature or a {@link Need}. */
     public static Queues start(Case c, Enum<?>... needs) {
@@ -32,10 +35,15 @@ public final class Queues extends DrivenCluster<QueueServer, QueueClient> {
         return queues;
     }
 
-    @Override protected QueueClient open(int node) { return new QueueClient(this, node, server, history); }
+    @Override
+    protected QueueClient open(int node) {
+        return new QueueClient(this, node, server, history);
+    }
 
     /** The time in which a message that is due must reach a consumer. */
-    public Duration deliveryBound() { return seconds(30); }
+    public Duration deliveryBound() {
+        return seconds(30);
+    }
 
     /** Creates a queue or changes its settings, and returns its name. */
     public String declare(String queue, Settings settings) {
@@ -43,14 +51,20 @@ public final class Queues extends DrivenCluster<QueueServer, QueueClient> {
         return queue;
     }
 
-    public String declare(String queue) { return declare(queue, Settings.NONE); }
+    public String declare(String queue) {
+        return declare(queue, Settings.NONE);
+    }
 
     /** Starts producers and consumers at all nodes. The consumers give each tenth message back. */
     public void work() {
         List.of(JOBS, BACKLOG).forEach(this::declare);
         var turns = new AtomicInteger();
         var received = new AtomicInteger();
-        work("producers", 3, client -> !client.send(turns.incrementAndGet() % 4 == 0 ? BACKLOG : JOBS, 1).isEmpty());
+        work(
+                "producers",
+                3,
+                client -> !client.send(turns.incrementAndGet() % 4 == 0 ? BACKLOG : JOBS, 1)
+                        .isEmpty());
         work("consumers", 3, client -> {
             if (client.poll(JOBS).isEmpty()) return false;
             if (received.incrementAndGet() % 10 == 0) client.giveBack();
@@ -66,7 +80,7 @@ public final class Queues extends DrivenCluster<QueueServer, QueueClient> {
             stopWork();
             List<String> queues = List.of(JOBS, BACKLOG);
             boolean proven = Together.atOnce(queues.size(), i -> patiently(client -> drain(client, queues.get(i))))
-                .contains(Drained.MARKER_OVERTOOK);
+                    .contains(Drained.MARKER_OVERTOOK);
             c.trail().forget();
             var delivered = noneAgainst("each confirmed message reaches a consumer");
             c.check("history.none-lost", history.lost(), proven ? delivered : liveness(delivered));
@@ -78,9 +92,15 @@ public final class Queues extends DrivenCluster<QueueServer, QueueClient> {
     }
 
     /** Arguments for messages that two consumers had at once; faults may cause that, so a quiet case asks. */
-    public List<String> shared() { return history.shared(); }
+    public List<String> shared() {
+        return history.shared();
+    }
 
-    private enum Drained { COMPLETELY, MARKER_OVERTOOK, TIMED_OUT }
+    private enum Drained {
+        COMPLETELY,
+        MARKER_OVERTOOK,
+        TIMED_OUT
+    }
 
     /**
      * Receives until the queue is empty and owes nothing. A missing message may be held for a dead consumer, so it
@@ -97,7 +117,8 @@ public final class Queues extends DrivenCluster<QueueServer, QueueClient> {
             if (got.isEmpty()) {
                 if (seen.containsAll(owed)) return Drained.COMPLETELY;
                 if (markerArrived) return Drained.MARKER_OVERTOOK;
-                boolean overdue = System.nanoTime() - progressNanos > deliveryBound().toNanos();
+                boolean overdue =
+                        System.nanoTime() - progressNanos > deliveryBound().toNanos();
                 if (overdue) client.offer(queue, QueueHistory.MARKER + System.nanoTime());
                 continue;
             }

@@ -33,13 +33,19 @@ public final class Addresses implements AutoCloseable {
 
     /** One port of each node. */
     public record Ports(Map<Integer, Port> byNode, boolean linked) {
-        public int number(int d) { return byNode.get(d).number(); }
+        public int number(int d) {
+            return byNode.get(d).number();
+        }
 
         /** Where node d listens. */
-        public String at(int d) { return told(d, d); }
+        public String at(int d) {
+            return told(d, d);
+        }
 
         /** Where node s finds node d: itself, or the link to it. */
-        public String told(int s, int d) { return host(linked, s, d) + ":" + number(d); }
+        public String told(int s, int d) {
+            return host(linked, s, d) + ":" + number(d);
+        }
     }
 
     /** @param prefix of the names of links */
@@ -50,7 +56,9 @@ public final class Addresses implements AutoCloseable {
     }
 
     /** The loopback address that stands for node d before node s. */
-    public static String host(boolean linked, int s, int d) { return linked ? "127.1." + s + "." + d : "127.0.0.1"; }
+    public static String host(boolean linked, int s, int d) {
+        return linked ? "127.1." + s + "." + d : "127.0.0.1";
+    }
 
     /** @param base the port of the first node, which the next ones follow; 0 for free ones */
     public Ports forClients(int base) {
@@ -58,15 +66,18 @@ public final class Addresses implements AutoCloseable {
     }
 
     /** Ports that the server chooses by itself. Other cases heed them also while a node starts. */
-    public Ports chosen(int base) { return add(false, d -> fixed(d, false, base)); }
+    public Ports chosen(int base) {
+        return add(false, d -> fixed(d, false, base));
+    }
 
     /** As {@link #forClients}, with a link for each ordered pair. @param question that a probe asks */
     public Ports forPeers(String protocol, Question question, int base) {
         Ports ports = add(linked, d -> base == 0 ? free(d, linked) : fixed(d, linked, base));
         for (int d : ids)
             for (int s : ids)
-                if (s != d) wanted.add(
-                    new Link(name(protocol, s, d), "" + s, "" + d, protocol, ports.told(s, d), ports.at(d), question));
+                if (s != d)
+                    wanted.add(new Link(
+                            name(protocol, s, d), "" + s, "" + d, protocol, ports.told(s, d), ports.at(d), question));
         return ports;
     }
 
@@ -116,7 +127,9 @@ public final class Addresses implements AutoCloseable {
     }
 
     /** The ports of a node, in the order in which they were asked for. */
-    public List<Port> boundBy(int d) { return bound.stream().map(ports -> ports.byNode.get(d)).toList(); }
+    public List<Port> boundBy(int d) {
+        return bound.stream().map(ports -> ports.byNode.get(d)).toList();
+    }
 
     /** The links to be. Their addresses were kept from other programs, and may be bound from now on. */
     public List<Link> between() {
@@ -124,7 +137,9 @@ public final class Addresses implements AutoCloseable {
         return List.copyOf(wanted);
     }
 
-    public void carriedBy(Links opened) { links = opened; }
+    public void carriedBy(Links opened) {
+        links = opened;
+    }
 
     public Links links() {
         if (links != null) return links;
@@ -132,18 +147,24 @@ public final class Addresses implements AutoCloseable {
     }
 
     /** The link over which node s dials node d. */
-    public Link link(String protocol, int s, int d) { return links().named(name(protocol, s, d)); }
+    public Link link(String protocol, int s, int d) {
+        return links().named(name(protocol, s, d));
+    }
 
-    private String name(String protocol, int s, int d) { return prefix + "l" + s + "_" + d + "_" + protocol; }
+    private String name(String protocol, int s, int d) {
+        return prefix + "l" + s + "_" + d + "_" + protocol;
+    }
 
     /** Writes a file for {@code -Djdk.net.hosts.file} of node s, in which each node d is {@code n<d>}. */
     public Path writeHosts(int s, Path file) {
-        String nodes = ids.stream().map(d -> host(linked, s, d) + " n" + d + "\n").collect(Collectors.joining());
+        String nodes =
+                ids.stream().map(d -> host(linked, s, d) + " n" + d + "\n").collect(Collectors.joining());
         String machine = Unchecked.orElse("", () -> InetAddress.getLocalHost().getHostName());
         return Unchecked.get(() -> Files.writeString(file, "127.0.0.1 localhost " + machine + "\n" + nodes));
     }
 
-    @Override public void close() {
+    @Override
+    public void close() {
         if (links != null) links.close();
         held.forEach(Port::close);
     }

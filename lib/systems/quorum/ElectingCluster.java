@@ -44,10 +44,15 @@ public abstract class ElectingCluster<N extends Machine> extends JudgedCluster i
     protected abstract N newNode(int id);
 
     /** The state of a node in its own words, for the message of a missed bound. */
-    protected Object described(N node) { return view.apply(node.id()); }
+    protected Object described(N node) {
+        return view.apply(node.id());
+    }
 
-    @Override protected String state() {
-        return nodes().stream().map(n -> described(n) + "\n" + n.process().logTail()).collect(Collectors.joining("\n"));
+    @Override
+    protected String state() {
+        return nodes().stream()
+                .map(n -> described(n) + "\n" + n.process().logTail())
+                .collect(Collectors.joining("\n"));
     }
 
     /** The ids of the founding nodes. */
@@ -61,7 +66,9 @@ public abstract class ElectingCluster<N extends Machine> extends JudgedCluster i
     }
 
     /** Before the launch: all nodes begin as this release. */
-    public void begin(OlderRelease older) { nodes().forEach(node -> node.begin(older)); }
+    public void begin(OlderRelease older) {
+        nodes().forEach(node -> node.begin(older));
+    }
 
     public N node(int id) {
         if (!nodes.containsKey(id)) throw new SetupError("no node " + id + " among " + nodes.keySet());
@@ -69,10 +76,14 @@ public abstract class ElectingCluster<N extends Machine> extends JudgedCluster i
     }
 
     /** All nodes that may run, also those that did not found the cluster. */
-    public List<N> nodes() { return List.copyOf(nodes.values()); }
+    public List<N> nodes() {
+        return List.copyOf(nodes.values());
+    }
 
     /** Nodes whose process runs. */
-    public Set<Integer> living() { return those(id -> node(id).runs()); }
+    public Set<Integer> living() {
+        return those(id -> node(id).runs());
+    }
 
     /** The founding nodes but these. */
     public Set<Integer> others(Integer... without) {
@@ -80,7 +91,9 @@ public abstract class ElectingCluster<N extends Machine> extends JudgedCluster i
     }
 
     /** Nodes that claim to lead, now. */
-    public Set<Integer> leaders() { return those(id -> view.apply(id).isLeader()); }
+    public Set<Integer> leaders() {
+        return those(id -> view.apply(id).isLeader());
+    }
 
     private Set<Integer> those(Predicate<Integer> wanted) {
         return nodes.keySet().stream().filter(wanted).collect(Collectors.toCollection(TreeSet::new));
@@ -88,9 +101,16 @@ public abstract class ElectingCluster<N extends Machine> extends JudgedCluster i
 
     /** Waits until a node claims to lead and tells its term. Returns the highest such term. */
     protected final int toldTerm(Duration bound) {
-        return waiting.within("term-in-time", bound, () -> nodes.keySet().stream().map(view::apply)
-            .filter(NodeView::isLeader).flatMap(v -> v.term().stream().boxed()).max(Integer::compare)
-            .map(Seen::done).orElse(Seen.notYet("no node leads")));
+        return waiting.within(
+                "term-in-time",
+                bound,
+                () -> nodes.keySet().stream()
+                        .map(view::apply)
+                        .filter(NodeView::isLeader)
+                        .flatMap(v -> v.term().stream().boxed())
+                        .max(Integer::compare)
+                        .map(Seen::done)
+                        .orElse(Seen.notYet("no node leads")));
     }
 
     /** Counts changes of the leader where nodes tell no terms: enough to see that there was one, or none. */
@@ -101,15 +121,23 @@ public abstract class ElectingCluster<N extends Machine> extends JudgedCluster i
     }
 
     /** The leaders that the nodes named while the time passed, sampled five times a second. */
-    public List<LeaderSample> observe(Duration time) { return sampler.observe(time, waiting); }
+    public List<LeaderSample> observe(Duration time) {
+        return sampler.observe(time, waiting);
+    }
 
     /** SIGKILL for these, all at the same time; returns when their processes are gone. */
-    @Override public void kill(Integer... ids) { Together.each(List.of(ids), id -> node(id).kill()); }
+    @Override
+    public void kill(Integer... ids) {
+        Together.each(List.of(ids), id -> node(id).kill());
+    }
 
     /** These lose power, all at the same time. */
-    public void losePower(Collection<Integer> ids) { Together.each(ids, id -> node(id).losePower()); }
+    public void losePower(Collection<Integer> ids) {
+        Together.each(ids, id -> node(id).losePower());
+    }
 
-    @Override protected void end() {
+    @Override
+    protected void end() {
         sampler.close();
         Together.each(nodes(), n -> n.process().discard()); // an orderly end takes seconds, and nothing is needed
         processes.close();

@@ -18,7 +18,9 @@ public abstract class JudgedCluster implements AutoCloseable, Running {
     protected boolean judged;
     protected boolean closed;
 
-    protected JudgedCluster(Case c) { this.c = c; }
+    protected JudgedCluster(Case c) {
+        this.c = c;
+    }
 
     /** Called by the constructor, once it has prepared the nodes. */
     protected final void consistsOf(Cluster nodes) {
@@ -27,7 +29,9 @@ public abstract class JudgedCluster implements AutoCloseable, Running {
     }
 
     /** For the message of a missed bound. */
-    protected String state() { return String.join("\n", lastWords(true)); }
+    protected String state() {
+        return String.join("\n", lastWords(true));
+    }
 
     protected void judgeAtEnd() {
         c.check("cluster.no-node-ends-by-itself", processes.endedByThemselves(), safety(empty()));
@@ -35,20 +39,29 @@ public abstract class JudgedCluster implements AutoCloseable, Running {
     }
 
     /** Repeats the turn, and checks that no node keeps files, threads or memory for it. */
-    public void judgeLeaks(Case.Work turn) throws Exception { Leaks.afterEqualWork(c, processes.nodes(), turn); }
+    public void judgeLeaks(Case.Work turn) throws Exception {
+        Leaks.afterEqualWork(c, processes.nodes(), turn);
+    }
 
     protected abstract void end();
 
     /** Lets time pass, for as long as no node ends by itself. */
-    public void pass(Duration time) { waiting.pass(time); }
+    public void pass(Duration time) {
+        waiting.pass(time);
+    }
 
-    @Override public List<String> lastWords(boolean all) { return processes.lastWords(all); }
+    @Override
+    public List<String> lastWords(boolean all) {
+        return processes.lastWords(all);
+    }
 
-    @Override public List<String> whereabouts() {
+    @Override
+    public List<String> whereabouts() {
         return processes.nodes().stream().flatMap(n -> n.whereabouts().stream()).toList();
     }
 
-    @Override public void close() {
+    @Override
+    public void close() {
         boolean first = !judged;
         judged = true;
         try {

@@ -24,13 +24,14 @@ public final class LeaderSampler implements AutoCloseable {
     private static final long PERIOD_MS = 200;
     /** Ends within a period, except on a starved machine: there rounds are left out, unless a case observes. */
     private static final Duration PAUSE = Duration.ofMillis(150);
+
     private final List<Integer> ids;
     private final IntFunction<NodeView> ask;
     private final Path file;
     private final List<LeaderSample> samples = Collections.synchronizedList(new ArrayList<>());
     private final long startNanos = System.nanoTime();
-    private final ScheduledExecutorService rounds =
-        Executors.newSingleThreadScheduledExecutor(Thread.ofPlatform().daemon().name("leader-sampler").factory());
+    private final ScheduledExecutorService rounds = Executors.newSingleThreadScheduledExecutor(
+            Thread.ofPlatform().daemon().name("leader-sampler").factory());
     private Patience pause = Patience.of(Duration.ZERO);
     private volatile boolean observed;
 
@@ -41,22 +42,29 @@ public final class LeaderSampler implements AutoCloseable {
         this.file = file;
     }
 
-    void start() { rounds.execute(this::round); }
+    void start() {
+        rounds.execute(this::round);
+    }
 
     /** Schedules the next round first, so that one which fails does not end the sampling. */
     private void round() {
         var _ = rounds.schedule(this::round, PERIOD_MS, TimeUnit.MILLISECONDS);
         if (!observed && !pause.isOver()) return;
         pause = Patience.of(PAUSE);
-        List<LeaderSample> seen = Together.atOnce(ids.size(),
-            i -> ask.apply(ids.get(i)).at((System.nanoTime() - startNanos) / 1_000_000));
+        List<LeaderSample> seen = Together.atOnce(
+                ids.size(), i -> ask.apply(ids.get(i)).at((System.nanoTime() - startNanos) / 1_000_000));
         samples.addAll(seen);
-        Unchecked.run(() -> Files.write(file, seen.stream().map(LeaderSample::line).toList(),
-            StandardOpenOption.CREATE, StandardOpenOption.APPEND));
+        Unchecked.run(() -> Files.write(
+                file,
+                seen.stream().map(LeaderSample::line).toList(),
+                StandardOpenOption.CREATE,
+                StandardOpenOption.APPEND));
     }
 
     /** All samples since the start. */
-    public List<LeaderSample> all() { return List.copyOf(samples); }
+    public List<LeaderSample> all() {
+        return List.copyOf(samples);
+    }
 
     /** The samples taken while the time passed. Fewer than two a second of each node are too few for any check. */
     List<LeaderSample> observe(Duration time, Waiting waiting) {
@@ -68,10 +76,11 @@ public final class LeaderSampler implements AutoCloseable {
         List<LeaderSample> seen = all().stream().skip(from).toList();
         if (seen.size() >= 2 * time.toSeconds() * ids.size()) return seen;
         throw new SetupError("only " + seen.size() + " samples in " + time.toSeconds()
-            + " s: the machine is too busy to observe anything");
+                + " s: the machine is too busy to observe anything");
     }
 
-    @Override public void close() {
+    @Override
+    public void close() {
         rounds.shutdownNow();
         Unchecked.await(() -> rounds.awaitTermination(2, TimeUnit.SECONDS));
     }

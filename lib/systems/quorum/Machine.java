@@ -19,16 +19,21 @@ public abstract class Machine extends BreakableNode {
     }
 
     /** Whether it answers a request now. */
-    @Override protected abstract boolean answers();
+    @Override
+    protected abstract boolean answers();
 
     /** In which it ends in good order. */
-    public Duration stopLimit() { return stopLimit; }
+    public Duration stopLimit() {
+        return stopLimit;
+    }
 
     /** After a start. */
     protected abstract void awaitAnswer();
 
     /** 1, 2, 3 and so on. */
-    public int id() { return id; }
+    public int id() {
+        return id;
+    }
 
     /** Starts the process again as {@link #relaunch} does, and waits until it answers. */
     public void restart() {
@@ -37,9 +42,14 @@ public abstract class Machine extends BreakableNode {
     }
 
     /** As {@link #restart}, without the wait: for nodes that need each other. */
-    public void launch() { relaunch(); }
+    public void launch() {
+        relaunch();
+    }
 
-    @Override public String toString() { return "node " + id; }
+    @Override
+    public String toString() {
+        return "node " + id;
+    }
 
     /** Ends it in good order, starts it again as the release that is judged, with the same data, and waits until it answers. Of a cluster {@code upgradable()}. */
     public void upgrade() {

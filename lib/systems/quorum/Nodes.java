@@ -20,15 +20,26 @@ public abstract class Nodes implements Processes {
         this.addresses = c.closeAtEnd(addresses);
     }
 
-    protected final void openLinks(List<Link> wanted) { addresses.carriedBy(Links.open(c, wanted)); }
+    protected final void openLinks(List<Link> wanted) {
+        addresses.carriedBy(Links.open(c, wanted));
+    }
 
     /** A file that stays beside the logs of the nodes. */
-    protected final Path shown(String name) { return c.workspace().file("nodes").resolve(name); }
+    protected final Path shown(String name) {
+        return c.workspace().file("nodes").resolve(name);
+    }
 
-    @Override public Node process(int id) { return nodes.get(id); }
+    @Override
+    public Node process(int id) {
+        return nodes.get(id);
+    }
 
-    public Links links() { return addresses.links(); }
+    public Links links() {
+        return addresses.links();
+    }
 
     /** Gives back links and ports. */
-    public void ended() { addresses.close(); }
+    public void ended() {
+        addresses.close();
+    }
 }

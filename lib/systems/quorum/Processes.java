@@ -11,14 +11,22 @@ public interface Processes {
     Node process(int id);
 
     /** The release before the one that is judged. @throws kit.Skipped where the command line names none */
-    default OlderRelease older(Options options) { return OlderRelease.ofProgram(options); }
+    default OlderRelease older(Options options) {
+        return OlderRelease.ofProgram(options);
+    }
 
     /** How long a node may take to end in good order. @param usual what the contract allows */
-    default Duration longestStop(Duration usual) { return usual; }
+    default Duration longestStop(Duration usual) {
+        return usual;
+    }
 
     /** What the node says that it runs, or the file of its program. */
-    default String runs(int id) { return OlderRelease.programOf(process(id)); }
+    default String runs(int id) {
+        return OlderRelease.programOf(process(id));
+    }
 
     /** Where a node serves clients, {@code host:port}. */
-    default String address(int id) { return process(id).address(); }
+    default String address(int id) {
+        return process(id).address();
+    }
 }

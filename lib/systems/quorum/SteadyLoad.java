@@ -35,7 +35,9 @@ public abstract class SteadyLoad {
     }
 
     /** Writes acknowledged so far. */
-    public synchronized int acked() { return acked; }
+    public synchronized int acked() {
+        return acked;
+    }
 
     /** The longest time without an acknowledged write. */
     public synchronized Duration longestGap() {

@@ -57,9 +57,16 @@ public final class Waiting {
     /** Lets time pass, for as long as no node ends by itself. */
     public void pass(Duration time) {
         long deadline = System.nanoTime() + time.toNanos();
-        Wait.until("time passes", time.plusSeconds(5), POLL, processes::requireAlive, () -> System.nanoTime() > deadline ? Seen.done(true) : Seen.notYet("too early"));
+        Wait.until(
+                "time passes",
+                time.plusSeconds(5),
+                POLL,
+                processes::requireAlive,
+                () -> System.nanoTime() > deadline ? Seen.done(true) : Seen.notYet("too early"));
     }
 
     /** Whether a bound was missed. */
-    public boolean missed() { return missed; }
+    public boolean missed() {
+        return missed;
+    }
 }

@@ -21,7 +21,9 @@ public final class RedisGate implements AutoCloseable {
         wire = new Wire("redis-gate", "127.0.0.1:0", client -> dial());
     }
 
-    public static RedisGate before(RedisStore store) { return new RedisGate(URI.create(store.url())); }
+    public static RedisGate before(RedisStore store) {
+        return new RedisGate(URI.create(store.url()));
+    }
 
     private Socket dial() throws IOException {
         if (shut) throw new IOException("the gate is shut");
@@ -42,13 +44,22 @@ public final class RedisGate implements AutoCloseable {
         wire.hangUp();
     }
 
-    public void open() { shut = false; }
+    public void open() {
+        shut = false;
+    }
 
     /** What the Redis answers to PING by this way. */
-    public String ping() { return RedisStore.ping(url()); }
+    public String ping() {
+        return RedisStore.ping(url());
+    }
 
     /** Bytes that have come out of the Redis this way, counted before a client has them and can answer its own. */
-    public long servedBytes() { return wire.bytesOfServers(); }
+    public long servedBytes() {
+        return wire.bytesOfServers();
+    }
 
-    @Override public void close() { wire.close(); }
+    @Override
+    public void close() {
+        wire.close();
+    }
 }

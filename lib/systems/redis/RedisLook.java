@@ -26,6 +26,7 @@ import redis.clients.jedis.params.SetParams;
 record RedisLook(Optional<String> refusal, Optional<String> burden) {
     /** Servers ask KEYS again and again, which takes 0.1 ms where there are 1,000 keys and 100 ms where there are 150,000. */
     private static final long MANY_KEYS = 1000;
+
     private static final long SPARE_BYTES = 32 << 20;
     private static final long SLOW_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
     private static final int PINGS = 10;
@@ -56,16 +57,20 @@ record RedisLook(Optional<String> refusal, Optional<String> burden) {
         return fastest;
     }
 
-    private static RedisLook refused(String why) { return new RedisLook(Optional.of(why), Optional.empty()); }
+    private static RedisLook refused(String why) {
+        return new RedisLook(Optional.of(why), Optional.empty());
+    }
 
     private static Optional<String> burden(String info, long keys, long fastestNanos) {
         long limitBytes = number(info, "maxmemory");
         if (keys > MANY_KEYS) return Optional.of(String.format(Locale.ROOT, "it holds %,d keys", keys));
-        if (limitBytes > 0 && limitBytes - number(info, "used_memory") < SPARE_BYTES) return Optional.of("its memory is nearly full");
+        if (limitBytes > 0 && limitBytes - number(info, "used_memory") < SPARE_BYTES)
+            return Optional.of("its memory is nearly full");
         if (info.contains("role:slave")) return Optional.of("it is a replica");
         if (number(info, "pubsub_channels") + number(info, "pubsub_patterns") > 0)
             return Optional.of("it has subscribers, which may hear of each key");
-        if (fastestNanos > SLOW_NANOS) return Optional.of("it takes " + TimeUnit.NANOSECONDS.toMillis(fastestNanos) + " ms for an answer");
+        if (fastestNanos > SLOW_NANOS)
+            return Optional.of("it takes " + TimeUnit.NANOSECONDS.toMillis(fastestNanos) + " ms for an answer");
         return Optional.empty();
     }
 
@@ -75,16 +80,33 @@ record RedisLook(Optional<String> refusal, Optional<String> burden) {
     }
 
     private static String cause(Throwable e, int limitMs) {
-        for (Throwable t = e; t != null; t = t.getCause() == null && t.getSuppressed().length > 0 ? t.getSuppressed()[0] : t.getCause()) {
+        for (Throwable t = e;
+                t != null;
+                t = t.getCause() == null && t.getSuppressed().length > 0 ? t.getSuppressed()[0] : t.getCause()) {
             switch (t) {
-                case ConnectException refused -> { return "nothing answers there"; }
-                case SocketTimeoutException late -> { return "it gives no answer within " + limitMs + " ms"; }
-                case UnknownHostException unknown -> { return "there is no host of this name"; }
-                case SSLException tls -> { return "no TLS with it: " + tls.getMessage(); }
-                case IOException broken -> { return "it breaks off (" + broken.getMessage() + "), as one does that wants TLS, which is rediss://"; }
-                default -> { /* what it wraps tells more */ }
+                case ConnectException refused -> {
+                    return "nothing answers there";
+                }
+                case SocketTimeoutException late -> {
+                    return "it gives no answer within " + limitMs + " ms";
+                }
+                case UnknownHostException unknown -> {
+                    return "there is no host of this name";
+                }
+                case SSLException tls -> {
+                    return "no TLS with it: " + tls.getMessage();
+                }
+                case IOException broken -> {
+                    return "it breaks off (" + broken.getMessage()
+                            + "), as one does that wants TLS, which is rediss://";
+                }
+                default -> {
+                    /* what it wraps tells more */
+                }
             }
         }
-        return e instanceof JedisConnectionException ? "it does not speak as a Redis does: " + e.getMessage() : e.toString();
+        return e instanceof JedisConnectionException
+                ? "it does not speak as a Redis does: " + e.getMessage()
+                : e.toString();
     }
 }

@@ -15,18 +15,22 @@ final class RedisUrl {
         URI url = parsed(given.strip());
         if (url.getPort() >= 0) return url.toString();
         String user = url.getRawUserInfo() == null ? "" : url.getRawUserInfo() + "@";
-        String rest = (url.getRawPath() == null ? "" : url.getRawPath()) + (url.getRawQuery() == null ? "" : "?" + url.getRawQuery());
+        String rest = (url.getRawPath() == null ? "" : url.getRawPath())
+                + (url.getRawQuery() == null ? "" : "?" + url.getRawQuery());
         return url.getScheme().toLowerCase(Locale.ROOT) + "://" + user + url.getHost() + ":" + USUAL_PORT + rest;
     }
 
     private static URI parsed(String given) {
-        if (!given.matches("(?i)rediss?://.+")) throw new SetupError("--redis-url " + given + ": not of the form redis://host:port");
+        if (!given.matches("(?i)rediss?://.+"))
+            throw new SetupError("--redis-url " + given + ": not of the form redis://host:port");
         try {
             URI url = URI.create(given);
             if (url.getHost() != null) return url;
         } catch (IllegalArgumentException e) {
             // said below
         }
-        throw new SetupError("--redis-url " + given + ": no host can be read from it; a host has no '_', and in a password @ : / # % are written as %40 %3A %2F %23 %25");
+        throw new SetupError("--redis-url " + given
+                + ": no host can be read from it; a host has no '_', and in a password @ : / # % are written"
+                + " as %40 %3A %2F %23 %25");
     }
 }

@@ -21,39 +21,86 @@ import systems.ReferenceServer;
 public final class ThisSystem implements TestedSystem {
     private static final String LEDGER = ".yaml";
 
-    @Override public String kind() { return "object store"; }
+    @Override
+    public String kind() {
+        return "object store";
+    }
 
-    @Override public NumberRange numbers() { return new NumberRange(1, 99); }
+    @Override
+    public NumberRange numbers() {
+        return new NumberRange(1, 99);
+    }
 
-    @Override public Set<String> flags() {
-        return Set.of("--profile", "--redis-url", "--etcd-endpoints", "--s3-endpoint", "--s3-bucket", "--s3-region", "--s3-access-key", "--s3-secret-key", "--nodes", "--base-port",
-            "--min-write-replicas", "--total-slots", "--api-prefix", "--internal-prefix", "--build-if-missing", "--tlc-jar", "--include-s3", "--include-rfc0008", "--runs", "--schedule", "--shrink-minutes");
+    @Override
+    public Set<String> flags() {
+        return Set.of(
+                "--profile",
+                "--redis-url",
+                "--etcd-endpoints",
+                "--s3-endpoint",
+                "--s3-bucket",
+                "--s3-region",
+                "--s3-access-key",
+                "--s3-secret-key",
+                "--nodes",
+                "--base-port",
+                "--min-write-replicas",
+                "--total-slots",
+                "--api-prefix",
+                "--internal-prefix",
+                "--build-if-missing",
+                "--tlc-jar",
+                "--include-s3",
+                "--include-rfc0008",
+                "--runs",
+                "--schedule",
+                "--shrink-minutes");
     }
 
     /** Every name with a ledger is one, but for the targets of other systems. */
-    @Override public List<String> targets(Repository repository) {
+    @Override
+    public List<String> targets(Repository repository) {
         String[] ledgers = repository.root().resolve("expected").toFile().list((folder, name) -> name.endsWith(LEDGER));
-        Stream<String> listed = ledgers == null ? Stream.of() : Arrays.stream(ledgers).sorted().map(name -> name.substring(0, name.length() - LEDGER.length()));
-        return Stream.concat(Stream.of(REFERENCE), listed).distinct().filter(name -> name.equals(REFERENCE) || !isOfOthers(name, repository)).toList();
+        Stream<String> listed = ledgers == null
+                ? Stream.of()
+                : Arrays.stream(ledgers).sorted().map(name -> name.substring(0, name.length() - LEDGER.length()));
+        return Stream.concat(Stream.of(REFERENCE), listed)
+                .distinct()
+                .filter(name -> name.equals(REFERENCE) || !isOfOthers(name, repository))
+                .toList();
     }
 
     /** A program of one's own may have any name: its ledger is yet to be written. */
-    @Override public boolean knows(String target, Options options, Repository repository) {
-        return targets(repository).contains(target) || options.binary(this).isPresent() && !isOfOthers(target, repository);
+    @Override
+    public boolean knows(String target, Options options, Repository repository) {
+        return targets(repository).contains(target)
+                || options.binary(this).isPresent() && !isOfOthers(target, repository);
     }
 
     private boolean isOfOthers(String target, Repository repository) {
-        return TestedSystems.all().stream().filter(s -> !s.name().equals(name())).anyMatch(s -> s.targets(repository).contains(target));
+        return TestedSystems.all().stream()
+                .filter(s -> !s.name().equals(name()))
+                .anyMatch(s -> s.targets(repository).contains(target));
     }
 
     /** A program without a name goes by its profile. */
-    @Override public String target(Options options) { return options.target(); }
+    @Override
+    public String target(Options options) {
+        return options.target();
+    }
 
-    @Override public boolean takesBinary(Options options) { return true; }
+    @Override
+    public boolean takesBinary(Options options) {
+        return true;
+    }
 
-    @Override public boolean fitsMemoryDisk() { return true; }
+    @Override
+    public boolean fitsMemoryDisk() {
+        return true;
+    }
 
-    @Override public Optional<ByHand> byHand() {
+    @Override
+    public Optional<ByHand> byHand() {
         return Optional.of(new ByHand.Of(ThisSystem::startByHand, """
             import systems.redis.*;
             import systems.rimio.*;
@@ -69,13 +116,20 @@ public final class ThisSystem implements TestedSystem {
     /** Three nodes, or as many as {@code --nodes} says, that acknowledge a write when two have it. */
     private static String startByHand(Case c) {
         int nodes = c.options().nodesOr(3);
-        var cluster = Rimio.cluster(c).nodes(nodes).minWriteReplicas(Math.min(2, nodes)).start();
+        var cluster = Rimio.cluster(c)
+                .nodes(nodes)
+                .minWriteReplicas(Math.min(2, nodes))
+                .start();
         return ByHand.greeting(cluster.whereabouts(), "cluster, node(1), s3, blobs, redis, faults");
     }
 
-    @Override public List<SeededDefect> defects(Repository repository) { return ReferenceServer.defects(repository, name(), "start"); }
+    @Override
+    public List<SeededDefect> defects(Repository repository) {
+        return ReferenceServer.defects(repository, name(), "start");
+    }
 
-    @Override public String skeleton() {
+    @Override
+    public String skeleton() {
         var header = List.of("//NEEDS redis", "//TAGS quick");
         var imports = List.of("systems.rimio.Rimio");
         return TestedSystem.newCase(header, "org.hamcrest.Matchers.*", imports, """
@@ -86,14 +140,15 @@ public final class ThisSystem implements TestedSystem {
             """);
     }
 
-    @Override public Map<FaultType, String> faults() {
+    @Override
+    public Map<FaultType, String> faults() {
         return Map.of(
-            FaultType.KILL, "032",
-            FaultType.STOP, "005",
-            FaultType.PAUSE, "034",
-            FaultType.POWER_LOSS, "057",
-            FaultType.FULL_DISK, "067",
-            FaultType.CLOCK_SKEW, "068",
-            FaultType.UPGRADE, "058");
+                FaultType.KILL, "032",
+                FaultType.STOP, "005",
+                FaultType.PAUSE, "034",
+                FaultType.POWER_LOSS, "057",
+                FaultType.FULL_DISK, "067",
+                FaultType.CLOCK_SKEW, "068",
+                FaultType.UPGRADE, "058");
     }
 }

@@ -32,15 +32,25 @@ record HeardExchanges(String name, SdkHttpClient http, Listener listener, Thread
         return taken;
     }
 
-    @Override public ExecutableHttpRequest prepareRequest(HttpExecuteRequest request) {
+    @Override
+    public ExecutableHttpRequest prepareRequest(HttpExecuteRequest request) {
         List<String> headers = new ArrayList<>();
-        request.httpRequest().headers().forEach((header, values) -> headers.addAll(List.of(header, String.join(", ", values))));
-        String asked = request.httpRequest().method() + " " + request.httpRequest().getUri() + Reply.deciding(headers) + " by the SDK on " + name;
+        request.httpRequest()
+                .headers()
+                .forEach((header, values) -> headers.addAll(List.of(header, String.join(", ", values))));
+        String asked = request.httpRequest().method() + " "
+                + request.httpRequest().getUri() + Reply.deciding(headers) + " by the SDK on " + name;
         ExecutableHttpRequest real = http.prepareRequest(request);
         return new ExecutableHttpRequest() {
-            @Override public HttpExecuteResponse call() throws IOException { return heard(asked, real); }
+            @Override
+            public HttpExecuteResponse call() throws IOException {
+                return heard(asked, real);
+            }
 
-            @Override public void abort() { real.abort(); }
+            @Override
+            public void abort() {
+                real.abort();
+            }
         };
     }
 
@@ -48,8 +58,17 @@ record HeardExchanges(String name, SdkHttpClient http, Listener listener, Thread
         long start = System.nanoTime();
         try {
             HttpExecuteResponse response = real.call();
-            byte[] body = response.responseBody().isEmpty() ? new byte[0] : whole(response.responseBody().get());
-            var told = listener.answered(name, new Reply(asked, response.httpResponse().statusCode(), headers(response.httpResponse().headers()), body, (System.nanoTime() - start) / 1_000_000));
+            byte[] body = response.responseBody().isEmpty()
+                    ? new byte[0]
+                    : whole(response.responseBody().get());
+            var told = listener.answered(
+                    name,
+                    new Reply(
+                            asked,
+                            response.httpResponse().statusCode(),
+                            headers(response.httpResponse().headers()),
+                            body,
+                            (System.nanoTime() - start) / 1_000_000));
             List<Reply> said = replies.get();
             if (!said.isEmpty() && S3Bucket.isPutOff(said.getLast())) said.removeLast();
             said.add(told);
@@ -61,24 +80,38 @@ record HeardExchanges(String name, SdkHttpClient http, Listener listener, Thread
     }
 
     private static byte[] whole(AbortableInputStream body) throws IOException {
-        try (body) { return body.readAllBytes(); }
+        try (body) {
+            return body.readAllBytes();
+        }
     }
 
     /** Without the status line, which {@code HttpURLConnection} lists as a header without a name. */
     private static HttpHeaders headers(Map<String, List<String>> sent) {
         var named = new TreeMap<String, List<String>>(String.CASE_INSENSITIVE_ORDER);
-        sent.forEach((header, values) -> { if (header != null) named.put(header, values); });
+        sent.forEach((header, values) -> {
+            if (header != null) named.put(header, values);
+        });
         return HttpHeaders.of(named, (header, value) -> true);
     }
 
     /** @param hasBody where there is none, the SDK must not look for one: it would unpack it */
     private static HttpExecuteResponse passedOn(Reply told, boolean hasBody) {
-        var passed = HttpExecuteResponse.builder().response(SdkHttpFullResponse.builder().statusCode(told.status()).headers(told.headers().map()).build());
+        var passed = HttpExecuteResponse.builder()
+                .response(SdkHttpFullResponse.builder()
+                        .statusCode(told.status())
+                        .headers(told.headers().map())
+                        .build());
         if (hasBody) passed.responseBody(AbortableInputStream.create(new ByteArrayInputStream(told.body())));
         return passed.build();
     }
 
-    @Override public String clientName() { return http.clientName(); }
+    @Override
+    public String clientName() {
+        return http.clientName();
+    }
 
-    @Override public void close() { http.close(); }
+    @Override
+    public void close() {
+        http.close();
+    }
 }

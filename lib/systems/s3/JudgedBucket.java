@@ -39,9 +39,17 @@ import systems.rimio.S3Xml;
 public final class JudgedBucket {
     /** Begins the name of whatever a case makes. */
     static final String OURS = "casebook-";
+
     private static final Duration REQUEST_LIMIT = Duration.ofSeconds(30);
     /** Codes of servers that do not know a request. */
-    private static final Set<String> UNKNOWN = Set.of("NotImplemented", "MethodNotAllowed", "InvalidRequest", "UnsupportedOperation", "InvalidLocationConstraint", "IllegalLocationConstraintException");
+    private static final Set<String> UNKNOWN = Set.of(
+            "NotImplemented",
+            "MethodNotAllowed",
+            "InvalidRequest",
+            "UnsupportedOperation",
+            "InvalidLocationConstraint",
+            "IllegalLocationConstraintException");
+
     private static final Duration LOOK_LIMIT = Duration.ofSeconds(2);
     private static final int UPLOAD_TRIES = 8;
     private static final int MOST_PAGES = 1000; // of a server that goes round in circles
@@ -52,6 +60,7 @@ public final class JudgedBucket {
     private final S3Sdk usual;
     /** The usual one, unless the server cannot read its uploads: then most else could not be judged. */
     private final S3Sdk sdk;
+
     private final Http http;
 
     private JudgedBucket(Case c, JudgedServer server, S3Bucket bucket, String prefix) {
@@ -62,7 +71,9 @@ public final class JudgedBucket {
         usual = S3Sdk.of(c, bucket);
         boolean framed = c.settingUp(() -> Frames.taken(bucket, key("frames")));
         sdk = framed ? usual : c.closeAtEnd(new S3Sdk("s3", bucket, c.trail(), false));
-        if (!framed) c.note("this server does not take every upload of an SDK with default settings (412), so that these are sent without frames where something else is judged");
+        if (!framed)
+            c.note("this server does not take every upload of an SDK with default settings (412), so that these are"
+                    + " sent without frames where something else is judged");
         http = c.closeAtEnd(bucket.client(REQUEST_LIMIT, c.trail()));
     }
 
@@ -74,7 +85,9 @@ public final class JudgedBucket {
     }
 
     /** Empty, on a server of this case alone, whose {@link #process} it may end; skipped for a server that others started. */
-    public static JudgedBucket alone(Case c) { return made(c, JudgedServer.alone(c)); }
+    public static JudgedBucket alone(Case c) {
+        return made(c, JudgedServer.alone(c));
+    }
 
     /** The same, whose data is on a disk that can {@link #losePower}. The case is skipped where the machine has no FUSE. */
     public static JudgedBucket onLossyDisk(Case c) {
@@ -102,8 +115,11 @@ public final class JudgedBucket {
     }
 
     private static S3Bucket create(S3Bucket bucket) {
-        return Unchecked.reword(SetupError.class, () -> S3Objects.made(bucket), e -> new SetupError(
-            e.getMessage() + "; where no bucket can be made, name one that is there by --s3-bucket", e));
+        return Unchecked.reword(
+                SetupError.class,
+                () -> S3Objects.made(bucket),
+                e -> new SetupError(
+                        e.getMessage() + "; where no bucket can be made, name one that is there by --s3-bucket", e));
     }
 
     /** A server that cannot delete has failed a check already. */
@@ -116,16 +132,25 @@ public final class JudgedBucket {
     }
 
     /** Whether the disk of a server that Casebook started has less room than this. */
-    public boolean isShortOf(long bytes) { return server.served().filter(s -> s.place().folder().toFile().getUsableSpace() < bytes).isPresent(); }
+    public boolean isShortOf(long bytes) {
+        return server.served()
+                .filter(s -> s.place().folder().toFile().getUsableSpace() < bytes)
+                .isPresent();
+    }
 
-    String endpoint() { return bucket.endpoint(); }
+    String endpoint() {
+        return bucket.endpoint();
+    }
 
     /** The same by way of somebody in between. */
-    JudgedBucket by(String otherEndpoint) { return new JudgedBucket(c, server, bucket.by(otherEndpoint), prefix); }
+    JudgedBucket by(String otherEndpoint) {
+        return new JudgedBucket(c, server, bucket.by(otherEndpoint), prefix);
+    }
 
     /** One more bucket of this case; skipped where it may not make any. */
     public JudgedBucket another() {
-        if (!prefix.isEmpty()) throw new Skipped("it needs a bucket of its own, and --s3-bucket names one that is there");
+        if (!prefix.isEmpty())
+            throw new Skipped("it needs a bucket of its own, and --s3-bucket names one that is there");
         return made(c, server);
     }
 
@@ -134,14 +159,20 @@ public final class JudgedBucket {
         S3Bucket wanted = bucket.named(name() + suffix);
         toBeRemoved(c, server, wanted.madeBy(configuration), "");
         String body = configuration.isEmpty() ? wanted.configuration() : configuration;
-        return new SignedRequest(http, wanted, "PUT", "/" + wanted.name()).body(body).send();
+        return new SignedRequest(http, wanted, "PUT", "/" + wanted.name())
+                .body(body)
+                .send();
     }
 
     /** The server's, of a case that has it {@link #alone}. */
-    public Node process() { return server.served().orElseThrow().node(); }
+    public Node process() {
+        return server.served().orElseThrow().node();
+    }
 
     /** The machine of {@link #process} loses power: it is gone, and with it what it did not fsync. Of a bucket {@link #onLossyDisk}. */
-    public void losePower() { new PowerLoss(process(), LossyDisks.of(c, process().id()), this::answers).in(c); }
+    public void losePower() {
+        new PowerLoss(process(), LossyDisks.of(c, process().id()), this::answers).in(c);
+    }
 
     /** After it was ended: starts it, and waits until it serves. */
     public void startAgain() {
@@ -150,7 +181,9 @@ public final class JudgedBucket {
     }
 
     /** The client that users have. */
-    public S3Sdk usual() { return usual; }
+    public S3Sdk usual() {
+        return usual;
+    }
 
     /** An upload by the client that users have, for what is about uploads. Some servers refuse one in ten at random, which 412 judges: it is tried again. */
     public SdkAnswer<PutObjectResponse> upload(String key, byte[] body, Consumer<PutObjectRequest.Builder> more) {
@@ -159,48 +192,91 @@ public final class JudgedBucket {
         return put;
     }
 
-    public SdkAnswer<PutObjectResponse> uploadOnce(String key, byte[] body, Consumer<PutObjectRequest.Builder> more) { return usual.put(name(), key(key), body, more); }
+    public SdkAnswer<PutObjectResponse> uploadOnce(String key, byte[] body, Consumer<PutObjectRequest.Builder> more) {
+        return usual.put(name(), key(key), body, more);
+    }
 
-    public String name() { return bucket.name(); }
+    public String name() {
+        return bucket.name();
+    }
 
     /** Who signs. */
-    public String accessKeyId() { return bucket.accessKeyId(); }
+    public String accessKeyId() {
+        return bucket.accessKeyId();
+    }
 
     /** Whether the server serves. */
     public boolean answers() {
-        return signed("HEAD").within(LOOK_LIMIT).request().attempt().filter(r -> r.status() == 200).isPresent();
+        return signed("HEAD")
+                .within(LOOK_LIMIT)
+                .request()
+                .attempt()
+                .filter(r -> r.status() == 200)
+                .isPresent();
     }
 
     /** As the server knows it. */
-    public String key(String key) { return prefix + key; }
+    public String key(String key) {
+        return prefix + key;
+    }
 
-    public SdkAnswer<PutObjectResponse> put(String key, byte[] body) { return sdk.put(name(), key(key), body); }
+    public SdkAnswer<PutObjectResponse> put(String key, byte[] body) {
+        return sdk.put(name(), key(key), body);
+    }
 
-    public SdkAnswer<PutObjectResponse> put(String key, byte[] body, Consumer<PutObjectRequest.Builder> more) { return sdk.put(name(), key(key), body, more); }
+    public SdkAnswer<PutObjectResponse> put(String key, byte[] body, Consumer<PutObjectRequest.Builder> more) {
+        return sdk.put(name(), key(key), body, more);
+    }
 
-    public SdkAnswer<ResponseBytes<GetObjectResponse>> get(String key) { return sdk.get(name(), key(key)); }
+    public SdkAnswer<ResponseBytes<GetObjectResponse>> get(String key) {
+        return sdk.get(name(), key(key));
+    }
 
-    public SdkAnswer<ResponseBytes<GetObjectResponse>> get(String key, Consumer<GetObjectRequest.Builder> more) { return sdk.get(name(), key(key), more); }
+    public SdkAnswer<ResponseBytes<GetObjectResponse>> get(String key, Consumer<GetObjectRequest.Builder> more) {
+        return sdk.get(name(), key(key), more);
+    }
 
-    public SdkAnswer<HeadObjectResponse> head(String key) { return sdk.head(name(), key(key)); }
+    public SdkAnswer<HeadObjectResponse> head(String key) {
+        return sdk.head(name(), key(key));
+    }
 
-    public SdkAnswer<HeadObjectResponse> head(String key, Consumer<HeadObjectRequest.Builder> more) { return sdk.head(name(), key(key), more); }
+    public SdkAnswer<HeadObjectResponse> head(String key, Consumer<HeadObjectRequest.Builder> more) {
+        return sdk.head(name(), key(key), more);
+    }
 
-    public SdkAnswer<DeleteObjectResponse> delete(String key) { return sdk.delete(name(), key(key)); }
+    public SdkAnswer<DeleteObjectResponse> delete(String key) {
+        return sdk.delete(name(), key(key));
+    }
 
-    public SdkAnswer<DeleteObjectResponse> delete(String key, Consumer<DeleteObjectRequest.Builder> more) { return sdk.delete(name(), key(key), more); }
+    public SdkAnswer<DeleteObjectResponse> delete(String key, Consumer<DeleteObjectRequest.Builder> more) {
+        return sdk.delete(name(), key(key), more);
+    }
 
     /** Any other call, such as {@code s3 -> s3.copyObject(...)}; it names bucket and key by {@link #name} and {@link #key}. */
-    public <T> SdkAnswer<T> ask(Function<S3Client, T> call) { return sdk.ask(call); }
+    public <T> SdkAnswer<T> ask(Function<S3Client, T> call) {
+        return sdk.ask(call);
+    }
 
     /** One page of the keys that begin so. */
-    public SdkAnswer<ListObjectsV2Response> list(String begin, Consumer<ListObjectsV2Request.Builder> more) { return sdk.list(name(), r -> more.accept(r.prefix(key(begin)))); }
+    public SdkAnswer<ListObjectsV2Response> list(String begin, Consumer<ListObjectsV2Request.Builder> more) {
+        return sdk.list(name(), r -> more.accept(r.prefix(key(begin))));
+    }
 
     /** The keys of a page as the case named them; none where the list failed. */
-    public List<String> keys(SdkAnswer<ListObjectsV2Response> page) { return page.result() == null ? List.of() : page.result().contents().stream().map(o -> cut(o.key())).toList(); }
+    public List<String> keys(SdkAnswer<ListObjectsV2Response> page) {
+        return page.result() == null
+                ? List.of()
+                : page.result().contents().stream().map(o -> cut(o.key())).toList();
+    }
 
     /** Common prefixes, likewise. */
-    public List<String> folders(SdkAnswer<ListObjectsV2Response> page) { return page.result() == null ? List.of() : page.result().commonPrefixes().stream().map(p -> cut(p.prefix())).toList(); }
+    public List<String> folders(SdkAnswer<ListObjectsV2Response> page) {
+        return page.result() == null
+                ? List.of()
+                : page.result().commonPrefixes().stream()
+                        .map(p -> cut(p.prefix()))
+                        .toList();
+    }
 
     /** All keys that begin so, page by page. */
     public List<String> keys(String begin) {
@@ -216,19 +292,29 @@ public final class JudgedBucket {
         return keys;
     }
 
-    private String cut(String key) { return key.startsWith(prefix) ? key.substring(prefix.length()) : key; }
+    private String cut(String key) {
+        return key.startsWith(prefix) ? key.substring(prefix.length()) : key;
+    }
 
     /** A request as it is, for an object. */
-    public SignedRequest signed(String method, String key) { return new SignedRequest(http, bucket, method, "/" + name() + "/" + key(key)); }
+    public SignedRequest signed(String method, String key) {
+        return new SignedRequest(http, bucket, method, "/" + name() + "/" + key(key));
+    }
 
     /** The same for the bucket. */
-    public SignedRequest signed(String method) { return new SignedRequest(http, bucket, method, "/" + name()); }
+    public SignedRequest signed(String method) {
+        return new SignedRequest(http, bucket, method, "/" + name());
+    }
 
     /** As {@link #signed(String, String)}, with the bucket named by the host, as in {@code http://BUCKET.HOST/KEY}. @param key empty for the bucket itself */
     public SignedRequest byHost(String method, String key) {
         URI endpoint = URI.create(bucket.endpoint());
         String host = bucket.name() + "." + server.domain(c) + (endpoint.getPort() < 0 ? "" : ":" + endpoint.getPort());
-        return new SignedRequest(http.calling(host), bucket.by(endpoint.getScheme() + "://" + host), method, "/" + (key.isEmpty() ? "" : key(key)));
+        return new SignedRequest(
+                http.calling(host),
+                bucket.by(endpoint.getScheme() + "://" + host),
+                method,
+                "/" + (key.isEmpty() ? "" : key(key)));
     }
 
     /**
@@ -237,17 +323,23 @@ public final class JudgedBucket {
      *
      * @param first an answer to such a request
      */
-    public void whereOffered(String what, SdkAnswer<?> first, Case.Work work) throws Exception { whereOffered(what, first.status(), first.errorCode(), work); }
+    public void whereOffered(String what, SdkAnswer<?> first, Case.Work work) throws Exception {
+        whereOffered(what, first.status(), first.errorCode(), work);
+    }
 
     /** As above, by a signed request. */
-    public void whereOffered(String what, Reply first, Case.Work work) throws Exception { whereOffered(what, first.status(), errorCode(first), work); }
+    public void whereOffered(String what, Reply first, Case.Work work) throws Exception {
+        whereOffered(what, first.status(), errorCode(first), work);
+    }
 
     private void whereOffered(String what, int status, String code, Case.Work work) throws Exception {
         if (isUnknown(status, code)) c.note("not offered: " + what + " (" + status + " " + code + ")");
         else work.run();
     }
 
-    private static boolean isUnknown(int status, String code) { return status == 501 || status == 405 || UNKNOWN.contains(code); }
+    private static boolean isUnknown(int status, String code) {
+        return status == 501 || status == 405 || UNKNOWN.contains(code);
+    }
 
     /** Skips the rest of a case that is about nothing else. */
     public void requireOffered(String what, SdkAnswer<?> first) {
@@ -256,33 +348,54 @@ public final class JudgedBucket {
 
     /** As above, by a signed request. @param code by which such a server shows that it took it for something else */
     public void requireOffered(String what, Reply first, String code) {
-        if (isUnknown(first.status(), errorCode(first)) || errorCode(first).equals(code)) throw notOffered(what, first.status(), errorCode(first));
+        if (isUnknown(first.status(), errorCode(first)) || errorCode(first).equals(code))
+            throw notOffered(what, first.status(), errorCode(first));
     }
 
-    private static Skipped notOffered(String what, int status, String code) { return new Skipped("not offered: " + what + " (" + status + " " + code + ")"); }
+    private static Skipped notOffered(String what, int status, String code) {
+        return new Skipped("not offered: " + what + " (" + status + " " + code + ")");
+    }
 
     /** Puts an object by a plain request, for a case that is not about uploads: what else is wrong with them shows elsewhere. Returns its ETag. */
     public String store(String key, byte[] body) {
-        Reply put = signed("PUT", key).header("content-type", "application/octet-stream").body(body).send();
+        Reply put = signed("PUT", key)
+                .header("content-type", "application/octet-stream")
+                .body(body)
+                .send();
         if (put.status() != 200) throw new SetupError("the case needs an object " + key + ": " + put);
         return put.header("etag");
     }
 
     /** What GET gives; null where there is no object. */
-    public byte[] bytes(String key) { return get(key).value(ResponseBytes::asByteArray); }
+    public byte[] bytes(String key) {
+        return get(key).value(ResponseBytes::asByteArray);
+    }
 
     /** The code of an error that a signed request was answered, such as {@code BadDigest}; else empty. */
-    public String errorCode(Reply reply) { return S3Xml.errorCode(reply); }
+    public String errorCode(Reply reply) {
+        return S3Xml.errorCode(reply);
+    }
 
     /** A client without keys. */
-    public Http http() { return http; }
+    public Http http() {
+        return http;
+    }
 
     /** The server of all cases, as one of them sees it: how it ends is told, and it stays. */
     private record Borrowed(ServedS3 served) implements AutoCloseable, Running {
-        @Override public List<String> whereabouts() { return served.whereabouts(); }
+        @Override
+        public List<String> whereabouts() {
+            return served.whereabouts();
+        }
 
-        @Override public List<String> lastWords(boolean all) { return served.node().lastWords(all); }
+        @Override
+        public List<String> lastWords(boolean all) {
+            return served.node().lastWords(all);
+        }
 
-        @Override public void close() { /* it ends with the JVM */ }
+        @Override
+        public void close() {
+            /* it ends with the JVM */
+        }
     }
 }

@@ -32,20 +32,30 @@ import systems.s3.products.S3Products;
  */
 record JudgedServer(S3Bucket reached, Optional<ServedS3> served) {
     /** Settings that act on each new object, by Amazon's GetObjectLockConfiguration and GetBucket… operations. */
-    private static final Map<String, String> LASTING = Map.of("object-lock", "<DefaultRetention>",
-        "notification", "<Event>|<EventBridgeConfiguration", "replication", "<Status>Enabled<");
+    private static final Map<String, String> LASTING = Map.of(
+            "object-lock",
+            "<DefaultRetention>",
+            "notification",
+            "<Event>|<EventBridgeConfiguration",
+            "replication",
+            "<Status>Enabled<");
 
     /** One that other cases of this JVM use, too. */
     static JudgedServer of(Case c) {
         if (!c.options().at().isEmpty()) return new JudgedServer(standing(c.options()), Optional.empty());
         var start = new S3Start(c, product(c.options()), c.options().binary());
-        return judged(c, c.settingUp(() -> start.shared(start.hasDefects() ? "with defects" : "judged")).served());
+        return judged(
+                c,
+                c.settingUp(() -> start.shared(start.hasDefects() ? "with defects" : "judged"))
+                        .served());
     }
 
     /** One that the case may end, pause and start again. */
     static JudgedServer alone(Case c, S3Start.Wish... wishes) {
-        if (!c.options().at().isEmpty()) throw new Skipped("it ends the server and starts it again, and that of --at was started by others");
-        ServedS3 own = c.settingUp(() -> new S3Start(c, product(c.options()), c.options().binary()).ofCase(S3Bucket.drawn(), wishes));
+        if (!c.options().at().isEmpty())
+            throw new Skipped("it ends the server and starts it again, and that of --at was started by others");
+        ServedS3 own = c.settingUp(
+                () -> new S3Start(c, product(c.options()), c.options().binary()).ofCase(S3Bucket.drawn(), wishes));
         return judged(c, own);
     }
 
@@ -54,8 +64,11 @@ record JudgedServer(S3Bucket reached, Optional<ServedS3> served) {
         List<Node> node = List.of(served.node().judged());
         c.closeAtEnd(() -> Leaks.atEnd(c, node));
         List<String> planted = c.options().defects();
-        S3Bucket reached = planted.isEmpty() ? served.bucket()
-            : served.bucket().by(c.closeAtEnd(Defect.in(new Relay(served.bucket().endpoint()), planted)).url());
+        S3Bucket reached = planted.isEmpty()
+                ? served.bucket()
+                : served.bucket()
+                        .by(c.closeAtEnd(Defect.in(new Relay(served.bucket().endpoint()), planted))
+                                .url());
         return new JudgedServer(reached, Optional.of(served));
     }
 
@@ -66,46 +79,64 @@ record JudgedServer(S3Bucket reached, Optional<ServedS3> served) {
         return host.matches("[0-9.]+|\\[.*]") ? "localhost" : host;
     }
 
-    static S3Product product(Options options) { return options.targetGiven().flatMap(S3Products::named).orElseGet(S3Products::usual); }
+    static S3Product product(Options options) {
+        return options.targetGiven().flatMap(S3Products::named).orElseGet(S3Products::usual);
+    }
 
     /** @throws UsageError when its keys are not named */
     static S3Bucket standing(Options options) {
         At at = options.at().getFirst();
-        String id = options.s3AccessKey().or(() -> options.environment("AWS_ACCESS_KEY_ID")).orElseThrow(() -> noKeys(at, "AWS_ACCESS_KEY_ID"));
-        String secret = options.s3SecretKey().or(() -> options.environment("AWS_SECRET_ACCESS_KEY")).orElseThrow(() -> noKeys(at, "AWS_SECRET_ACCESS_KEY"));
+        String id = options.s3AccessKey()
+                .or(() -> options.environment("AWS_ACCESS_KEY_ID"))
+                .orElseThrow(() -> noKeys(at, "AWS_ACCESS_KEY_ID"));
+        String secret = options.s3SecretKey()
+                .or(() -> options.environment("AWS_SECRET_ACCESS_KEY"))
+                .orElseThrow(() -> noKeys(at, "AWS_SECRET_ACCESS_KEY"));
         // it belongs to the keys of the environment
-        String token = options.s3AccessKey().isPresent() ? "" : options.environment("AWS_SESSION_TOKEN").orElse("");
+        String token = options.s3AccessKey().isPresent()
+                ? ""
+                : options.environment("AWS_SESSION_TOKEN").orElse("");
         Secrets.keep(secret);
         Secrets.keep(token);
-        // boto3 and version 2 of the AWS CLI hear the second name alone (docs.aws.amazon.com/sdkref/latest/guide/feature-region.html)
-        String region = options.s3Region().or(() -> options.environment("AWS_REGION"))
-            .or(() -> options.environment("AWS_DEFAULT_REGION")).orElse(S3Bucket.USUAL_REGION);
+        // boto3 and version 2 of the AWS CLI hear the second name alone
+        // (docs.aws.amazon.com/sdkref/latest/guide/feature-region.html)
+        String region = options.s3Region()
+                .or(() -> options.environment("AWS_REGION"))
+                .or(() -> options.environment("AWS_DEFAULT_REGION"))
+                .orElse(S3Bucket.USUAL_REGION);
         return new S3Bucket(at.url(), options.s3Bucket().orElse(""), region, id, secret, token);
     }
 
     private static UsageError noKeys(At at, String variable) {
         return new UsageError("--at " + at + ": set " + variable + ", such as by export " + variable
-            + "=…; the server's keys come by AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY. Those of a profile or a login are set by eval \"$(aws configure export-credentials --format env)\"");
+                + "=…; the server's keys come by AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY. Those of a"
+                + " profile or a login are set by eval \"$(aws configure export-credentials --format env)\"");
     }
 
     private static String why(S3Bucket at, Reply reply, String code) {
         return switch (code) {
-            case "RequestTimeTooSkewed" -> ": its clock says " + reply.header("date") + ", and that of this machine "
-                + Instant.now() + "; set the one that is wrong";
-            case "AuthorizationHeaderMalformed" -> " is in another region than " + at.region()
-                + ": set AWS_REGION to the one that it names: " + reply;
-            case "ExpiredToken", "InvalidToken" -> " refuses AWS_SESSION_TOKEN: " + code
-                + "; log in again, and set all three variables of the keys";
-            default -> reply.status() != 403 ? " does not answer as an S3 server: " + reply
-                : " refuses the keys of AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY: " + (code.isEmpty() ? "403" : code);
+            case "RequestTimeTooSkewed" ->
+                ": its clock says " + reply.header("date") + ", and that of this machine " + Instant.now()
+                        + "; set the one that is wrong";
+            case "AuthorizationHeaderMalformed" ->
+                " is in another region than " + at.region() + ": set AWS_REGION to the one that it names: " + reply;
+            case "ExpiredToken", "InvalidToken" ->
+                " refuses AWS_SESSION_TOKEN: " + code + "; log in again, and set all three variables of the keys";
+            default ->
+                reply.status() != 403
+                        ? " does not answer as an S3 server: " + reply
+                        : " refuses the keys of AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY: "
+                                + (code.isEmpty() ? "403" : code);
         };
     }
 
     private static void requireNothingLasting(S3Bucket at, S3Objects objects) {
         LASTING.forEach((setting, active) -> {
-            if (Pattern.compile(active).matcher(objects.ask("GET", "", setting).text()).find())
+            if (Pattern.compile(active)
+                    .matcher(objects.ask("GET", "", setting).text())
+                    .find())
                 throw new UsageError("--s3-bucket " + at.name() + ": its " + setting + " configuration acts on new"
-                    + " objects, and cases cannot undo that; name another bucket, or leave the flag out");
+                        + " objects, and cases cannot undo that; name another bucket, or leave the flag out");
         });
     }
 
@@ -115,13 +146,18 @@ record JudgedServer(S3Bucket reached, Optional<ServedS3> served) {
             Reply reply = at.name().isEmpty() ? objects.buckets() : objects.ask("GET", "", "max-keys=1");
             String code = S3Xml.errorCode(reply);
             if (reply.status() == 200 && !at.name().isEmpty()) requireNothingLasting(at, objects);
-            if (reply.status() == 200 || at.name().isEmpty() && code.equals("AccessDenied")) return; // who may not list buckets may still make one
-            if (code.equals("NoSuchBucket")) throw new UsageError("--s3-bucket " + at.name() + ": " + at.endpoint() + " has no such bucket; leave the flag out where cases may make buckets of their own");
+            if (reply.status() == 200 || at.name().isEmpty() && code.equals("AccessDenied"))
+                return; // who may not list buckets may still make one
+            if (code.equals("NoSuchBucket"))
+                throw new UsageError("--s3-bucket " + at.name() + ": " + at.endpoint()
+                        + " has no such bucket; leave the flag out where cases may make buckets of their own");
             throw new UsageError("--at " + at.endpoint() + why(at, reply, code));
         } catch (NoAnswer e) {
-            if (e.getCause() instanceof NoHandshake tls) throw new UsageError("--at " + at.endpoint() + ": " + tls.getMessage()
-                + "; " + S3Bucket.BUNDLE + "=FILE names a PEM file of authorities to trust");
-            throw new UsageError("--at " + at.endpoint() + ": no server answers there; start the server, or correct the address (" + e.getMessage() + ")");
+            if (e.getCause() instanceof NoHandshake tls)
+                throw new UsageError("--at " + at.endpoint() + ": " + tls.getMessage() + "; " + S3Bucket.BUNDLE
+                        + "=FILE names a PEM file of authorities to trust");
+            throw new UsageError("--at " + at.endpoint()
+                    + ": no server answers there; start the server, or correct the address (" + e.getMessage() + ")");
         }
     }
 }

@@ -29,11 +29,14 @@ public final class LargeBody {
         return bytes.array();
     }
 
-    private byte[] numbered(long number) { return ByteBuffer.wrap(block.clone()).putLong(number).array(); }
+    private byte[] numbered(long number) {
+        return ByteBuffer.wrap(block.clone()).putLong(number).array();
+    }
 
     /** From the first byte on. */
     public InputStream stream() {
         var all = LongStream.range(0, Math.ceilDiv(length, BLOCK)).mapToObj(n -> blocks(n, 1));
-        return new SequenceInputStream(Iterators.asEnumeration(all.map(ByteArrayInputStream::new).iterator()));
+        return new SequenceInputStream(
+                Iterators.asEnumeration(all.map(ByteArrayInputStream::new).iterator()));
     }
 }

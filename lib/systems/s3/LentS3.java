@@ -29,31 +29,46 @@ public record LentS3(Case c, S3Start.Shared lent) implements AutoCloseable {
 
     /** Empty, with a name that no other case has. It goes with the server: to remove a thousand objects one by one takes longer than to start another one. */
     public S3Bucket freshBucket() {
-        return S3Objects.made(reached().named(JudgedBucket.OURS + UUID.randomUUID().toString().substring(0, 8)));
+        return S3Objects.made(
+                reached().named(JudgedBucket.OURS + UUID.randomUUID().toString().substring(0, 8)));
     }
 
-    private S3Bucket reached() { return lent.served().bucket(); }
+    private S3Bucket reached() {
+        return lent.served().bucket();
+    }
 
-    public Node process() { return lent.served().node(); }
+    public Node process() {
+        return lent.served().node();
+    }
 
     /** Whether another case can have it. */
-    public boolean isFree() { return lent.node().isFree(); }
+    public boolean isFree() {
+        return lent.node().isFree();
+    }
 
     /** The case is about to break it: nobody else gets it. */
-    public void keep() { lent.node().keep(); }
+    public void keep() {
+        lent.node().keep();
+    }
 
     /** Whether it refuses, as it should, a request that nobody signed. */
     public boolean answers() {
         try (var http = new Http("s3", reached().endpoint(), REQUEST_LIMIT, Listener.NONE)) {
-            return http.get("/").attempt().filter(reply -> reply.status() == 403).isPresent();
+            return http.get("/")
+                    .attempt()
+                    .filter(reply -> reply.status() == 403)
+                    .isPresent();
         }
     }
 
     /** Gives it back, without buckets whose names another case may give, too. */
-    @Override public void close() {
+    @Override
+    public void close() {
         if (!lent.node().giveBack(c)) return;
         try (var objects = new S3Objects(reached(), Listener.NONE)) {
-            List<String> left = S3Xml.of(objects.buckets()).texts("Bucket", "Name").stream().filter(name -> !name.startsWith(JudgedBucket.OURS)).toList();
+            List<String> left = S3Xml.of(objects.buckets()).texts("Bucket", "Name").stream()
+                    .filter(name -> !name.startsWith(JudgedBucket.OURS))
+                    .toList();
             CaseLeftovers.tell("bucket", left);
             if (!left.isEmpty()) lent.node().end();
         }

@@ -24,11 +24,14 @@ public final class LetterObjects {
     private static final int LARGE = 400_000;
     /** Some servers answer before they have found their data. */
     private static final Duration BACK = Duration.ofSeconds(15);
+
     private final JudgedBucket s3;
     /** By their keys, what their ETags are. */
     private final Map<String, String> acknowledged = new ConcurrentHashMap<>();
 
-    private LetterObjects(JudgedBucket s3) { this.s3 = s3; }
+    private LetterObjects(JudgedBucket s3) {
+        this.s3 = s3;
+    }
 
     /** Clients write until their server goes down; it is started again, and what is there is judged. @param what is done to it; @param down does it */
     public static void judgeAcross(Case c, JudgedBucket s3, String what, Runnable down) {

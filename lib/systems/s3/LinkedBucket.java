@@ -17,10 +17,21 @@ public record LinkedBucket(Case c, JudgedBucket bucket, Links links) {
     public static LinkedBucket of(Case c, JudgedBucket near) {
         Port front = c.closeAtEnd(Port.free());
         front.release();
-        Links links = Links.open(c, List.of(new Link("client_s3", "client", "s3", "s3", front.address(), URI.create(near.endpoint()).getAuthority(), Question.HTTP)));
+        Links links = Links.open(
+                c,
+                List.of(new Link(
+                        "client_s3",
+                        "client",
+                        "s3",
+                        "s3",
+                        front.address(),
+                        URI.create(near.endpoint()).getAuthority(),
+                        Question.HTTP)));
         return new LinkedBucket(c, near.by("http://" + front.address()), links);
     }
 
     /** No byte passes; what was sent before may have arrived. */
-    public Injected cut() { return new Cut(links, links.all(), CutMode.BLACKHOLE).in(c); }
+    public Injected cut() {
+        return new Cut(links, links.all(), CutMode.BLACKHOLE).in(c);
+    }
 }

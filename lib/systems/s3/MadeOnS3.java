@@ -18,18 +18,27 @@ public final class MadeOnS3 implements Removal {
 
     /** From now on it is removed, also by kill -9. @param prefix empty for a bucket of the case's own */
     static String tell(S3Bucket bucket, String prefix) {
-        String what = String.join("\t", bucket.endpoint(), bucket.name(), bucket.region(), bucket.accessKeyId(),
-            bucket.secretAccessKey(), prefix, bucket.sessionToken());
+        String what = String.join(
+                "\t",
+                bucket.endpoint(),
+                bucket.name(),
+                bucket.region(),
+                bucket.accessKeyId(),
+                bucket.secretAccessKey(),
+                prefix,
+                bucket.sessionToken());
         Lifeline.get().made(MadeOnS3.class, what);
         return what;
     }
 
     /** @throws SetupError when something stays */
-    @Override public void remove(String what) {
+    @Override
+    public void remove(String what) {
         String[] words = what.split("\t", -1);
         var bucket = new S3Bucket(words[0], words[1], words[2], words[3], words[4], words[6]);
         String prefix = words[5];
-        if (prefix.isEmpty() && !bucket.name().startsWith(JudgedBucket.OURS)) throw new IllegalArgumentException(bucket + " was not made by a case");
+        if (prefix.isEmpty() && !bucket.name().startsWith(JudgedBucket.OURS))
+            throw new IllegalArgumentException(bucket + " was not made by a case");
         try (var objects = new S3Objects(bucket, Listener.NONE)) {
             empty(objects, prefix);
             if (prefix.isEmpty()) dropped(bucket, objects.ask("DELETE", "", ""));
@@ -40,11 +49,13 @@ public final class MadeOnS3 implements Removal {
     }
 
     private static void dropped(S3Bucket bucket, Reply gone) {
-        if (gone.status() != 204 && gone.status() != 200 && gone.status() != 404) throw new SetupError("bucket " + bucket + " stays: " + gone);
+        if (gone.status() != 204 && gone.status() != 200 && gone.status() != 404)
+            throw new SetupError("bucket " + bucket + " stays: " + gone);
     }
 
     private static void empty(S3Objects objects, String prefix) {
-        for (int i = 0; i < ROUNDS; i++) if (uploads(objects, prefix) + keys(objects, prefix) + versions(objects, prefix) == 0) return;
+        for (int i = 0; i < ROUNDS; i++)
+            if (uploads(objects, prefix) + keys(objects, prefix) + versions(objects, prefix) == 0) return;
     }
 
     private static int uploads(S3Objects objects, String prefix) {
@@ -53,7 +64,8 @@ public final class MadeOnS3 implements Removal {
     }
 
     private static int keys(S3Objects objects, String prefix) {
-        List<String> keys = S3Xml.of(objects.ask("GET", "", S3Objects.query("prefix", prefix))).keys();
+        List<String> keys = S3Xml.of(objects.ask("GET", "", S3Objects.query("prefix", prefix)))
+                .keys();
         return deleted(objects, prefix, keys, "", keys);
     }
 
@@ -61,7 +73,12 @@ public final class MadeOnS3 implements Removal {
     private static int versions(S3Objects objects, String prefix) {
         S3Xml list = S3Xml.of(objects.ask("GET", "", S3Objects.query("prefix", prefix) + "&versions"));
         return deleted(objects, prefix, list.texts("Version", "Key"), "versionId", list.texts("Version", "VersionId"))
-            + deleted(objects, prefix, list.texts("DeleteMarker", "Key"), "versionId", list.texts("DeleteMarker", "VersionId"));
+                + deleted(
+                        objects,
+                        prefix,
+                        list.texts("DeleteMarker", "Key"),
+                        "versionId",
+                        list.texts("DeleteMarker", "VersionId"));
     }
 
     /** How many went. Whatever the server lists, only what has the prefix is touched. */

@@ -51,11 +51,19 @@ public final class ObjectClients extends KeyClients {
         return clients;
     }
 
-    @Override protected String key(int number) { return name + "/" + number; }
+    @Override
+    protected String key(int number) {
+        return name + "/" + number;
+    }
 
-    @Override protected Seen one(Recorder.Client client, int number, String at, SplittableRandom random) {
+    @Override
+    protected Seen one(Recorder.Client client, int number, String at, SplittableRandom random) {
         int choice = random.nextInt(100);
-        return choice < 50 ? get(client, at) : choice < 60 ? delete(client, at) : conditions && choice < 80 ? putIf(client, at, etag.get()) : put(client, at);
+        return choice < 50
+                ? get(client, at)
+                : choice < 60
+                        ? delete(client, at)
+                        : conditions && choice < 80 ? putIf(client, at, etag.get()) : put(client, at);
     }
 
     private Seen get(Recorder.Client client, String key) {
@@ -69,21 +77,37 @@ public final class ObjectClients extends KeyClients {
 
     private Seen put(Recorder.Client client, String key) {
         String value = client.nextValue(key);
-        return asked(client.call("s3", key, new Action.Set(value)), upload(key, value), reply -> reply.status() != 200 ? null : conditions ? Answer.stored(reply.header("etag")) : Answer.done());
+        return asked(
+                client.call("s3", key, new Action.Set(value)),
+                upload(key, value),
+                reply -> reply.status() != 200
+                        ? null
+                        : conditions ? Answer.stored(reply.header("etag")) : Answer.done());
     }
 
-    private SignedRequest upload(String key, String value) { return s3.signed("PUT", key).header("content-type", "text/plain").body(value.getBytes(StandardCharsets.UTF_8)); }
+    private SignedRequest upload(String key, String value) {
+        return s3.signed("PUT", key).header("content-type", "text/plain").body(value.getBytes(StandardCharsets.UTF_8));
+    }
 
     /** @param etag null: only if there is no object */
     private Seen putIf(Recorder.Client client, String key, String etag) {
         String value = client.nextValue(key);
-        SignedRequest request = etag == null ? upload(key, value).header("if-none-match", "*") : upload(key, value).header("if-match", etag);
-        return asked(client.call("s3", key, new Action.PutIf(etag, value)), request,
-            reply -> reply.status() == 200 ? Answer.applied(reply.header("etag")) : reply.status() == 412 || reply.status() == 404 ? Answer.applied(false) : null);
+        SignedRequest request = etag == null
+                ? upload(key, value).header("if-none-match", "*")
+                : upload(key, value).header("if-match", etag);
+        return asked(
+                client.call("s3", key, new Action.PutIf(etag, value)),
+                request,
+                reply -> reply.status() == 200
+                        ? Answer.applied(reply.header("etag"))
+                        : reply.status() == 412 || reply.status() == 404 ? Answer.applied(false) : null);
     }
 
     private Seen delete(Recorder.Client client, String key) {
-        return asked(client.call("s3", key, new Action.Delete()), s3.signed("DELETE", key), reply -> reply.status() == 204 ? Answer.done() : null);
+        return asked(
+                client.call("s3", key, new Action.Delete()),
+                s3.signed("DELETE", key),
+                reply -> reply.status() == 204 ? Answer.done() : null);
     }
 
     private static Seen asked(Recorder.Call call, SignedRequest request, Function<Reply, Answer> meaning) {

@@ -16,18 +16,39 @@ final class ReadsBesideWrites {
     static History allowed(History history) {
         List<Operation> all = new ArrayList<>();
         for (List<Operation> key : history.byKey().values()) {
-            List<Operation> writes = key.stream().filter(ReadsBesideWrites::mayWrite).toList();
+            List<Operation> writes =
+                    key.stream().filter(ReadsBesideWrites::mayWrite).toList();
             for (Operation o : key) all.add(o.action().reads() ? earlier(o, writes) : o);
         }
         return new History(all);
     }
 
-    private static boolean mayWrite(Operation o) { return !o.action().reads() && !(o.ok() && Boolean.FALSE.equals(o.answer().flag())); }
+    private static boolean mayWrite(Operation o) {
+        return !o.action().reads()
+                && !(o.ok() && Boolean.FALSE.equals(o.answer().flag()));
+    }
 
     private static Operation earlier(Operation get, List<Operation> writes) {
-        long answered = writes.stream().filter(w -> w.before(get)).mapToLong(w -> w.endNanos() + 1).max().orElse(Long.MIN_VALUE);
-        long begun = writes.stream().filter(w -> !w.before(get)).mapToLong(Operation::callNanos).min().orElse(Long.MAX_VALUE);
-        return new Operation(get.number(), get.client(), get.node(), get.key(), get.batch(), get.action(), get.outcome(), get.answer(),
-            Math.min(get.callNanos(), Math.max(answered, begun)), get.returnNanos());
+        long answered = writes.stream()
+                .filter(w -> w.before(get))
+                .mapToLong(w -> w.endNanos() + 1)
+                .max()
+                .orElse(Long.MIN_VALUE);
+        long begun = writes.stream()
+                .filter(w -> !w.before(get))
+                .mapToLong(Operation::callNanos)
+                .min()
+                .orElse(Long.MAX_VALUE);
+        return new Operation(
+                get.number(),
+                get.client(),
+                get.node(),
+                get.key(),
+                get.batch(),
+                get.action(),
+                get.outcome(),
+                get.answer(),
+                Math.min(get.callNanos(), Math.max(answered, begun)),
+                get.returnNanos());
     }
 }

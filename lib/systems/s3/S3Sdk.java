@@ -64,22 +64,32 @@ public final class S3Sdk implements AutoCloseable {
     private final AwsCredentials keys;
 
     /** @param name how the server is called in messages, such as {@code n1}; @param listener hears every exchange */
-    public S3Sdk(String name, S3Bucket server, Listener listener) { this(name, server, listener, true); }
+    public S3Sdk(String name, S3Bucket server, Listener listener) {
+        this(name, server, listener, true);
+    }
 
     /** @param framed as by default; else what it uploads has neither frames nor a checksum, for servers that cannot read them */
     S3Sdk(String name, S3Bucket server, Listener listener, boolean framed) {
         this.name = name;
         this.server = server;
         this.listener = listener;
-        keys = server.sessionToken().isEmpty() ? AwsBasicCredentials.create(server.accessKeyId(), server.secretAccessKey())
-            : AwsSessionCredentials.create(server.accessKeyId(), server.secretAccessKey(), server.sessionToken());
+        keys = server.sessionToken().isEmpty()
+                ? AwsBasicCredentials.create(server.accessKeyId(), server.secretAccessKey())
+                : AwsSessionCredentials.create(server.accessKeyId(), server.secretAccessKey(), server.sessionToken());
         exchanges = new HeardExchanges(name, client(server), listener);
-        client = settled(framed).endpointOverride(URI.create(server.endpoint())).region(Region.of(server.region()))
-            .credentialsProvider(StaticCredentialsProvider.create(keys)).forcePathStyle(true).httpClient(exchanges).build();
+        client = settled(framed)
+                .endpointOverride(URI.create(server.endpoint()))
+                .region(Region.of(server.region()))
+                .credentialsProvider(StaticCredentialsProvider.create(keys))
+                .forcePathStyle(true)
+                .httpClient(exchanges)
+                .build();
     }
 
     /** A client of this server for one case. */
-    public static S3Sdk of(Case c, S3Bucket server) { return c.closeAtEnd(new S3Sdk("s3", server, c.trail())); }
+    public static S3Sdk of(Case c, S3Bucket server) {
+        return c.closeAtEnd(new S3Sdk("s3", server, c.trail()));
+    }
 
     /**
      * The SDK's own defaults, said aloud: left unsaid, it looks for them in the environment, in files of the user's and, where these say
@@ -88,14 +98,25 @@ public final class S3Sdk implements AutoCloseable {
     private static S3ClientBuilder settled(boolean framed) {
         for (String file : List.of("aws.configFile", "aws.sharedCredentialsFile")) System.setProperty(file, NOWHERE);
         System.setProperty("aws.disableEc2Metadata", "true");
-        return S3Client.builder().defaultsMode(DefaultsMode.LEGACY).overrideConfiguration(o -> o.retryStrategy(RetryMode.LEGACY))
-            .dualstackEnabled(false).fipsEnabled(false).serviceConfiguration(S3Configuration.builder().chunkedEncodingEnabled(framed).build())
-            .requestChecksumCalculation(framed ? RequestChecksumCalculation.WHEN_SUPPORTED : RequestChecksumCalculation.WHEN_REQUIRED).responseChecksumValidation(ResponseChecksumValidation.WHEN_SUPPORTED);
+        return S3Client.builder()
+                .defaultsMode(DefaultsMode.LEGACY)
+                .overrideConfiguration(o -> o.retryStrategy(RetryMode.LEGACY))
+                .dualstackEnabled(false)
+                .fipsEnabled(false)
+                .serviceConfiguration(
+                        S3Configuration.builder().chunkedEncodingEnabled(framed).build())
+                .requestChecksumCalculation(
+                        framed ? RequestChecksumCalculation.WHEN_SUPPORTED : RequestChecksumCalculation.WHEN_REQUIRED)
+                .responseChecksumValidation(ResponseChecksumValidation.WHEN_SUPPORTED);
     }
 
     private static SdkHttpClient client(S3Bucket server) {
         var tls = server.tls();
-        var builder = UrlConnectionHttpClient.builder().proxyConfiguration(ProxyConfiguration.builder().useSystemPropertyValues(false).useEnvironmentVariablesValues(false).build());
+        var builder = UrlConnectionHttpClient.builder()
+                .proxyConfiguration(ProxyConfiguration.builder()
+                        .useSystemPropertyValues(false)
+                        .useEnvironmentVariablesValues(false)
+                        .build());
         // with none named, even a client of plain HTTP reads all authorities of the JDK
         TrustManager[] trusted = tls.on() ? new TrustManager[] {tls.trust()} : new TrustManager[0];
         return builder.tlsTrustManagersProvider(() -> trusted).build();
@@ -107,59 +128,87 @@ public final class S3Sdk implements AutoCloseable {
         try {
             return new SdkAnswer<>(call.apply(client), null, exchanges.take());
         } catch (SdkException e) {
-            if (!(e instanceof SdkServiceException)) listener.failed(RequestOutcome.of(e),
-                "the SDK on " + name + " -> " + e.getMessage(), e.getClass().getSimpleName());
+            if (!(e instanceof SdkServiceException))
+                listener.failed(
+                        RequestOutcome.of(e),
+                        "the SDK on " + name + " -> " + e.getMessage(),
+                        e.getClass().getSimpleName());
             return new SdkAnswer<>(null, e, exchanges.take());
         }
     }
 
-    public SdkAnswer<PutObjectResponse> put(String bucket, String key, byte[] body) { return put(bucket, key, body, r -> {}); }
+    public SdkAnswer<PutObjectResponse> put(String bucket, String key, byte[] body) {
+        return put(bucket, key, body, r -> {});
+    }
 
     /** @param more what else the request says, such as {@code r -> r.ifNoneMatch("*")} */
-    public SdkAnswer<PutObjectResponse> put(String bucket, String key, byte[] body, Consumer<PutObjectRequest.Builder> more) {
+    public SdkAnswer<PutObjectResponse> put(
+            String bucket, String key, byte[] body, Consumer<PutObjectRequest.Builder> more) {
         return ask(s3 -> s3.putObject(r -> more.accept(r.bucket(bucket).key(key)), RequestBody.fromBytes(body)));
     }
 
-    public SdkAnswer<ResponseBytes<GetObjectResponse>> get(String bucket, String key) { return get(bucket, key, r -> {}); }
+    public SdkAnswer<ResponseBytes<GetObjectResponse>> get(String bucket, String key) {
+        return get(bucket, key, r -> {});
+    }
 
-    public SdkAnswer<ResponseBytes<GetObjectResponse>> get(String bucket, String key, Consumer<GetObjectRequest.Builder> more) {
+    public SdkAnswer<ResponseBytes<GetObjectResponse>> get(
+            String bucket, String key, Consumer<GetObjectRequest.Builder> more) {
         return ask(s3 -> s3.getObjectAsBytes(r -> more.accept(r.bucket(bucket).key(key))));
     }
 
-    public SdkAnswer<HeadObjectResponse> head(String bucket, String key) { return head(bucket, key, r -> {}); }
+    public SdkAnswer<HeadObjectResponse> head(String bucket, String key) {
+        return head(bucket, key, r -> {});
+    }
 
     public SdkAnswer<HeadObjectResponse> head(String bucket, String key, Consumer<HeadObjectRequest.Builder> more) {
         return ask(s3 -> s3.headObject(r -> more.accept(r.bucket(bucket).key(key))));
     }
 
-    public SdkAnswer<DeleteObjectResponse> delete(String bucket, String key) { return delete(bucket, key, r -> {}); }
+    public SdkAnswer<DeleteObjectResponse> delete(String bucket, String key) {
+        return delete(bucket, key, r -> {});
+    }
 
-    public SdkAnswer<DeleteObjectResponse> delete(String bucket, String key, Consumer<DeleteObjectRequest.Builder> more) {
+    public SdkAnswer<DeleteObjectResponse> delete(
+            String bucket, String key, Consumer<DeleteObjectRequest.Builder> more) {
         return ask(s3 -> s3.deleteObject(r -> more.accept(r.bucket(bucket).key(key))));
     }
 
     /** One page of a bucket. */
-    public SdkAnswer<ListObjectsV2Response> list(String bucket, Consumer<ListObjectsV2Request.Builder> more) { return ask(s3 -> s3.listObjectsV2(r -> more.accept(r.bucket(bucket)))); }
+    public SdkAnswer<ListObjectsV2Response> list(String bucket, Consumer<ListObjectsV2Request.Builder> more) {
+        return ask(s3 -> s3.listObjectsV2(r -> more.accept(r.bucket(bucket))));
+    }
 
     /** The path and query of a URL by which anybody may put this object for a while, without keys. */
     public String presignedPut(String bucket, String key) {
-        return presigned(VALID, p -> p.presignPutObject(r -> r.signatureDuration(VALID).putObjectRequest(o -> o.bucket(bucket).key(key))));
+        return presigned(
+                VALID,
+                p -> p.presignPutObject(r -> r.signatureDuration(VALID)
+                        .putObjectRequest(o -> o.bucket(bucket).key(key))));
     }
 
     /** As {@link #presignedPut}, to get it. */
-    public String presignedGet(String bucket, String key) { return presignedGet(bucket, key, VALID, r -> {}); }
+    public String presignedGet(String bucket, String key) {
+        return presignedGet(bucket, key, VALID, r -> {});
+    }
 
     /** @param more what else it asks for, such as {@code r -> r.responseContentType("text/plain")} */
     public String presignedGet(String bucket, String key, Duration valid, Consumer<GetObjectRequest.Builder> more) {
-        return presigned(valid, p -> p.presignGetObject(r -> r.signatureDuration(valid)
-            .getObjectRequest(o -> more.accept(o.bucket(bucket).key(key)))));
+        return presigned(
+                valid,
+                p -> p.presignGetObject(r -> r.signatureDuration(valid)
+                        .getObjectRequest(o -> more.accept(o.bucket(bucket).key(key)))));
     }
 
     private String presigned(Duration valid, Function<S3Presigner, PresignedRequest> request) {
         var paths = S3Configuration.builder().pathStyleAccessEnabled(true).build();
-        try (var presigner = S3Presigner.builder().endpointOverride(URI.create(server.endpoint())).region(Region.of(server.region()))
-            .credentialsProvider(StaticCredentialsProvider.create(keys)).dualstackEnabled(false).fipsEnabled(false)
-            .serviceConfiguration(paths).build()) {
+        try (var presigner = S3Presigner.builder()
+                .endpointOverride(URI.create(server.endpoint()))
+                .region(Region.of(server.region()))
+                .credentialsProvider(StaticCredentialsProvider.create(keys))
+                .dualstackEnabled(false)
+                .fipsEnabled(false)
+                .serviceConfiguration(paths)
+                .build()) {
             return signedByItsClock(valid, request.apply(presigner).httpRequest());
         }
     }
@@ -170,23 +219,36 @@ public final class S3Sdk implements AutoCloseable {
         signed.forEachRawQueryParameter((word, values) -> {
             if (!word.startsWith("X-Amz-")) bare.putRawQueryParameter(word, values);
         });
-        URI url = AwsV4HttpSigner.create().sign(r -> r.identity(keys).request(bare.build())
-            .putProperty(AwsV4HttpSigner.REGION_NAME, server.region()).putProperty(AwsV4HttpSigner.SERVICE_SIGNING_NAME, "s3")
-            .putProperty(AwsV4HttpSigner.DOUBLE_URL_ENCODE, false).putProperty(AwsV4HttpSigner.NORMALIZE_PATH, false)
-            .putProperty(AwsV4HttpSigner.PAYLOAD_SIGNING_ENABLED, false).putProperty(HttpSigner.SIGNING_CLOCK, clock())
-            .putProperty(AwsV4HttpSigner.AUTH_LOCATION, AwsV4HttpSigner.AuthLocation.QUERY_STRING)
-            .putProperty(AwsV4HttpSigner.EXPIRATION_DURATION, valid)).request().getUri();
+        URI url = AwsV4HttpSigner.create()
+                .sign(r -> r.identity(keys)
+                        .request(bare.build())
+                        .putProperty(AwsV4HttpSigner.REGION_NAME, server.region())
+                        .putProperty(AwsV4HttpSigner.SERVICE_SIGNING_NAME, "s3")
+                        .putProperty(AwsV4HttpSigner.DOUBLE_URL_ENCODE, false)
+                        .putProperty(AwsV4HttpSigner.NORMALIZE_PATH, false)
+                        .putProperty(AwsV4HttpSigner.PAYLOAD_SIGNING_ENABLED, false)
+                        .putProperty(HttpSigner.SIGNING_CLOCK, clock())
+                        .putProperty(AwsV4HttpSigner.AUTH_LOCATION, AwsV4HttpSigner.AuthLocation.QUERY_STRING)
+                        .putProperty(AwsV4HttpSigner.EXPIRATION_DURATION, valid))
+                .request()
+                .getUri();
         return url.getRawPath() + "?" + url.getRawQuery();
     }
 
     /** As far as the server tells the time, by the second. */
     private Clock clock() {
         String date = ask(S3Client::listBuckets).header("date");
-        return Unchecked.orElse(Clock.systemUTC(), DateTimeParseException.class, () -> Clock.offset(Clock.systemUTC(),
-            Duration.between(Instant.now(), DateTimeFormatter.RFC_1123_DATE_TIME.parse(date, Instant::from))));
+        return Unchecked.orElse(
+                Clock.systemUTC(),
+                DateTimeParseException.class,
+                () -> Clock.offset(
+                        Clock.systemUTC(),
+                        Duration.between(
+                                Instant.now(), DateTimeFormatter.RFC_1123_DATE_TIME.parse(date, Instant::from))));
     }
 
-    @Override public void close() {
+    @Override
+    public void close() {
         client.close();
         exchanges.close();
     }

@@ -48,10 +48,12 @@ record S3Start(Case c, S3Product product, Optional<Path> binary) {
     ServedS3 ofCase(S3Bucket bucket, Wish... wishes) {
         Set<Wish> wished = Set.of(wishes);
         Path folder = c.workspace().freshDataFolder(product.name());
-        if (wished.contains(Wish.LOSSY_DISK)) LossyDisks.under(c, List.of(folder.getFileName().toString()));
+        if (wished.contains(Wish.LOSSY_DISK))
+            LossyDisks.under(c, List.of(folder.getFileName().toString()));
         S3Place place = place(folder, bucket, wished.contains(Wish.COPIES));
         Path log = c.workspace().file("nodes").resolve(folder.getFileName() + ".log");
-        ServedS3 served = c.closeAtEnd(server(folder.getFileName().toString(), place, log, program(), bucket)); // also when it never serves
+        ServedS3 served = c.closeAtEnd(
+                server(folder.getFileName().toString(), place, log, program(), bucket)); // also when it never serves
         served.node().start();
         awaitServing(served);
         S3Objects.made(served.bucket());
@@ -63,8 +65,9 @@ record S3Start(Case c, S3Product product, Optional<Path> binary) {
 
     /** The server that cases of this JVM use in turn for one purpose; a new one if the last case broke it. */
     Shared shared(String purpose) {
-        return SHARED.compute(purpose + " " + product.name(),
-            (key, there) -> there != null && there.node().isFree() ? there : shared(S3Bucket.drawn()));
+        return SHARED.compute(
+                purpose + " " + product.name(),
+                (key, there) -> there != null && there.node().isFree() ? there : shared(S3Bucket.drawn()));
     }
 
     private Shared shared(S3Bucket keys) {
@@ -75,21 +78,29 @@ record S3Start(Case c, S3Product product, Optional<Path> binary) {
     }
 
     /** Whether requests come to it changed, so that what was signed does not hold. */
-    boolean hasDefects() { return c.header().system().equals(new ThisSystem().name()) && !c.options().defects().isEmpty(); }
+    boolean hasDefects() {
+        return c.header().system().equals(new ThisSystem().name())
+                && !c.options().defects().isEmpty();
+    }
 
     Program program() {
         if (binary.isPresent()) return Program.of(binary.get(), c.options(), c.repository());
         if (!product.isScript()) return new Program(List.of(installed(product).toString()));
-        return new Program(Script.of(product.program(), c.repository(), Map.of()).command(USES_BEFORE_CACHE));
+        return new Program(
+                Script.of(product.program(), c.repository(), Map.of()).command(USES_BEFORE_CACHE));
     }
 
     /** @throws SetupError that tells how it is installed */
     static Path installed(S3Product product) {
-        return OperatingSystem.onPath(product.program()).orElseThrow(() -> new SetupError("no " + product.program() + " on the PATH, which is " + product.name() + ": " + product.remedy() + "; or name it by --binary FILE"));
+        return OperatingSystem.onPath(product.program())
+                .orElseThrow(() -> new SetupError("no " + product.program() + " on the PATH, which is " + product.name()
+                        + ": " + product.remedy() + "; or name it by --binary FILE"));
     }
 
     private S3Place place(Path folder, S3Bucket keys, boolean copies) {
-        List<Port> ports = Stream.generate((Supplier<Port>) Port::free).limit(product.ports()).toList();
+        List<Port> ports = Stream.generate((Supplier<Port>) Port::free)
+                .limit(product.ports())
+                .toList();
         return new S3Place(folder, ports, keys.accessKeyId(), keys.secretAccessKey(), copies, hasDefects());
     }
 
@@ -105,7 +116,9 @@ record S3Start(Case c, S3Product product, Optional<Path> binary) {
     /** A process of the product. What it leaves in its temporary folder goes with it. */
     Node node(String id, S3Place place, Path log, List<String> line) throws IOException {
         Map<String, String> environment = new TreeMap<>(product.environment(place));
-        environment.put("TMPDIR", Files.createDirectories(place.folder().resolve("temporary")).toString());
+        environment.put(
+                "TMPDIR",
+                Files.createDirectories(place.folder().resolve("temporary")).toString());
         return new Node(id, place.ports(), line, environment, log, c.trail());
     }
 

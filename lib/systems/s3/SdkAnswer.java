@@ -22,17 +22,31 @@ public record SdkAnswer<T>(T result, SdkException error, List<Reply> replies) {
     }
 
     /** Of the first reply, so that a repetition hides no failure; 0 when none came. */
-    public int status() { return replies.isEmpty() ? 0 : replies.getFirst().status(); }
+    public int status() {
+        return replies.isEmpty() ? 0 : replies.getFirst().status();
+    }
 
     /** First value of a header of the first reply, or empty. */
-    public String header(String name) { return replies.isEmpty() ? "" : replies.getFirst().header(name); }
+    public String header(String name) {
+        return replies.isEmpty() ? "" : replies.getFirst().header(name);
+    }
 
     /** The code of an S3 error as the SDK tells it, such as {@code NoSuchKey}; empty when there is none. */
-    public String errorCode() { return error instanceof AwsServiceException e && e.awsErrorDetails() != null && e.awsErrorDetails().errorCode() != null ? e.awsErrorDetails().errorCode() : ""; }
+    public String errorCode() {
+        return error instanceof AwsServiceException e
+                        && e.awsErrorDetails() != null
+                        && e.awsErrorDetails().errorCode() != null
+                ? e.awsErrorDetails().errorCode()
+                : "";
+    }
 
     /** What the caller has to catch, such as {@code NoSuchKeyException}; empty when nothing was thrown. */
-    public String thrown() { return error == null ? "" : error.getClass().getSimpleName(); }
+    public String thrown() {
+        return error == null ? "" : error.getClass().getSimpleName();
+    }
 
     /** A part of the result, such as {@code PutObjectResponse::eTag}; null where there is no result. */
-    public <V> V value(Function<T, V> part) { return result == null ? null : part.apply(result); }
+    public <V> V value(Function<T, V> part) {
+        return result == null ? null : part.apply(result);
+    }
 }

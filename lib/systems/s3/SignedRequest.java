@@ -53,7 +53,9 @@ public final class SignedRequest {
         return this;
     }
 
-    public SignedRequest body(String text) { return body(text.getBytes(StandardCharsets.UTF_8)); }
+    public SignedRequest body(String text) {
+        return body(text.getBytes(StandardCharsets.UTF_8));
+    }
 
     /** As if the clock of the client were wrong by this much. */
     public SignedRequest late(Duration by) {
@@ -64,7 +66,8 @@ public final class SignedRequest {
     /** Signed by somebody else. */
     public SignedRequest by(String accessKeyId, String secretAccessKey) {
         String token = accessKeyId.equals(server.accessKeyId()) ? server.sessionToken() : "";
-        signature = new Signature(new S3Bucket(server.endpoint(), server.name(), server.region(), accessKeyId, secretAccessKey, token));
+        signature = new Signature(
+                new S3Bucket(server.endpoint(), server.name(), server.region(), accessKeyId, secretAccessKey, token));
         return this;
     }
 
@@ -80,7 +83,9 @@ public final class SignedRequest {
         return signature.sign(method, path, query, headers, at);
     }
 
-    private String target() { return path + (query.isEmpty() ? "" : "?" + query); }
+    private String target() {
+        return path + (query.isEmpty() ? "" : "?" + query);
+    }
 
     /** Sends half of the body, and closes the connection. */
     public void breakOff() {
@@ -88,8 +93,10 @@ public final class SignedRequest {
         boolean secure = to.getScheme().equals("https");
         int port = to.getPort() >= 0 ? to.getPort() : secure ? 443 : 80;
         try (Socket socket = secure ? server.tls().socket(to.getHost(), port) : new Socket(to.getHost(), port)) {
-            var head = new StringBuilder(method + " " + target() + " HTTP/1.1\r\ncontent-length: " + body.length + "\r\n");
-            signed().forEach((name, value) -> head.append(name).append(": ").append(value).append("\r\n"));
+            var head =
+                    new StringBuilder(method + " " + target() + " HTTP/1.1\r\ncontent-length: " + body.length + "\r\n");
+            signed().forEach((name, value) ->
+                    head.append(name).append(": ").append(value).append("\r\n"));
             socket.getOutputStream().write(head.append("\r\n").toString().getBytes(StandardCharsets.ISO_8859_1));
             socket.getOutputStream().write(body, 0, body.length / 2);
             socket.getOutputStream().flush();
@@ -98,14 +105,18 @@ public final class SignedRequest {
         }
     }
 
-    public Reply send() { return request().send(); }
+    public Reply send() {
+        return request().send();
+    }
 
     Http.Request request() {
         Map<String, String> signed = signed();
         Http.Request request = http.request(method, target());
         if (limit != null) request.within(limit);
         if (body.length > 0) request.body(body);
-        signed.forEach((name, value) -> { if (!name.equals("host")) request.header(name, value); }); // the client adds it by itself
+        signed.forEach((name, value) -> {
+            if (!name.equals("host")) request.header(name, value);
+        }); // the client adds it by itself
         return request;
     }
 }

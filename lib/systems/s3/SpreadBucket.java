@@ -53,7 +53,8 @@ public final class SpreadBucket {
     /** Skipped for a product that is one process, and for a server of others. */
     public static SpreadBucket of(Case c) {
         if (JudgedServer.product(c.options()) instanceof S3Cluster cluster) return new SpreadBucket(c, cluster);
-        throw new Skipped(JudgedServer.product(c.options()).name() + " is one process; --target seaweedfs can have more");
+        throw new Skipped(
+                JudgedServer.product(c.options()).name() + " is one process; --target seaweedfs can have more");
     }
 
     private Node prepare(int id) {
@@ -65,26 +66,50 @@ public final class SpreadBucket {
         String known = Addresses.host(true, 1, id);
         String name = product.name() + "-" + id;
         Path folder = c.workspace().freshDataFolder(name);
-        S3Place own = new S3Place(folder, ports, first.place().accessKeyId(), first.place().secretAccessKey(), true, false);
+        S3Place own = new S3Place(
+                folder, ports, first.place().accessKeyId(), first.place().secretAccessKey(), true, false);
         c.closeAtEnd(new Strays(product.straysOfOther(own)));
-        return Unchecked.get("cannot prepare " + name, () -> start.node(name, own, c.workspace().file("nodes").resolve(name + ".log"), start.program().with(product.joining(first.place(), own, known))));
+        return Unchecked.get(
+                "cannot prepare " + name,
+                () -> start.node(
+                        name,
+                        own,
+                        c.workspace().file("nodes").resolve(name + ".log"),
+                        start.program().with(product.joining(first.place(), own, known))));
     }
 
     private void join() {
         var others = c.closeAtEnd(new Cluster(nodes));
         others.startAll();
-        for (Node node : nodes) Wait.until(node.id() + " serves", START_LIMIT, node, () -> answers(node) ? Seen.done(true) : Seen.notYet("no answer"));
+        for (Node node : nodes)
+            Wait.until(
+                    node.id() + " serves",
+                    START_LIMIT,
+                    node,
+                    () -> answers(node) ? Seen.done(true) : Seen.notYet("no answer"));
         try (var http = new Http("s3", first.bucket().endpoint(), START_LIMIT, c.trail())) {
             Wait.until("objects are stored on two nodes", START_LIMIT, first.node(), () -> {
-                int status = new SignedRequest(http, first.bucket(), "PUT", "/" + first.bucket().name() + "/joined").body("x").within(LOOK_LIMIT).send().status();
+                int status = new SignedRequest(
+                                http,
+                                first.bucket(),
+                                "PUT",
+                                "/" + first.bucket().name() + "/joined")
+                        .body("x")
+                        .within(LOOK_LIMIT)
+                        .send()
+                        .status();
                 return status == 200 ? Seen.done(true) : Seen.notYet("status " + status);
             });
         }
     }
 
-    private boolean answers(Node node) { return Http.probe(node.address(), product.health(), LOOK_LIMIT).isPresent(); }
+    private boolean answers(Node node) {
+        return Http.probe(node.address(), product.health(), LOOK_LIMIT).isPresent();
+    }
 
-    public JudgedBucket bucket() { return bucket; }
+    public JudgedBucket bucket() {
+        return bucket;
+    }
 
     /** Node 2 or 3. */
     public BreakableNode other(int id) {
@@ -93,5 +118,11 @@ public final class SpreadBucket {
     }
 
     /** Nobody reaches node 2 or 3 any more, though it still reaches the first. */
-    public Injected hide(int id) { return new Cut(links, links.all().stream().filter(l -> l.to().equals("" + id)).toList(), CutMode.BLACKHOLE).in(c); }
+    public Injected hide(int id) {
+        return new Cut(
+                        links,
+                        links.all().stream().filter(l -> l.to().equals("" + id)).toList(),
+                        CutMode.BLACKHOLE)
+                .in(c);
+    }
 }

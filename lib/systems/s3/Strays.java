@@ -7,9 +7,12 @@ import kit.Lifeline;
 
 /** Files that a product makes outside its folder: they go with it, also after kill -9 of the case. */
 record Strays(List<Path> files) implements AutoCloseable {
-    Strays { files.forEach(Lifeline.get()::folder); }
+    Strays {
+        files.forEach(Lifeline.get()::folder);
+    }
 
-    @Override public void close() {
+    @Override
+    public void close() {
         files.forEach(Leftovers::deleteTree);
         files.forEach(Lifeline.get()::deleted);
     }

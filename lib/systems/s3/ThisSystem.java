@@ -22,48 +22,92 @@ public final class ThisSystem implements TestedSystem {
     /** Of a server that runs already, unless it is named by {@code --target}, too. */
     private static final String ANY = "s3";
 
-    @Override public String kind() { return "S3 server"; }
+    @Override
+    public String kind() {
+        return "S3 server";
+    }
 
-    @Override public NumberRange numbers() { return new NumberRange(401, 499); }
+    @Override
+    public NumberRange numbers() {
+        return new NumberRange(401, 499);
+    }
 
-    @Override public List<String> products() { return S3Products.names(); }
+    @Override
+    public List<String> products() {
+        return S3Products.names();
+    }
 
-    @Override public Set<String> flags() { return Set.of("--s3-bucket", "--s3-region", "--s3-access-key", "--s3-secret-key"); }
+    @Override
+    public Set<String> flags() {
+        return Set.of("--s3-bucket", "--s3-region", "--s3-access-key", "--s3-secret-key");
+    }
 
-    @Override public List<String> targets(Repository repository) { return S3Products.names(); }
+    @Override
+    public List<String> targets(Repository repository) {
+        return S3Products.names();
+    }
 
-    @Override public String target(Options options) { return options.targetGiven().orElseGet(() -> options.at().isEmpty() ? S3Products.usual().name() : ANY); }
+    @Override
+    public String target(Options options) {
+        return options.targetGiven()
+                .orElseGet(() -> options.at().isEmpty() ? S3Products.usual().name() : ANY);
+    }
 
-    @Override public boolean takesBinary(Options options) { return !JudgedServer.product(options).isScript(); }
+    @Override
+    public boolean takesBinary(Options options) {
+        return !JudgedServer.product(options).isScript();
+    }
 
-    @Override public boolean takesAt(Options options) { return true; }
+    @Override
+    public boolean takesAt(Options options) {
+        return true;
+    }
 
-    @Override public boolean countsClauses() { return true; }
+    @Override
+    public boolean countsClauses() {
+        return true;
+    }
 
-    @Override public Optional<String> announcement(Options options) {
+    @Override
+    public Optional<String> announcement(Options options) {
         if (options.at().isEmpty()) {
             requireProgram(options);
             return Optional.empty();
         }
-        if (options.at().size() > 1) throw new UsageError("--at " + options.at().get(1) + ": cases judge one address; name that of the load balancer, or one node");
-        if (!options.defects().isEmpty()) throw new UsageError("--defect " + options.defects().getFirst() + ": it changes requests, which a server that runs already would refuse by their signatures; leave out --at, and Casebook starts one that takes them");
+        if (options.at().size() > 1)
+            throw new UsageError("--at " + options.at().get(1)
+                    + ": cases judge one address; name that of the load balancer, or one node");
+        if (!options.defects().isEmpty())
+            throw new UsageError("--defect " + options.defects().getFirst()
+                    + ": it changes requests, which a server that runs already would refuse by their"
+                    + " signatures; leave out --at, and Casebook starts one that takes them");
         S3Bucket at = JudgedServer.standing(options);
         JudgedServer.requireAnswer(at);
         if (options.at().getFirst().isLoopback()) return Optional.empty();
-        return Optional.of(at.name().isEmpty() ? "On " + at.endpoint() + ", each case makes buckets named " + JudgedBucket.OURS + "…, and removes them. Nothing else is changed."
-            : "In " + at + ", each case makes objects below " + JudgedBucket.OURS + "…/, and removes them. Nothing else is changed.");
+        return Optional.of(
+                at.name().isEmpty()
+                        ? "On " + at.endpoint() + ", each case makes buckets named " + JudgedBucket.OURS
+                                + "…, and removes them. Nothing else is changed."
+                        : "In " + at + ", each case makes objects below " + JudgedBucket.OURS
+                                + "…/, and removes them. Nothing else is changed.");
     }
 
     private void requireProgram(Options options) {
         S3Product product = JudgedServer.product(options);
         if (product.isScript() || options.binary(this).isPresent()) return;
-        Unchecked.reword(SetupError.class, () -> S3Start.installed(product),
-            e -> new UsageError("--target " + product.name() + ": " + e.getMessage()));
+        Unchecked.reword(
+                SetupError.class,
+                () -> S3Start.installed(product),
+                e -> new UsageError("--target " + product.name() + ": " + e.getMessage()));
     }
 
-    @Override public List<SeededDefect> defects(Repository repository) { return Defect.all(name()); }
+    @Override
+    public List<SeededDefect> defects(Repository repository) {
+        return Defect.all(name());
+    }
 
-    @Override public String skeleton() {
+    @Override
+    public String skeleton() {
         var imports = List.of("software.amazon.awssdk.core.ResponseBytes", "systems.s3.JudgedBucket");
         return TestedSystem.newCase(List.of("//TAGS quick"), "kit.SameBytes.sameBytes", imports, """
             var s3 = JudgedBucket.of(c);
@@ -75,11 +119,12 @@ public final class ThisSystem implements TestedSystem {
             """);
     }
 
-    @Override public Map<FaultType, String> faults() {
+    @Override
+    public Map<FaultType, String> faults() {
         return Map.of(
-            FaultType.KILL, "428",
-            FaultType.PAUSE, "429",
-            FaultType.POWER_LOSS, "431",
-            FaultType.CLOCK_SKEW, "435");
+                FaultType.KILL, "428",
+                FaultType.PAUSE, "429",
+                FaultType.POWER_LOSS, "431",
+                FaultType.CLOCK_SKEW, "435");
     }
 }

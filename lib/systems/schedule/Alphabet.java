@@ -24,6 +24,7 @@ public enum Alphabet {
     private static final int LEAST_LATENCY_MS = 20;
     /** Well below the election time-out: what is slower may be taken for lost. */
     private static final int MOST_LATENCY_MS = 200;
+
     private final int fewest;
     private final int most;
 
@@ -37,7 +38,8 @@ public enum Alphabet {
         var now = new Standing(nodes);
         int count = dice.between(fewest, most);
         if (this == SEED)
-            for (int i = 0; i < count; i++) now.take(Change.KILL.of(dice.between(1, 6))).take(new Step.Pass(500));
+            for (int i = 0; i < count; i++)
+                now.take(Change.KILL.of(dice.between(1, 6))).take(new Step.Pass(500));
         while (now.taken.size() < count) now.take(draw(dice, now));
         return now.taken;
     }
@@ -62,7 +64,9 @@ public enum Alphabet {
         return now.in(change.from).isEmpty() ? pass(dice) : change.of(dice.oneOf(now.in(change.from)));
     }
 
-    private static Step pass(Dice dice) { return new Step.Pass(dice.between(SHORTEST_WAIT_MS, LONGEST_WAIT_MS)); }
+    private static Step pass(Dice dice) {
+        return new Step.Pass(dice.between(SHORTEST_WAIT_MS, LONGEST_WAIT_MS));
+    }
 
     private Step aboutLinks(Dice dice, List<Integer> all) {
         int last = this == NODES_AND_LINKS ? 3 : 2;

@@ -26,6 +26,7 @@ import systems.quorum.SteadyLoad;
 public abstract class KeyClients extends SteadyLoad implements AutoCloseable {
     /** Longer than a server is paused, so that it answers what it was asked before. */
     protected static final Duration PATIENCE = Duration.ofSeconds(5);
+
     private static final int OPERATIONS_PER_KEY = 150;
     private static final int OPEN_PER_KEY = 8;
     private static final int BACK_OFF = 8;
@@ -40,7 +41,9 @@ public abstract class KeyClients extends SteadyLoad implements AutoCloseable {
         int operations;
         int open;
 
-        Turn(String key) { this.key = key; }
+        Turn(String key) {
+            this.key = key;
+        }
     }
 
     /** @param word what was read, {@code null} for nothing, or why it is not known */
@@ -93,7 +96,9 @@ public abstract class KeyClients extends SteadyLoad implements AutoCloseable {
         return new Turn(keys.getLast());
     }
 
-    private synchronized void leftOpen(Turn turn) { turn.open++; }
+    private synchronized void leftOpen(Turn turn) {
+        turn.open++;
+    }
 
     /** @param meaning of the reply; null for one that leaves open what happened */
     protected static Seen asked(Recorder.Call call, Supplier<Reply> request, Function<Reply, Answer> meaning) {
@@ -113,19 +118,30 @@ public abstract class KeyClients extends SteadyLoad implements AutoCloseable {
     }
 
     /** Operations whose outcome is known, so far. */
-    public int answered() { return acked(); }
+    public int answered() {
+        return acked();
+    }
 
     /** Keys that were in use so far. */
-    protected List<String> keys() { return keys; }
+    protected List<String> keys() {
+        return keys;
+    }
 
-    protected Recorder.Client anotherClient(String name) { return recorder.client(name); }
+    protected Recorder.Client anotherClient(String name) {
+        return recorder.client(name);
+    }
 
-    protected History history() { return recorder.history(); }
+    protected History history() {
+        return recorder.history();
+    }
 
     /** Ends them; returns when no operation is under way. */
-    public void stop() { end(PATIENCE.multipliedBy(2)); }
+    public void stop() {
+        end(PATIENCE.multipliedBy(2));
+    }
 
-    @Override public void close() {
+    @Override
+    public void close() {
         stop();
         recorder.close();
     }

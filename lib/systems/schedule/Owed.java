@@ -12,10 +12,12 @@ import java.util.TreeMap;
 public final class Owed {
     public static final String NOTHING = "nothing";
     private final NavigableMap<String, Set<String>> values = new TreeMap<>(
-        (a, b) -> Arrays.compareUnsigned(a.getBytes(StandardCharsets.UTF_8), b.getBytes(StandardCharsets.UTF_8)));
+            (a, b) -> Arrays.compareUnsigned(a.getBytes(StandardCharsets.UTF_8), b.getBytes(StandardCharsets.UTF_8)));
 
     /** The write was acknowledged. @param value {@link #NOTHING} for a delete */
-    public void has(String key, String value) { values.put(key, Set.of(value)); }
+    public void has(String key, String value) {
+        values.put(key, Set.of(value));
+    }
 
     /** The write may have been done. */
     public void mayHave(String key, String value) {
@@ -24,7 +26,9 @@ public final class Owed {
         values.put(key, all);
     }
 
-    public Set<String> of(String key) { return values.getOrDefault(key, Set.of(NOTHING)); }
+    public Set<String> of(String key) {
+        return values.getOrDefault(key, Set.of(NOTHING));
+    }
 
     /**
      * What a list shows of the keys that have a value and begin so, in the order of their UTF-8 bytes: those behind
@@ -32,9 +36,12 @@ public final class Owed {
      */
     public List<String> listed(String prefix, String after, String delimiter) {
         var there = values.tailMap(after, false).keySet().stream().filter(key -> !of(key).contains(NOTHING));
-        return there.filter(key -> key.startsWith(prefix)).map(key -> {
-            int end = delimiter.isEmpty() ? -1 : key.indexOf(delimiter, prefix.length());
-            return end < 0 ? key : key.substring(0, end + delimiter.length());
-        }).distinct().toList();
+        return there.filter(key -> key.startsWith(prefix))
+                .map(key -> {
+                    int end = delimiter.isEmpty() ? -1 : key.indexOf(delimiter, prefix.length());
+                    return end < 0 ? key : key.substring(0, end + delimiter.length());
+                })
+                .distinct()
+                .toList();
     }
 }

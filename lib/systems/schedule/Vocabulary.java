@@ -35,7 +35,9 @@ public final class Vocabulary {
     private record Pair(Operation operation, Map.Entry<String, String> one, Map.Entry<String, String> other) {}
 
     /** For servers of so many nodes, all of which run. */
-    public Vocabulary(int nodes) { this(nodes, Integer.MAX_VALUE); }
+    public Vocabulary(int nodes) {
+        this(nodes, Integer.MAX_VALUE);
+    }
 
     /** @param asksPerKill after so many requests nodes are killed, but for one; they start when they are to be asked */
     public Vocabulary(int nodes, int asksPerKill) {
@@ -54,13 +56,19 @@ public final class Vocabulary {
         return add(operation, kind, options);
     }
 
-    public Vocabulary deletes(String operation, String... options) { return writes(DELETED, operation, options); }
+    public Vocabulary deletes(String operation, String... options) {
+        return writes(DELETED, operation, options);
+    }
 
     /** An operation on a key that stays as it was. */
-    public Vocabulary reads(String operation, String... options) { return add(operation, KEY, options); }
+    public Vocabulary reads(String operation, String... options) {
+        return add(operation, KEY, options);
+    }
 
     /** An operation that is about no key. */
-    public Vocabulary overall(String operation, String... options) { return add(operation, "", options); }
+    public Vocabulary overall(String operation, String... options) {
+        return add(operation, "", options);
+    }
 
     private Vocabulary add(String name, String leaves, String... options) {
         Map<String, List<String>> all = new LinkedHashMap<>();
@@ -68,12 +76,16 @@ public final class Vocabulary {
             String[] parts = option.split("=", 2);
             all.put(parts[0], List.of(parts[1].split(",")));
         }
-        all.put(Step.Ask.NODE, IntStream.rangeClosed(1, nodes).mapToObj(String::valueOf).toList());
+        all.put(
+                Step.Ask.NODE,
+                IntStream.rangeClosed(1, nodes).mapToObj(String::valueOf).toList());
         operations.add(new Operation(name, leaves, all));
         return this;
     }
 
-    Schedule drawn(long seed) { return new Schedule(seed, nodes, new Drawing(new Dice(seed)).steps()); }
+    Schedule drawn(long seed) {
+        return new Schedule(seed, nodes, new Drawing(new Dice(seed)).steps());
+    }
 
     /** One run in the making. */
     private final class Drawing {
@@ -82,7 +94,9 @@ public final class Vocabulary {
         private final SortedMap<Integer, String> keys = new TreeMap<>();
         private final Set<Pair> open = new LinkedHashSet<>();
 
-        Drawing(Dice dice) { this.dice = dice; }
+        Drawing(Dice dice) {
+            this.dice = dice;
+        }
 
         List<Step> steps() {
             for (Operation o : operations) {
@@ -109,11 +123,14 @@ public final class Vocabulary {
         /** Has these values, and of some that have them the most pairs that are still open. */
         private Map<String, String> row(Operation o, List<Map.Entry<String, String>> given) {
             return Stream.generate(() -> {
-                Map<String, String> row = new LinkedHashMap<>();
-                options(o).forEach((option, values) -> row.put(option, dice.oneOf(values)));
-                given.forEach(value -> row.put(value.getKey(), value.getValue()));
-                return row;
-            }).limit(ROWS_TRIED).max(Comparator.comparing(row -> covered(o, row))).orElseThrow();
+                        Map<String, String> row = new LinkedHashMap<>();
+                        options(o).forEach((option, values) -> row.put(option, dice.oneOf(values)));
+                        given.forEach(value -> row.put(value.getKey(), value.getValue()));
+                        return row;
+                    })
+                    .limit(ROWS_TRIED)
+                    .max(Comparator.comparing(row -> covered(o, row)))
+                    .orElseThrow();
         }
 
         private long covered(Operation o, Map<String, String> row) {
@@ -129,7 +146,8 @@ public final class Vocabulary {
             if (row.containsKey(STATE)) {
                 int key = keyIn(row.get(STATE));
                 options.put(KEY, String.valueOf(key));
-                boolean stays = o.leaves.equals(KEY) || o.leaves.equals(DELETED) && row.get(STATE).equals(NEW);
+                boolean stays = o.leaves.equals(KEY)
+                        || o.leaves.equals(DELETED) && row.get(STATE).equals(NEW);
                 if (!stays) keys.put(key, o.leaves);
             }
             boolean due = standing.taken.size() % asksPerKill == asksPerKill - 1;
@@ -144,13 +162,18 @@ public final class Vocabulary {
 
         /** The first in this state, so that some keys are written many times; where none is, one is brought there. */
         private int keyIn(String state) {
-            var found = keys.entrySet().stream().filter(key -> key.getValue().equals(state)).findFirst();
+            var found = keys.entrySet().stream()
+                    .filter(key -> key.getValue().equals(state))
+                    .findFirst();
             if (found.isPresent()) return found.get().getKey();
             if (state.equals(NEW)) {
                 keys.put(keys.size() + 1, NEW);
                 return keys.size();
             }
-            Operation leading = operations.stream().filter(o -> o.leaves.equals(state)).findFirst().orElseThrow();
+            Operation leading = operations.stream()
+                    .filter(o -> o.leaves.equals(state))
+                    .findFirst()
+                    .orElseThrow();
             ask(leading, row(leading, List.of(Map.entry(STATE, state.equals(DELETED) ? states.get(1) : NEW))));
             return keyIn(state);
         }

@@ -15,15 +15,18 @@ import kit.Unchecked;
  * may be written to, so a node never gets the user's own: it gets a copy, or none if the name is that of a data file.
  */
 record CaseFiles(Case c, Path beside, Path nodeFolder) {
-    private static final Pattern CODE = Pattern.compile("(?i).*\\.(py[cz]?|[cm]?[jt]sx?|rb|ru|pl|php|phar|lua|sh|bash"
-        + "|[jw]ar|java|kts?|scala|groovy|clj|go|exs?|escript|dll|so|wasm|tcl|r|jl|dart|swift|hs|csproj)|Cargo\\.toml");
-    private static final Pattern DATA =
-        Pattern.compile("(?i).*\\.(db|sqlite3?|bolt|rdb|aof|wal|journal|dat|data|state|snap|snapshot|log|pid|lock)");
+    private static final Pattern CODE = Pattern.compile(
+            "(?i).*\\.(py[cz]?|[cm]?[jt]sx?|rb|ru|pl|php|phar|lua|sh|bash"
+                + "|[jw]ar|java|kts?|scala|groovy|clj|go|exs?|escript|dll|so|wasm|tcl|r|jl|dart|swift|hs|csproj)|Cargo\\.toml");
+    private static final Pattern DATA = Pattern.compile(
+            "(?i).*\\.(db|sqlite3?|bolt|rdb|aof|wal|journal|dat|data|state|snap|snapshot|log|pid|lock)");
     private static final Pattern FILE_NAME = Pattern.compile("[\\w./-]+\\.\\w+");
     private static final long MAX_CONFIGURATION_BYTES = 1 << 20;
 
     List<String> resolve(List<String> line) {
-        return IntStream.range(0, line.size()).mapToObj(i -> resolve(line.get(i), i == 0)).toList();
+        return IntStream.range(0, line.size())
+                .mapToObj(i -> resolve(line.get(i), i == 0))
+                .toList();
     }
 
     private String resolve(String word, boolean isProgram) {
@@ -58,7 +61,8 @@ record CaseFiles(Case c, Path beside, Path nodeFolder) {
         for (var found = FILE_NAME.matcher(Files.readString(file, StandardCharsets.ISO_8859_1)); found.find(); ) {
             String name = found.group();
             if (!DATA.matcher(name).matches() && Files.isRegularFile(file.resolveSibling(name)))
-                copyWithIncludes(file.resolveSibling(name), copy.resolveSibling(name).normalize());
+                copyWithIncludes(
+                        file.resolveSibling(name), copy.resolveSibling(name).normalize());
         }
     }
 }

@@ -26,21 +26,29 @@ public final class SentValues {
     private final Case c;
     /** The map from each value to its request keeps the order of sending. */
     private final Map<String, Sent> all = new LinkedHashMap<>();
+
     private final Map<String, Integer> numbers = new ConcurrentHashMap<>();
     private final Map<Thread, String> clientNames = new HashMap<>();
 
     private record Sent(String client, int number, String told, boolean acknowledged) {}
 
     /** Sends one value, and returns whether it was acknowledged. */
-    @FunctionalInterface public interface Request { boolean send(String value) throws Exception; }
+    @FunctionalInterface
+    public interface Request {
+        boolean send(String value) throws Exception;
+    }
 
     /** Whatever no client sent; it is in no order. */
     private static final Sent UNKNOWN = new Sent("", Integer.MAX_VALUE, "no client sent it", false);
 
-    private SentValues(Case c) { this.c = c; }
+    private SentValues(Case c) {
+        this.c = c;
+    }
 
     /** None yet. */
-    public static SentValues of(Case c) { return new SentValues(c); }
+    public static SentValues of(Case c) {
+        return new SentValues(c);
+    }
 
     /**
      * Sends a value that no client sent before, such as {@code c2-17}. Anything but {@code true} leaves open whether
@@ -76,9 +84,13 @@ public final class SentValues {
         return clientNames.get(thread);
     }
 
-    private synchronized void note(String value, Sent sent) { all.put(value, sent); }
+    private synchronized void note(String value, Sent sent) {
+        all.put(value, sent);
+    }
 
-    private synchronized Map<String, Sent> soFar() { return new LinkedHashMap<>(all); }
+    private synchronized Map<String, Sent> soFar() {
+        return new LinkedHashMap<>(all);
+    }
 
     /** Each acknowledged value is there, and none that nobody sent. */
     public Matcher<Collection<String>> areAllThere() {
@@ -89,8 +101,9 @@ public final class SentValues {
             sent.forEach((value, it) -> {
                 if (it.acknowledged() && !found.contains(value)) wrong.add(value + " is missing: " + it.told());
             });
-            found.stream().filter(value -> !sent.containsKey(value))
-                .forEach(value -> wrong.add(value + " is there, and no client sent it"));
+            found.stream()
+                    .filter(value -> !sent.containsKey(value))
+                    .forEach(value -> wrong.add(value + " is there, and no client sent it"));
             return wrong;
         });
     }
@@ -128,7 +141,8 @@ public final class SentValues {
             this.wrong = wrong;
         }
 
-        @Override protected boolean matchesSafely(Collection<String> there, Description mismatch) {
+        @Override
+        protected boolean matchesSafely(Collection<String> there, Description mismatch) {
             List<String> found = wrong.apply(there);
             mismatch.appendText(there.size() + " values found, " + found.size() + " wrong or missing:");
             found.stream().limit(SHOWN).forEach(line -> mismatch.appendText("\n  " + line));
@@ -137,13 +151,20 @@ public final class SentValues {
             return found.isEmpty();
         }
 
-        @Override public void describeTo(Description d) { d.appendText(text); }
+        @Override
+        public void describeTo(Description d) {
+            d.appendText(text);
+        }
 
-        @Override public FailureKind failureKind() { return FailureKind.SAFETY; }
+        @Override
+        public FailureKind failureKind() {
+            return FailureKind.SAFETY;
+        }
 
         private Evidence evidenceFor(Collection<String> found) {
             Map<String, Sent> sent = soFar();
-            long acknowledged = sent.values().stream().filter(Sent::acknowledged).count();
+            long acknowledged =
+                    sent.values().stream().filter(Sent::acknowledged).count();
             boolean anyFound = found.stream().anyMatch(sent::containsKey);
             return Evidence.ofFinalRead(sent.size(), acknowledged, anyFound);
         }

@@ -28,10 +28,16 @@ public final class Service {
     boolean upgradable;
 
     /** Said of each node before it starts. */
-    @FunctionalInterface public interface PerNode<T> { T of(ServicePlace node) throws Exception; }
+    @FunctionalInterface
+    public interface PerNode<T> {
+        T of(ServicePlace node) throws Exception;
+    }
 
     /** Whether a node serves now; an exception means that it does not yet. */
-    @FunctionalInterface public interface Ready { boolean is(ServiceNode node) throws Exception; }
+    @FunctionalInterface
+    public interface Ready {
+        boolean is(ServiceNode node) throws Exception;
+    }
 
     private Service(Case c, String name) {
         this.c = c;
@@ -39,10 +45,14 @@ public final class Service {
     }
 
     /** The only service of a case; its nodes are called {@code node1}, {@code node2} and so on. */
-    public static Service of(Case c) { return new Service(c, "node"); }
+    public static Service of(Case c) {
+        return new Service(c, "node");
+    }
 
     /** One of several, such as {@code worker}, whose nodes are {@code worker1} and so on, or just {@code worker}. */
-    public static Service of(Case c, String name) { return new Service(c, name); }
+    public static Service of(Case c, String name) {
+        return new Service(c, name);
+    }
 
     public Service nodes(int number) {
         count = number;
@@ -108,8 +118,12 @@ public final class Service {
     }
 
     /** Starts all nodes and waits until each is ready. They end with the case, or with the block. */
-    public ServiceCluster start() { return c.settingUp(() -> launch().awaitReady()); }
+    public ServiceCluster start() {
+        return c.settingUp(() -> launch().awaitReady());
+    }
 
     /** As {@link #start}, without the wait. */
-    public ServiceCluster launch() { return new ServiceCluster(this).launch(); }
+    public ServiceCluster launch() {
+        return new ServiceCluster(this).launch();
+    }
 }

@@ -41,7 +41,8 @@ public final class ServiceCluster extends JudgedCluster {
         requireNameOfItsOwn();
         List<ServicePlace> places = places();
         places.forEach(c::closeAtEnd);
-        if (described.onLossyDisks) LossyDisks.under(c, places.stream().map(ServicePlace::name).toList());
+        if (described.onLossyDisks)
+            LossyDisks.under(c, places.stream().map(ServicePlace::name).toList());
         // all are told before the first node is made: each may ask for ports of the others
         var lines = places.stream().map(place -> place.line(described.command)).toList();
         var variables = places.stream().map(this::environment).toList();
@@ -53,16 +54,17 @@ public final class ServiceCluster extends JudgedCluster {
     /** Logs, cuts and reports know nodes by their names. */
     private void requireNameOfItsOwn() {
         boolean taken = c.open(ServiceCluster.class).stream()
-            .anyMatch(other -> !other.closed && other.described.name.equals(described.name));
-        if (taken) throw new SetupError("a service called \"" + described.name + "\" runs already: give this one another name, "
-            + "as in Service.of(c, \"second\")");
+                .anyMatch(other -> !other.closed && other.described.name.equals(described.name));
+        if (taken)
+            throw new SetupError("a service called \"" + described.name
+                    + "\" runs already: give this one another name, " + "as in Service.of(c, \"second\")");
     }
 
     private List<ServicePlace> places() {
         List<ServicePlace> all = new ArrayList<>();
         boolean single = described.count == 1;
         IntStream.rangeClosed(1, described.count)
-            .forEach(id -> all.add(new ServicePlace(c, id, described.name + (single ? "" : id), all)));
+                .forEach(id -> all.add(new ServicePlace(c, id, described.name + (single ? "" : id), all)));
         return all;
     }
 
@@ -78,13 +80,13 @@ public final class ServiceCluster extends JudgedCluster {
         Node server = new Node(c, place.name(), place.ports(), line, environment);
         server.worksIn(place.folder());
         ServiceLinks.of(c).register(server);
-        return new ServiceNode(c, place.id(), server, place::at, described.ready, described.startLimit,
-            described.stopLimit, traffic);
+        return new ServiceNode(
+                c, place.id(), server, place::at, described.ready, described.startLimit, described.stopLimit, traffic);
     }
 
     static <T> T told(ServicePlace place, String word, Service.PerNode<T> what) {
-        return Unchecked.orThrow(() -> what.of(place),
-            e -> new SetupError(word + "() of " + place.name() + " failed: " + e, e));
+        return Unchecked.orThrow(
+                () -> what.of(place), e -> new SetupError(word + "() of " + place.name() + " failed: " + e, e));
     }
 
     ServiceCluster launch() {
@@ -105,15 +107,23 @@ public final class ServiceCluster extends JudgedCluster {
     }
 
     /** By its number, from 1. */
-    public ServiceNode node(int id) { return nodes.get(id - 1); }
+    public ServiceNode node(int id) {
+        return nodes.get(id - 1);
+    }
 
-    public List<ServiceNode> nodes() { return List.copyOf(nodes); }
+    public List<ServiceNode> nodes() {
+        return List.copyOf(nodes);
+    }
 
     /** An object that clients share, such as a lock: this model judges what they ask of it and are told. */
-    public <S, A, R> SharedObject<S, A, R> judgedBy(Model<S, A, R> model) { return new SharedObject<>(c, this, model); }
+    public <S, A, R> SharedObject<S, A, R> judgedBy(Model<S, A, R> model) {
+        return new SharedObject<>(c, this, model);
+    }
 
     /** Clients that take turns from now on, client i at node i, until a judgement or {@link #stopClients}. */
-    public void clients(int count, ServiceClients.Turn turn) { clients.add(new ServiceClients(c, nodes, count, turn)); }
+    public void clients(int count, ServiceClients.Turn turn) {
+        clients.add(new ServiceClients(c, nodes, count, turn));
+    }
 
     /** Stops the clients once they were served after the last fault. Throws if not one of them was ever answered. */
     public void stopClients() {
@@ -129,10 +139,14 @@ public final class ServiceCluster extends JudgedCluster {
     }
 
     /** Cuts these nodes off from all others until the end of the block: links refuse, and close open connections. */
-    public Injected cut(int... ids) { return cut(CutMode.REFUSE, ids); }
+    public Injected cut(int... ids) {
+        return cut(CutMode.REFUSE, ids);
+    }
 
     /** As {@link #cut(int...)}, by refusal or by silence. */
-    public Injected cut(CutMode mode, int... ids) { return new Cut(links(), around(ids), mode).in(c); }
+    public Injected cut(CutMode mode, int... ids) {
+        return new Cut(links(), around(ids), mode).in(c);
+    }
 
     /** Delays whatever these nodes and all others send each other, until the end of the block. */
     public Injected delay(Duration latency, int... ids) {
@@ -140,26 +154,31 @@ public final class ServiceCluster extends JudgedCluster {
     }
 
     /** The links of all services of the case, for other faults: {@code new Bandwidth(cluster.links(), …).in(c)}. */
-    public Links links() { return ServiceLinks.of(c).links(); }
+    public Links links() {
+        return ServiceLinks.of(c).links();
+    }
 
     private List<Link> around(int... ids) {
         Set<String> names = Arrays.stream(ids).mapToObj(id -> node(id).name()).collect(Collectors.toSet());
         return links().around(names);
     }
 
-    @Override protected void judgeAtEnd() {
+    @Override
+    protected void judgeAtEnd() {
         if (!served) return;
         super.judgeAtEnd();
         traffic.requireAcceptedWrite(described.name);
         clients.forEach(group -> group.withoutAnswers().ifPresent(c::untested));
     }
 
-    @Override public void close() {
+    @Override
+    public void close() {
         clients.forEach(ServiceClients::close);
         super.close();
     }
 
-    @Override protected void end() {
+    @Override
+    protected void end() {
         if (!described.judged) nodes.forEach(n -> n.process().discard());
         processes.close();
         ServiceLinks.of(c).end(nodes.stream().map(ServiceNode::name).collect(Collectors.toSet()));

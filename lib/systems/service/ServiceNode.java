@@ -37,8 +37,15 @@ public class ServiceNode extends Machine {
     }
 
     /** @param ports their addresses by their names; @param ready an exception tells why it does not serve yet */
-    ServiceNode(Case c, int id, Node server, UnaryOperator<String> ports, Service.Ready ready, Duration startLimit,
-                Duration stopLimit, ServiceTraffic traffic) {
+    ServiceNode(
+            Case c,
+            int id,
+            Node server,
+            UnaryOperator<String> ports,
+            Service.Ready ready,
+            Duration startLimit,
+            Duration stopLimit,
+            ServiceTraffic traffic) {
         super(c, n -> server, id, stopLimit);
         this.traffic = traffic;
         this.ports = ports;
@@ -51,55 +58,84 @@ public class ServiceNode extends Machine {
         this(it.c, it.id(), it.process, it.ports, it.ready, it.startLimit, it.stopLimit(), it.traffic);
     }
 
-    @Override protected boolean answers() {
+    @Override
+    protected boolean answers() {
         return Unchecked.orElse(false, RuntimeException.class, () -> ready.is(this));
     }
 
     /** As logs and reports call it, such as {@code node1}. */
-    public String name() { return process.id(); }
+    public String name() {
+        return process.id();
+    }
 
     /** {@code host:port} where it serves. */
-    public String address() { return process.address(); }
+    public String address() {
+        return process.address();
+    }
 
     /** {@code host:port} of a further port, as {@link ServicePlace#at}. */
-    public String at(String port) { return ports.apply(port); }
+    public String at(String port) {
+        return ports.apply(port);
+    }
 
     /** Any request by HTTP. Each exchange stands in the log of the case, and under the next check that fails. */
     public synchronized Http http() {
         if (http == null)
             http = c.closeAtEnd(new Http(name(), "http://" + address(), REQUEST_LIMIT, traffic.listener()))
-                .reusing(ConnectionReuse.NEVER);
+                    .reusing(ConnectionReuse.NEVER);
         return http;
     }
 
-    public Reply get(String path) { return http().get(path).send(); }
-
-    public Reply put(String path, String body) { return sent("PUT", path, body); }
-
-    public Reply post(String path, String body) { return sent("POST", path, body); }
-
-    private Reply sent(String method, String path, String body) {
-        return http().request(method, path).body(body.getBytes(StandardCharsets.UTF_8)).send();
+    public Reply get(String path) {
+        return http().get(path).send();
     }
 
-    public Reply delete(String path) { return http().delete(path).send(); }
+    public Reply put(String path, String body) {
+        return sent("PUT", path, body);
+    }
+
+    public Reply post(String path, String body) {
+        return sent("POST", path, body);
+    }
+
+    private Reply sent(String method, String path, String body) {
+        return http().request(method, path)
+                .body(body.getBytes(StandardCharsets.UTF_8))
+                .send();
+    }
+
+    public Reply delete(String path) {
+        return http().delete(path).send();
+    }
 
     /** Whether its first port takes a connection now. */
-    public boolean accepts() { return Port.answers(address(), CONNECT_LIMIT); }
+    public boolean accepts() {
+        return Port.answers(address(), CONNECT_LIMIT);
+    }
 
-    public boolean isAlive() { return runs(); }
+    public boolean isAlive() {
+        return runs();
+    }
 
     /** Runs another program beside it to its end, such as the one that administers it: "exit 0", and what it said. */
-    public Node.Ended run(String... line) { return process.hear(List.of(line), null, startLimit, () -> false); }
+    public Node.Ended run(String... line) {
+        return process.hear(List.of(line), null, startLimit, () -> false);
+    }
 
     /** SIGTERM, and time to end in good order. */
-    public void stop() { stopWithin(stopLimit()); }
+    public void stop() {
+        stopWithin(stopLimit());
+    }
 
     /** SIGINT, as Ctrl-C gives it, and time to end in good order. */
-    public void interrupt() { interruptWithin(stopLimit()); }
+    public void interrupt() {
+        interruptWithin(stopLimit());
+    }
 
     /** Whether the process that was stopped or interrupted ended in its time, without a SIGKILL. */
-    public boolean endedInTime() { return process.exitCode() != KILLED; }
+    public boolean endedInTime() {
+        return process.exitCode() != KILLED;
+    }
 
     /** Starts the process again, with the same addresses, data and command line, and waits until it serves. */
     public void start() {
@@ -107,7 +143,8 @@ public class ServiceNode extends Machine {
         c.setUp(this::awaitAnswer);
     }
 
-    @Override protected void awaitAnswer() {
+    @Override
+    protected void awaitAnswer() {
         var hinted = new AtomicBoolean();
         long start = System.nanoTime();
         c.settingUp(() -> Wait.until(name() + " serves", startLimit, new Waited(), () -> {
@@ -120,18 +157,26 @@ public class ServiceNode extends Machine {
     }
 
     private Optional<String> elsewhere() {
-        return process.listensElsewhere().map(port -> name() + " listens on port " + port
-            + ", and not where its command line has to send it: address() is " + address());
+        return process.listensElsewhere()
+                .map(port -> name() + " listens on port " + port
+                        + ", and not where its command line has to send it: address() is " + address());
     }
 
     /** The process that is waited for, with the remedy when it is late. */
     private final class Waited implements Wait.Server {
-        @Override public void requireAlive() { process.requireAlive(); }
+        @Override
+        public void requireAlive() {
+            process.requireAlive();
+        }
 
-        @Override public SetupError late(String message) {
+        @Override
+        public SetupError late(String message) {
             return process.late(message + "; " + elsewhere().orElse("one that needs longer gets it by startsWithin()"));
         }
     }
 
-    @Override public String toString() { return name(); }
+    @Override
+    public String toString() {
+        return name();
+    }
 }

@@ -36,21 +36,33 @@ public final class ServicePlace implements AutoCloseable {
     }
 
     /** 1, 2, 3 and so on. */
-    public int id() { return id; }
+    public int id() {
+        return id;
+    }
 
     /** As logs and reports call it, such as {@code node1}. */
-    public String name() { return name; }
+    public String name() {
+        return name;
+    }
 
     /** The folder in which the process runs: empty at first, and gone after the case. */
-    public Path folder() { return folder; }
+    public Path folder() {
+        return folder;
+    }
 
     /** {@code host:port} where the node serves. */
-    public String address() { return at(FIRST); }
+    public String address() {
+        return at(FIRST);
+    }
 
-    public int port() { return port(FIRST); }
+    public int port() {
+        return port(FIRST);
+    }
 
     /** {@code host:port} of a further port, by a name of the case's choice, such as {@code admin}. */
-    public String at(String port) { return ports.computeIfAbsent(port, p -> Port.free()).address(); }
+    public String at(String port) {
+        return ports.computeIfAbsent(port, p -> Port.free()).address();
+    }
 
     public int port(String name) {
         at(name);
@@ -61,7 +73,9 @@ public final class ServicePlace implements AutoCloseable {
      * {@code host:port} where this node finds another one of its service; its own is {@link #address}. A link leads
      * there, which faults can cut. Nodes that tell each other their own addresses go round it.
      */
-    public String peer(int other) { return peer(other, FIRST); }
+    public String peer(int other) {
+        return peer(other, FIRST);
+    }
 
     /** As {@link #peer(int)}, for a port of {@link #at}. */
     public String peer(int other, String port) {
@@ -72,7 +86,9 @@ public final class ServicePlace implements AutoCloseable {
     }
 
     /** All the others, as {@link #peer(int)} has them. */
-    public List<String> peers() { return all.stream().filter(p -> p != this).map(p -> peer(p.id)).toList(); }
+    public List<String> peers() {
+        return all.stream().filter(p -> p != this).map(p -> peer(p.id)).toList();
+    }
 
     /** {@code host:port} where this node finds one of another service of the case, over a link as well. */
     public String to(ServiceNode other) {
@@ -90,7 +106,10 @@ public final class ServicePlace implements AutoCloseable {
 
     /** The program of {@code --binary}, else this one. */
     public String program(String usual) {
-        return c.options().binary().map(file -> file.toAbsolutePath().toString()).orElse(usual);
+        return c.options()
+                .binary()
+                .map(file -> file.toAbsolutePath().toString())
+                .orElse(usual);
     }
 
     /** A command line for a class on the class path of the case, by the JVM that runs it. */
@@ -100,9 +119,13 @@ public final class ServicePlace implements AutoCloseable {
     }
 
     /** The absolute path of a file or folder beside the case. All nodes that get it share it, and may change it. */
-    public String beside(String path) { return caseFolder().resolve(path).normalize().toString(); }
+    public String beside(String path) {
+        return caseFolder().resolve(path).normalize().toString();
+    }
 
-    private Path caseFolder() { return c.header().file().toAbsolutePath().normalize().getParent(); }
+    private Path caseFolder() {
+        return c.header().file().toAbsolutePath().normalize().getParent();
+    }
 
     /** The command line of the node, with {@link CaseFiles} resolved: the process runs in its own folder. */
     List<String> line(Service.PerNode<List<String>> command) {
@@ -117,13 +140,21 @@ public final class ServicePlace implements AutoCloseable {
 
     private void requireProgram(String program, Path beside) {
         boolean isFile = program.contains("/") && Files.isRegularFile(Path.of(program));
-        if (isFile ? Files.isExecutable(Path.of(program)) : OperatingSystem.onPath(program).isPresent()) return;
-        String reason = isFile ? program + " is not executable: chmod +x, or name its interpreter first"
-            : "there is no program " + program + ", neither on the PATH nor beside the case in " + beside;
+        if (isFile
+                ? Files.isExecutable(Path.of(program))
+                : OperatingSystem.onPath(program).isPresent()) return;
+        String reason = isFile
+                ? program + " is not executable: chmod +x, or name its interpreter first"
+                : "there is no program " + program + ", neither on the PATH nor beside the case in " + beside;
         throw new SetupError("cannot start " + name + ": " + reason);
     }
 
-    List<Port> ports() { return new ArrayList<>(ports.values()); }
+    List<Port> ports() {
+        return new ArrayList<>(ports.values());
+    }
 
-    @Override public void close() { ports.values().forEach(Port::close); }
+    @Override
+    public void close() {
+        ports.values().forEach(Port::close);
+    }
 }

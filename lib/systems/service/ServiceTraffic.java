@@ -26,6 +26,7 @@ final class ServiceTraffic {
     private static final int PERSISTENT_FAILURES = 3;
     /** The time that clients get for each operation after a fault, unless the operation keeps failing. */
     private static final Duration GRACE = Duration.ofSeconds(2);
+
     private final Case c;
     private final Map<String, Operation> operations = new TreeMap<>();
     private int httpWrites;
@@ -36,10 +37,14 @@ final class ServiceTraffic {
         long lastSuccessNanos = Long.MIN_VALUE;
         final Deque<Long> lastFailuresNanos = new ArrayDeque<>();
 
-        long failuresSince(long nanos) { return lastFailuresNanos.stream().filter(at -> at >= nanos).count(); }
+        long failuresSince(long nanos) {
+            return lastFailuresNanos.stream().filter(at -> at >= nanos).count();
+        }
     }
 
-    ServiceTraffic(Case c) { this.c = c; }
+    ServiceTraffic(Case c) {
+        this.c = c;
+    }
 
     /** Records a request of a background client. */
     synchronized void record(String name, long startNanos, boolean served) {
@@ -53,13 +58,18 @@ final class ServiceTraffic {
     /** A listener that counts HTTP requests, and passes them on to the log of the case. */
     Listener listener() {
         return new Listener() {
-            @Override public Reply answered(String client, Reply reply) { return c.trail().answered(client, reply); }
+            @Override
+            public Reply answered(String client, Reply reply) {
+                return c.trail().answered(client, reply);
+            }
 
-            @Override public void failed(RequestOutcome outcome, String line, Object... results) {
+            @Override
+            public void failed(RequestOutcome outcome, String line, Object... results) {
                 c.trail().failed(outcome, line, results);
             }
 
-            @Override public void ended(String method, long startNanos, OptionalInt status) {
+            @Override
+            public void ended(String method, long startNanos, OptionalInt status) {
                 recordHttp(method, startNanos, status.orElse(Integer.MAX_VALUE));
             }
         };
@@ -87,10 +97,15 @@ final class ServiceTraffic {
         long fault = c.lastFaultNanos().getAsLong();
         Patience.lastWhile(pending -> !pending.isEmpty(), GRACE, () -> unservedSince(fault, 0));
         if (c.faults().stream().anyMatch(it -> it.untilMs() == null)) return;
-        Patience.lastWhile(waits -> waits, limit, () -> isSilentSince(fault) || !unservedSince(fault, 1).isEmpty());
+        Patience.lastWhile(
+                waits -> waits,
+                limit,
+                () -> isSilentSince(fault) || !unservedSince(fault, 1).isEmpty());
         List<String> unserved = unservedSince(fault, isSilentSince(fault) ? 0 : PERSISTENT_FAILURES);
-        String outcome = unserved.isEmpty() ? "served" : "no success of " + String.join(", ", unserved) + " within "
-            + limit.toSeconds() + " s" + c.trail().failedRequests().mostFrequentError();
+        String outcome = unserved.isEmpty()
+                ? "served"
+                : "no success of " + String.join(", ", unserved) + " within " + limit.toSeconds() + " s"
+                        + c.trail().failedRequests().mostFrequentError();
         c.check("service.serves-after-faults", outcome, liveness(is("served")));
     }
 
@@ -101,10 +116,14 @@ final class ServiceTraffic {
 
     private synchronized List<String> unservedSince(long nanos, int minFailures) {
         return operations.entrySet().stream()
-            .filter(e -> e.getValue().lastSuccessNanos < nanos && e.getValue().failuresSince(nanos) >= minFailures)
-            .map(Map.Entry::getKey).toList();
+                .filter(e ->
+                        e.getValue().lastSuccessNanos < nanos && e.getValue().failuresSince(nanos) >= minFailures)
+                .map(Map.Entry::getKey)
+                .toList();
     }
 
     /** The next clients may use other operations. */
-    synchronized void forgetOperations() { operations.clear(); }
+    synchronized void forgetOperations() {
+        operations.clear();
+    }
 }

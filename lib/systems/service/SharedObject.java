@@ -32,7 +32,9 @@ public final class SharedObject<S, A, R> {
     public R ask(ServiceNode node, A action, Callable<R> request) throws Exception {
         String what = "asked " + action + " on " + node.name() + " -> ";
         long start = System.nanoTime();
-        String operation = action instanceof Enum<?> ? action.toString() : action.getClass().getSimpleName();
+        String operation = action instanceof Enum<?>
+                ? action.toString()
+                : action.getClass().getSimpleName();
         var call = asked.call(Thread.currentThread().getName(), node.name(), action);
         try {
             R answer = request.call();
@@ -53,7 +55,7 @@ public final class SharedObject<S, A, R> {
 
     static boolean isNeverSent(Throwable e) {
         return ExceptionUtils.indexOfType(e, ConnectException.class) >= 0
-            || ExceptionUtils.indexOfType(e, NotTaken.class) >= 0;
+                || ExceptionUtils.indexOfType(e, NotTaken.class) >= 0;
     }
 
     /** Stops the clients and judges all that they were told: {@code c.check(id, lock.judge(), linearizable())}. */

@@ -11,13 +11,21 @@ import org.hamcrest.FeatureMatcher;
 
 /** Numbers that change while their sum stays, such as the balances of accounts between which clients move money. */
 public final class SumIs extends FeatureMatcher<Collection<? extends Number>, Long> implements FailureKind.Declared {
-    private SumIs(long sum) { super(is(sum), "numbers whose sum", "the sum"); }
+    private SumIs(long sum) {
+        super(is(sum), "numbers whose sum", "the sum");
+    }
 
-    public static SumIs sumIs(long sum) { return new SumIs(sum); }
+    public static SumIs sumIs(long sum) {
+        return new SumIs(sum);
+    }
 
-    @Override public FailureKind failureKind() { return FailureKind.SAFETY; }
+    @Override
+    public FailureKind failureKind() {
+        return FailureKind.SAFETY;
+    }
 
-    @Override protected boolean matchesSafely(Collection<? extends Number> numbers, Description mismatch) {
+    @Override
+    protected boolean matchesSafely(Collection<? extends Number> numbers, Description mismatch) {
         if (numbers.stream().anyMatch(n -> n == null || !Double.isFinite(n.doubleValue()))) {
             mismatch.appendText("a number is missing in " + numbers);
             return false;
@@ -28,11 +36,16 @@ public final class SumIs extends FeatureMatcher<Collection<? extends Number>, Lo
         return false;
     }
 
-    @Override protected Long featureValueOf(Collection<? extends Number> numbers) { return sum(numbers).longValue(); }
+    @Override
+    protected Long featureValueOf(Collection<? extends Number> numbers) {
+        return sum(numbers).longValue();
+    }
 
     /** Six decimals leave out the rounding errors of doubles. */
     private static BigDecimal sum(Collection<? extends Number> numbers) {
-        return numbers.stream().map(n -> new BigDecimal(n.toString())).reduce(BigDecimal.ZERO, BigDecimal::add)
-            .setScale(6, RoundingMode.HALF_EVEN);
+        return numbers.stream()
+                .map(n -> new BigDecimal(n.toString()))
+                .reduce(BigDecimal.ZERO, BigDecimal::add)
+                .setScale(6, RoundingMode.HALF_EVEN);
     }
 }

@@ -10,19 +10,38 @@ import kit.TestedSystem;
 
 /** Any server of one's own, whatever it does: a case says how it is started, and what it promises. */
 public final class ThisSystem implements TestedSystem {
-    @Override public String kind() { return "service"; }
+    @Override
+    public String kind() {
+        return "service";
+    }
 
-    @Override public NumberRange numbers() { return new NumberRange(801, 899); }
+    @Override
+    public NumberRange numbers() {
+        return new NumberRange(801, 899);
+    }
 
-    @Override public List<String> targets(Repository repository) { return List.of(name()); }
+    @Override
+    public List<String> targets(Repository repository) {
+        return List.of(name());
+    }
 
-    @Override public String target(Options options) { return options.targetGiven().orElse(name()); }
+    @Override
+    public String target(Options options) {
+        return options.targetGiven().orElse(name());
+    }
 
-    @Override public boolean takesBinary(Options options) { return true; }
+    @Override
+    public boolean takesBinary(Options options) {
+        return true;
+    }
 
-    @Override public boolean numbersOwnCases() { return false; }
+    @Override
+    public boolean numbersOwnCases() {
+        return false;
+    }
 
-    @Override public String skeleton() {
+    @Override
+    public String skeleton() {
         var imports = List.of("history.models.Lock", "java.time.Duration", "systems.service.Service");
         return TestedSystem.newCase(List.of("//TAGS quick"), "history.linear.Linearizable.linearizable", imports, """
             var locks = Service.of(c).nodes(3)
@@ -50,17 +69,18 @@ public final class ThisSystem implements TestedSystem {
             """);
     }
 
-    @Override public Map<FaultType, String> faults() {
+    @Override
+    public Map<FaultType, String> faults() {
         return Map.of(
-            FaultType.KILL, "node.kill()",
-            FaultType.STOP, "node.stop()",
-            FaultType.PAUSE, "node.pause()",
-            FaultType.PARTITION, "cluster.cut()",
-            FaultType.SLOW_NETWORK, "cluster.delay()",
-            FaultType.POWER_LOSS, "node.losePower()",
-            FaultType.FULL_DISK, "node.fillDisk()",
-            FaultType.SLOW_DISK, "node.slowDisk()",
-            FaultType.CLOCK_SKEW, "node.clock()",
-            FaultType.UPGRADE, "node.upgrade()");
+                FaultType.KILL, "node.kill()",
+                FaultType.STOP, "node.stop()",
+                FaultType.PAUSE, "node.pause()",
+                FaultType.PARTITION, "cluster.cut()",
+                FaultType.SLOW_NETWORK, "cluster.delay()",
+                FaultType.POWER_LOSS, "node.losePower()",
+                FaultType.FULL_DISK, "node.fillDisk()",
+                FaultType.SLOW_DISK, "node.slowDisk()",
+                FaultType.CLOCK_SKEW, "node.clock()",
+                FaultType.UPGRADE, "node.upgrade()");
     }
 }

@@ -13,18 +13,45 @@ class LongArgumentTest {
 
     /** A lock that is a key: who finds it absent takes it, and deletes it again. */
     static List<Operation> lock() {
-        var clients = new SharedObject<>(new KeyModel(List.of()), (random, client, _) -> random.nextInt(5) < 3 ? new Action.Cas(null, client) : new Action.Delete(), 6, OPERATIONS, 0);
+        var clients = new SharedObject<>(
+                new KeyModel(List.of()),
+                (random, client, _) -> random.nextInt(5) < 3 ? new Action.Cas(null, client) : new Action.Delete(),
+                6,
+                OPERATIONS,
+                0);
         List<Operation> all = new ArrayList<>();
-        for (Invocation<Action, Answer> o : clients.of(1)) all.add(new Operation(all.size(), o.client(), o.node(), "lock", 0, o.action(), o.outcome(), o.answer(), o.callNanos(), o.returnNanos()));
+        for (Invocation<Action, Answer> o : clients.of(1))
+            all.add(new Operation(
+                    all.size(),
+                    o.client(),
+                    o.node(),
+                    "lock",
+                    0,
+                    o.action(),
+                    o.outcome(),
+                    o.answer(),
+                    o.callNanos(),
+                    o.returnNanos()));
         long now = all.stream().mapToLong(Operation::returnNanos).max().orElseThrow();
         for (String client : List.of("c1", "c2")) {
             now += 10;
-            all.add(new Operation(all.size(), client, "node 1", "lock", 0, new Action.Cas(null, client), Outcome.OK, Answer.applied(true), now, now + 5));
+            all.add(new Operation(
+                    all.size(),
+                    client,
+                    "node 1",
+                    "lock",
+                    0,
+                    new Action.Cas(null, client),
+                    Outcome.OK,
+                    Answer.applied(true),
+                    now,
+                    now + 5));
         }
         return all;
     }
 
-    @Test void aLockThatTwoClientsHold() {
+    @Test
+    void aLockThatTwoClientsHold() {
         var violation = (Judgement.Violation) Linearizability.judge(new History(lock()), Budget.standard());
         assertThat(violation.toString(), violation.argument().size(), lessThan(10));
         assertThat(violation.toString(), violation.operations().getLast().action(), is(new Action.Cas(null, "c2")));

@@ -28,7 +28,9 @@ record SharedObject<S, A, R>(Model<S, A, R> model, Chooser<A> chooser, int clien
             long call = free[client] + 1 + random.nextInt(600);
             long end = free[client] = call + 1 + random.nextInt(1000);
             boolean lost = random.nextDouble() < unknown;
-            long at = !lost ? call + random.nextLong(end - call + 1) : random.nextInt(3) == 0 ? Long.MAX_VALUE : call + random.nextInt(10_000);
+            long at = !lost
+                    ? call + random.nextLong(end - call + 1)
+                    : random.nextInt(3) == 0 ? Long.MAX_VALUE : call + random.nextInt(10_000);
             plan.add(new Planned(client, call, at, end, lost));
         }
         plan.sort(Comparator.comparingLong(Planned::at));
@@ -39,7 +41,14 @@ record SharedObject<S, A, R>(Model<S, A, R> model, Chooser<A> chooser, int clien
             List<Effect<S, R>> effects = model.step(state, action);
             Effect<S, R> effect = effects.get(random.nextInt(effects.size()));
             if (p.at() != Long.MAX_VALUE) state = effect.state();
-            done.add(new Invocation<>("c" + p.client(), "node 1", action, p.lost() ? Outcome.UNKNOWN : Outcome.OK, p.lost() ? null : effect.answer(), p.call(), p.end()));
+            done.add(new Invocation<>(
+                    "c" + p.client(),
+                    "node 1",
+                    action,
+                    p.lost() ? Outcome.UNKNOWN : Outcome.OK,
+                    p.lost() ? null : effect.answer(),
+                    p.call(),
+                    p.end()));
         }
         return done;
     }
@@ -50,7 +59,17 @@ record SharedObject<S, A, R>(Model<S, A, R> model, Chooser<A> chooser, int clien
         var random = new Random(~seed);
         Invocation<A, R> o = done.get(random.nextInt(done.size()));
         Invocation<A, R> other = done.get(random.nextInt(done.size()));
-        if (o.outcome() == Outcome.OK && other.answer() != null) done.set(done.indexOf(o), new Invocation<>(o.client(), o.node(), o.action(), Outcome.OK, other.answer(), o.callNanos(), o.returnNanos()));
+        if (o.outcome() == Outcome.OK && other.answer() != null)
+            done.set(
+                    done.indexOf(o),
+                    new Invocation<>(
+                            o.client(),
+                            o.node(),
+                            o.action(),
+                            Outcome.OK,
+                            other.answer(),
+                            o.callNanos(),
+                            o.returnNanos()));
         return done;
     }
 }

@@ -15,18 +15,37 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The model that docs/linearizability.md shows compiles as it is there, and judges. */
 class DocumentedModelTest {
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
-    @Test void threeBookingsOfTwoSeatsAreContradictory() throws Exception {
+    @Test
+    void threeBookingsOfTwoSeatsAreContradictory() throws Exception {
         String document = Files.readString(Repository.find().root().resolve("docs/linearizability.md"));
-        var block = Pattern.compile("```java\n(import .*?class Seats .*?)```", Pattern.DOTALL).matcher(document);
+        var block = Pattern.compile("```java\n(import .*?class Seats .*?)```", Pattern.DOTALL)
+                .matcher(document);
         assertThat(block.find(), is(true));
         Path file = Files.writeString(folder.resolve("Seats.java"), block.group(1));
-        assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, "-cp", System.getProperty("java.class.path"), "-d", folder.toString(), file.toString()), is(0));
-        try (var loader = new URLClassLoader(new URL[] {folder.toUri().toURL()}, getClass().getClassLoader())) {
+        assertThat(
+                ToolProvider.getSystemJavaCompiler()
+                        .run(
+                                null,
+                                null,
+                                null,
+                                "-cp",
+                                System.getProperty("java.class.path"),
+                                "-d",
+                                folder.toString(),
+                                file.toString()),
+                is(0));
+        try (var loader = new URLClassLoader(
+                new URL[] {folder.toUri().toURL()}, getClass().getClassLoader())) {
             var method = loader.loadClass("Seats").getDeclaredMethod("threeBookingsOfTwoSeats");
             method.setAccessible(true);
-            assertThat(method.invoke(null).toString(), allOf(startsWith("contradictory answers of IC 1:"), endsWith("it was 0 left, which makes it “Book[train=IC 1] = false”.")));
+            assertThat(
+                    method.invoke(null).toString(),
+                    allOf(
+                            startsWith("contradictory answers of IC 1:"),
+                            endsWith("it was 0 left, which makes it “Book[train=IC 1] = false”.")));
         }
     }
 }

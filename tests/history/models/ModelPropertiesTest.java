@@ -34,18 +34,28 @@ class ModelPropertiesTest {
     private static final int SEEDS = 100;
     private static final int OPERATIONS = 40;
 
-    enum Flaw { NONE, LOSES_WRITES, FORGETS_EVERYTHING }
+    enum Flaw {
+        NONE,
+        LOSES_WRITES,
+        FORGETS_EVERYTHING
+    }
 
     /** The data of a server, kept without the models' code. Answers have the forms that client libraries return. */
     static final class Server {
         final List<String> values = new ArrayList<>();
         final Random random;
 
-        Server(Random random) { this.random = random; }
+        Server(Random random) {
+            this.random = random;
+        }
 
-        Object oneOf(Object... forms) { return forms[random.nextInt(forms.length)]; }
+        Object oneOf(Object... forms) {
+            return forms[random.nextInt(forms.length)];
+        }
 
-        Object flag(boolean yes) { return oneOf(yes, yes ? 1L : 0L); }
+        Object flag(boolean yes) {
+            return oneOf(yes, yes ? 1L : 0L);
+        }
 
         Object register(Register.Ask ask) {
             String now = values.isEmpty() ? null : values.getLast();
@@ -53,8 +63,10 @@ class ModelPropertiesTest {
                 case Register.Write write ->
                     random.nextInt(5) == 0 ? false : oneOf(values.add(write.value()), null, "OK");
                 case Register.Swap swap -> flag(Objects.equals(now, swap.expected()) && values.add(swap.value()));
-                case Register.Read _ -> now == null ? oneOf(null, Optional.empty(), Register.NOTHING)
-                    : oneOf(now, Optional.of(now), now.getBytes(StandardCharsets.UTF_8), Long.valueOf(now));
+                case Register.Read _ ->
+                    now == null
+                            ? oneOf(null, Optional.empty(), Register.NOTHING)
+                            : oneOf(now, Optional.of(now), now.getBytes(StandardCharsets.UTF_8), Long.valueOf(now));
             };
         }
 
@@ -112,8 +124,14 @@ class ModelPropertiesTest {
                 if (outcome == Outcome.UNKNOWN) delayed.add(action);
                 if (!delayed.isEmpty() && random.nextInt(8) == 0) apply(server, delayed.removeFirst(), Flaw.NONE);
                 R answer = outcome == Outcome.OK ? apply(server, action, flaw) : null;
-                history.add(new Invocation<>("c" + i % 3, "n1", action, outcome, answer,
-                    10L * i - random.nextInt(9), 10L * i + random.nextInt(9)));
+                history.add(new Invocation<>(
+                        "c" + i % 3,
+                        "n1",
+                        action,
+                        outcome,
+                        answer,
+                        10L * i - random.nextInt(9),
+                        10L * i + random.nextInt(9)));
             }
             return Invocations.judge(model, history, Budget.standard());
         }
@@ -127,56 +145,88 @@ class ModelPropertiesTest {
             return answer;
         }
 
-        @Override public String toString() { return model.getClass().getSimpleName(); }
+        @Override
+        public String toString() {
+            return model.getClass().getSimpleName();
+        }
     }
 
     static List<Subject<?, ?>> subjects() {
         return List.of(
-            new Subject<>(new Register(), Server::register, i -> List.of(new Register.Read("r"),
-                new Register.Write("r", "" + i), new Register.Swap("r", i < 3 ? null : "" + (i - 1), "" + i))),
-            new Subject<>(new Counter(), Server::counter,
-                _ -> List.of(new Counter.Add("n", 1), new Counter.Add("n", 0))),
-            new Subject<>(new Lock(), Server::lock,
-                i -> List.of(new Lock.Take("l", "c" + i % 2), new Lock.Release("l", "c" + i % 2))),
-            new Subject<>(new Queue(), Server::queue, i -> List.of(new Queue.Put("q", "" + i), new Queue.Take("q"))),
-            new Subject<>(new AppendList(), Server::list,
-                i -> List.of(new AppendList.Append("l", "" + i), new AppendList.Read("l"))),
-            new Subject<>(new StringSet(), Server::set, i -> List.of(new StringSet.Add("s", "" + i % 3),
-                new StringSet.Remove("s", "" + i % 3), new StringSet.Read("s"))),
-            new Subject<>(new StringMap(), Server::map, i -> List.of(new StringMap.Put("m", "k", "" + i),
-                new StringMap.Remove("m", "k"), new StringMap.Read("m"))));
+                new Subject<>(
+                        new Register(),
+                        Server::register,
+                        i -> List.of(
+                                new Register.Read("r"),
+                                new Register.Write("r", "" + i),
+                                new Register.Swap("r", i < 3 ? null : "" + (i - 1), "" + i))),
+                new Subject<>(
+                        new Counter(), Server::counter, _ -> List.of(new Counter.Add("n", 1), new Counter.Add("n", 0))),
+                new Subject<>(
+                        new Lock(),
+                        Server::lock,
+                        i -> List.of(new Lock.Take("l", "c" + i % 2), new Lock.Release("l", "c" + i % 2))),
+                new Subject<>(
+                        new Queue(), Server::queue, i -> List.of(new Queue.Put("q", "" + i), new Queue.Take("q"))),
+                new Subject<>(
+                        new AppendList(),
+                        Server::list,
+                        i -> List.of(new AppendList.Append("l", "" + i), new AppendList.Read("l"))),
+                new Subject<>(
+                        new StringSet(),
+                        Server::set,
+                        i -> List.of(
+                                new StringSet.Add("s", "" + i % 3),
+                                new StringSet.Remove("s", "" + i % 3),
+                                new StringSet.Read("s"))),
+                new Subject<>(
+                        new StringMap(),
+                        Server::map,
+                        i -> List.of(
+                                new StringMap.Put("m", "k", "" + i),
+                                new StringMap.Remove("m", "k"),
+                                new StringMap.Read("m"))));
     }
 
-    @ParameterizedTest @MethodSource("subjects")
+    @ParameterizedTest
+    @MethodSource("subjects")
     void aCorrectServerIsNeverBlamed(Subject<?, ?> subject) {
         for (int seed = 0; seed < SEEDS; seed++)
             assertThat("seed " + seed, subject.judge(seed, Flaw.NONE), instanceOf(Judgement.Legal.class));
     }
 
     /** A few histories overwrite each lost write before any read, and are legal. */
-    @ParameterizedTest @MethodSource("subjects")
+    @ParameterizedTest
+    @MethodSource("subjects")
     void aBrokenServerIsCaught(Subject<?, ?> subject) {
         for (Flaw flaw : List.of(Flaw.LOSES_WRITES, Flaw.FORGETS_EVERYTHING)) {
             long caught = IntStream.range(0, SEEDS)
-                .filter(seed -> subject.judge(seed, flaw) instanceof Judgement.Violation).count();
+                    .filter(seed -> subject.judge(seed, flaw) instanceof Judgement.Violation)
+                    .count();
             assertThat(flaw.name(), caught, greaterThan(SEEDS * 3L / 4));
         }
     }
 
-    @Test void aCrashOfTheModelOrAnUnknownTypeIsNoViolation() {
+    @Test
+    void aCrashOfTheModelOrAnUnknownTypeIsNoViolation() {
         var asked = new Invocations<Register.Ask, Object>();
         asked.call("c1", "n1", new Register.Read("r")).ok(new Object());
         assertThat("" + asked.judge(new Register(), Budget.standard()), containsString("the model needs a text"));
         for (Error error : List.of(new OutOfMemoryError(), new StackOverflowError())) {
-            Model<Integer, Register.Ask, Object> broken = Model.of(_ -> "it", 0, (_, _) -> { throw error; });
+            Model<Integer, Register.Ask, Object> broken = Model.of(_ -> "it", 0, (_, _) -> {
+                throw error;
+            });
             assertThat(asked.judge(broken, Budget.standard()), instanceOf(Judgement.Inconclusive.class));
         }
     }
 
-    @Test void largeStatesCountTowardsTheMemoryBudget() {
+    @Test
+    void largeStatesCountTowardsTheMemoryBudget() {
         var asked = new Invocations<StringSet.Ask, Object>();
-        for (int i = 0; i < 1000; i++) asked.call("c1", "n1", new StringSet.Add("s", "v" + i)).ok(true);
-        assertThat("" + asked.judge(new StringSet(), new Budget(Duration.ofMinutes(1), 4 << 20)),
-            is("undecided: s: no verdict within 4194304 bytes"));
+        for (int i = 0; i < 1000; i++)
+            asked.call("c1", "n1", new StringSet.Add("s", "v" + i)).ok(true);
+        assertThat(
+                "" + asked.judge(new StringSet(), new Budget(Duration.ofMinutes(1), 4 << 20)),
+                is("undecided: s: no verdict within 4194304 bytes"));
     }
 }

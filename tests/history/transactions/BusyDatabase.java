@@ -23,7 +23,9 @@ final class BusyDatabase {
         random = new Random(seed);
     }
 
-    static List<Transaction> history(int transactions, int clients, boolean registers, long seed) { return new BusyDatabase(registers, seed).run(transactions, clients); }
+    static List<Transaction> history(int transactions, int clients, boolean registers, long seed) {
+        return new BusyDatabase(registers, seed).run(transactions, clients);
+    }
 
     private List<Transaction> run(int transactions, int clients) {
         List<Transaction> done = new ArrayList<>(transactions);
@@ -40,7 +42,9 @@ final class BusyDatabase {
                 began[client] = 0;
             }
         }
-        for (int client = 0; client < clients; client++) if (accesses.get(client) != null) done.add(new Transaction(client, began[client], Long.MAX_VALUE, Ending.UNKNOWN, accesses.get(client)));
+        for (int client = 0; client < clients; client++)
+            if (accesses.get(client) != null)
+                done.add(new Transaction(client, began[client], Long.MAX_VALUE, Ending.UNKNOWN, accesses.get(client)));
         return done;
     }
 
@@ -53,7 +57,11 @@ final class BusyDatabase {
             boolean writes = random.nextBoolean();
             if (writes) list.add(++values);
             String object = "o" + number;
-            if (registers) done.add(writes ? new Access.Write(object, values) : new Access.Read(object, list.isEmpty() ? null : list.getLast()));
+            if (registers)
+                done.add(
+                        writes
+                                ? new Access.Write(object, values)
+                                : new Access.Read(object, list.isEmpty() ? null : list.getLast()));
             else done.add(writes ? new Access.Append(object, values) : new Access.ReadList(object, list));
         }
         return done;

@@ -23,31 +23,55 @@ class ManyTransactionsTest {
     private static final double MOST_SECONDS = 3;
 
     @Tag(Speed.BENCHMARK)
-    @Test void aHundredThousandTransactionsOnLists() throws IOException { Speed.withBothCompilers(Lists.class); }
+    @Test
+    void aHundredThousandTransactionsOnLists() throws IOException {
+        Speed.withBothCompilers(Lists.class);
+    }
 
     static final class Lists {
         static void main(String[] args) {
             List<Transaction> history = BusyDatabase.history(100_000, 50, false, SEED);
-            assertThat(Speed.within(MOST_SECONDS, () ->
-                Isolation.judge(history, Level.STRICT_SERIALIZABLE, Order.REAL_TIME, Budget.standard())), isolated());
+            assertThat(
+                    Speed.within(
+                            MOST_SECONDS,
+                            () -> Isolation.judge(
+                                    history, Level.STRICT_SERIALIZABLE, Order.REAL_TIME, Budget.standard())),
+                    isolated());
         }
     }
 
-    @Test void aThousandTransactionsOnRegisters() {
-        assertThat(Isolation.judge(BusyDatabase.history(1_000, 20, true, SEED), Level.STRICT_SERIALIZABLE, Order.REAL_TIME, Budget.standard()), isolated());
+    @Test
+    void aThousandTransactionsOnRegisters() {
+        assertThat(
+                Isolation.judge(
+                        BusyDatabase.history(1_000, 20, true, SEED),
+                        Level.STRICT_SERIALIZABLE,
+                        Order.REAL_TIME,
+                        Budget.standard()),
+                isolated());
     }
 
-    @Test void oneStaleReadAmongManyIsShownWithItsWriterAlone() {
+    @Test
+    void oneStaleReadAmongManyIsShownWithItsWriterAlone() {
         List<Transaction> history = new ArrayList<>(BusyDatabase.history(20_000, 50, false, SEED));
-        Transaction writer = history.stream().filter(t -> t.accesses().getFirst() instanceof Access.Append).findFirst().orElseThrow();
-        history.add(new Transaction(99, Long.MAX_VALUE - 2, Long.MAX_VALUE - 1, Ending.COMMITTED, List.of(new Access.ReadList(writer.accesses().getFirst().object(), List.of()))));
+        Transaction writer = history.stream()
+                .filter(t -> t.accesses().getFirst() instanceof Access.Append)
+                .findFirst()
+                .orElseThrow();
+        history.add(new Transaction(
+                99,
+                Long.MAX_VALUE - 2,
+                Long.MAX_VALUE - 1,
+                Ending.COMMITTED,
+                List.of(new Access.ReadList(writer.accesses().getFirst().object(), List.of()))));
         Judgement judgement = Isolation.judge(history, Level.STRICT_SERIALIZABLE, Order.FREE, Budget.standard());
         assertThat(judgement, instanceOf(Judgement.Broken.class));
         assertThat(judgement.anomalies().getFirst().name(), is("stale read"));
         assertThat(judgement.toString(), judgement.anomalies().getFirst().transactions(), hasSize(2));
     }
 
-    @Test void noBudgetNoVerdict() {
+    @Test
+    void noBudgetNoVerdict() {
         List<Transaction> history = BusyDatabase.history(2_000, 20, true, SEED);
         for (Budget small : List.of(new Budget(Duration.ZERO, 1 << 30), new Budget(Duration.ofMinutes(1), 1000))) {
             Judgement judgement = Isolation.judge(history, Level.SERIALIZABLE, Order.FREE, small);

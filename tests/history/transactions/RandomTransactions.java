@@ -66,9 +66,11 @@ final class RandomTransactions {
             int client = random.nextInt(clients);
             Running t = running.get(client);
             if (t == null) {
-                if (done.size() + running.size() < transactions) running.put(client, new Running(now, commits, new HashMap<>(committed)));
+                if (done.size() + running.size() < transactions)
+                    running.put(client, new Running(now, commits, new HashMap<>(committed)));
             } else if (t.accesses.size() < longest && random.nextInt(6) > 0) {
-                t.accesses.add(access(t, "xyz".substring(random.nextInt(objects)).substring(0, 1)));
+                t.accesses.add(
+                        access(t, "xyz".substring(random.nextInt(objects)).substring(0, 1)));
             } else {
                 end(client, running.remove(client));
             }
@@ -84,14 +86,19 @@ final class RandomTransactions {
         List<Long> seen = new ArrayList<>(state(t, object));
         seen.addAll(t.own.getOrDefault(object, List.of()));
         if (spoiled && random.nextInt(5) == 0) spoil(seen);
-        return registers ? new Access.Read(object, seen.isEmpty() ? null : seen.getLast()) : new Access.ReadList(object, seen);
+        return registers
+                ? new Access.Read(object, seen.isEmpty() ? null : seen.getLast())
+                : new Access.ReadList(object, seen);
     }
 
     private List<Long> state(Running t, String object) {
         int how = reads == 3 ? random.nextInt(3) : reads;
         if (how == 0) return t.snapshot.getOrDefault(object, List.of());
         List<Long> latest = new ArrayList<>(committed.getOrDefault(object, List.of()));
-        if (how == 2) running.values().stream().filter(other -> other != t).forEach(other -> latest.addAll(other.own.getOrDefault(object, List.of())));
+        if (how == 2)
+            running.values().stream()
+                    .filter(other -> other != t)
+                    .forEach(other -> latest.addAll(other.own.getOrDefault(object, List.of())));
         return latest;
     }
 
@@ -101,7 +108,8 @@ final class RandomTransactions {
     }
 
     private void end(int client, Running t) {
-        boolean conflict = checked && t.own.keySet().stream().anyMatch(object -> changed.getOrDefault(object, 0) > t.commitsBefore);
+        boolean conflict = checked
+                && t.own.keySet().stream().anyMatch(object -> changed.getOrDefault(object, 0) > t.commitsBefore);
         boolean commit = !conflict && random.nextDouble() >= rolledBack;
         if (commit) {
             commits++;
@@ -113,6 +121,11 @@ final class RandomTransactions {
             });
         }
         Ending ending = random.nextDouble() < unknown ? Ending.UNKNOWN : commit ? Ending.COMMITTED : Ending.ROLLED_BACK;
-        done.add(new Transaction(client, t.began, ending == Ending.UNKNOWN && random.nextBoolean() ? Long.MAX_VALUE : now, ending, t.accesses));
+        done.add(new Transaction(
+                client,
+                t.began,
+                ending == Ending.UNKNOWN && random.nextBoolean() ? Long.MAX_VALUE : now,
+                ending,
+                t.accesses));
     }
 }

@@ -11,7 +11,8 @@ import org.junit.jupiter.api.Test;
 class TransactionAgreementTest {
     private static final int HISTORIES = Integer.parseInt(System.getenv().getOrDefault("AGREEMENT_HISTORIES", "5000"));
 
-    @Test void theJudgeAgreesWithAllOrders() {
+    @Test
+    void theJudgeAgreesWithAllOrders() {
         int[] illegal = new int[Level.values().length];
         for (int seed = 0; seed < HISTORIES; seed++) {
             List<Transaction> history = new RandomTransactions(seed, 5).history();
@@ -21,9 +22,14 @@ class TransactionAgreementTest {
             Judgement judgement = Isolation.judge(history, level, order, Budget.standard());
             if (!legal) illegal[level.ordinal()]++;
             if (judgement instanceof Judgement.Kept != legal || judgement instanceof Judgement.Broken == legal) {
-                throw new AssertionError("seed " + seed + " at " + level + " " + order + " is " + (legal ? "legal" : "illegal") + ", but the judge says " + judgement + "\n" + String.join("\n", history.stream().map(Transaction::toString).toList()));
+                throw new AssertionError("seed " + seed + " at " + level + " " + order + " is "
+                        + (legal ? "legal" : "illegal") + ", but the judge says " + judgement + "\n"
+                        + String.join(
+                                "\n",
+                                history.stream().map(Transaction::toString).toList()));
             }
         }
-        for (Level level : Level.values()) assertThat("illegal histories at " + level, illegal[level.ordinal()], greaterThan(HISTORIES / 100));
+        for (Level level : Level.values())
+            assertThat("illegal histories at " + level, illegal[level.ordinal()], greaterThan(HISTORIES / 100));
     }
 }

@@ -14,9 +14,12 @@ import systems.own.Call;
 class GrantsTest {
     private final Grants grants = new Grants();
 
-    private static Call by(String client, long asked, long answered) { return new Call(client, "", asked, answered); }
+    private static Call by(String client, long asked, long answered) {
+        return new Call(client, "", asked, answered);
+    }
 
-    @Test void aGrantMayComeBeforeTheAnswerToAReleaseButNotBeforeItsRequest() {
+    @Test
+    void aGrantMayComeBeforeTheAnswerToAReleaseButNotBeforeItsRequest() {
         grants.held("job", by("c1", 0, 1), by("c1", 5, 9));
         grants.held("job", by("c2", 2, 6), by("c2", 20, 21));
         assertThat(grants.moreHoldersThan(1, "job"), is(empty()));
@@ -25,7 +28,8 @@ class GrantsTest {
         assertThat(grants.moreHoldersThan(2, "job"), is(empty()));
     }
 
-    @Test void tokensGrowFromOneGrantToALaterOneOfTheSameLock() {
+    @Test
+    void tokensGrowFromOneGrantToALaterOneOfTheSameLock() {
         grants.token("job", 8, by("quick", 2, 3));
         grants.token("job", 7, by("delayed", 0, 9));
         grants.token("other", 1, by("apart", 10, 11));
@@ -35,7 +39,8 @@ class GrantsTest {
         assertThat(grants.fallingTokens(), contains(containsString("by same"), containsString("by lower")));
     }
 
-    @Test void idsMayFallButNotRepeat() {
+    @Test
+    void idsMayFallButNotRepeat() {
         grants.id(2, by("c1", 0, 1));
         grants.id(1, by("c2", 2, 3));
         grants.id(2, by("c3", 4, 5));

@@ -16,11 +16,13 @@ import systems.Database;
 
 /** Corruption and crashes fail a case, also where a witness meets them first. */
 class DamageWatchTest {
-    @TempDir Path temp;
+    @TempDir
+    Path temp;
 
     private Result witnessing(String statement) {
         Result result = TestCase.run(temp, List.of(), 8, c -> {
-            try (var database = Database.cluster(c).start(); var session = database.session()) {
+            try (var database = Database.cluster(c).start();
+                    var session = database.session()) {
                 c.witness("the server takes it", session.outside(statement).said(), is(Outcome.COMMITTED));
             }
         });
@@ -28,16 +30,21 @@ class DamageWatchTest {
         return result;
     }
 
-    @Test void reportedCorruptionIsAFailure() {
+    @Test
+    void reportedCorruptionIsAFailure() {
         Result result = witnessing("do $$ begin raise 'bad page' using errcode = 'data_corrupted'; end $$");
         assertThat(result.verdict() + " " + result.reason(), startsWith("FAIL 999/server.reports-no-corruption"));
     }
 
     /** The shell of COPY is a child of the backend. */
-    @Test void theCrashOfABackendIsAFailure() {
+    @Test
+    void theCrashOfABackendIsAFailure() {
         Result result = witnessing("copy (select 1) to program 'kill -9 $PPID'");
         assertThat(result.verdict() + " " + result.reason(), startsWith("FAIL 999/cluster.no-node-ends-by-itself"));
     }
 
-    @Test void anOrdinaryErrorIsNot() { assertThat(witnessing("select 1 / 0").verdict(), is(Verdict.INCONCLUSIVE)); }
+    @Test
+    void anOrdinaryErrorIsNot() {
+        assertThat(witnessing("select 1 / 0").verdict(), is(Verdict.INCONCLUSIVE));
+    }
 }

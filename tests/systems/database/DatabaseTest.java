@@ -22,9 +22,12 @@ import systems.Database;
 
 /** On a real PostgreSQL: what a story does when somebody waits or is refused, and in which words a database is refused that cannot be used. */
 class DatabaseTest {
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
-    private interface Work { void with(Case c, DatabaseCluster database) throws Exception; }
+    private interface Work {
+        void with(Case c, DatabaseCluster database) throws Exception;
+    }
 
     private Result run(Work work) {
         return TestCase.run(folder, c -> {
@@ -40,7 +43,8 @@ class DatabaseTest {
         assertThat(result.reason(), result.verdict(), is(Verdict.PASS));
     }
 
-    @Test void whoWaitsGoesOnWhenTheOtherHasEnded() {
+    @Test
+    void whoWaitsGoesOnWhenTheOtherHasEnded() {
         good((c, database) -> {
             Story story = database.story(Level.READ_COMMITTED);
             Actor first = story.begin().append("x");
@@ -52,7 +56,8 @@ class DatabaseTest {
         });
     }
 
-    @Test void whoWasRefusedDoesNothingMore() {
+    @Test
+    void whoWasRefusedDoesNothingMore() {
         good((c, database) -> {
             Story story = database.story(Level.REPEATABLE_READ);
             Actor late = story.begin().list("x");
@@ -64,38 +69,62 @@ class DatabaseTest {
     }
 
     /** A maintainer of the server has nothing else by which to repeat it. */
-    @Test void theLogHasEachStatementOfAStory() {
+    @Test
+    void theLogHasEachStatementOfAStory() {
         good((c, database) -> {
             Story story = database.story(Level.SERIALIZABLE);
             Actor first = story.begin().list("x");
             story.begin().does(t -> t.update("delete from lists")).rollBack();
             first.commit();
-            assertThat(TextFile.of(c.workspace().file("case.log")), stringContainsInOrder(
-                "story1.session1 (serializable): select elements from lists where name = ?  -- with [story1.x]",
-                "2 (serializable): delete from lists", "2 (serializable): rollback", "1 (serializable): commit"));
+            assertThat(
+                    TextFile.of(c.workspace().file("case.log")),
+                    stringContainsInOrder(
+                            "story1.session1 (serializable): select elements from lists where name = ?  -- with"
+                                    + " [story1.x]",
+                            "2 (serializable): delete from lists",
+                            "2 (serializable): rollback",
+                            "1 (serializable): commit"));
         });
     }
 
-    @Test void errorsAreOutcomes() {
+    @Test
+    void errorsAreOutcomes() {
         good((c, database) -> {
             try (Session session = database.session()) {
                 session.prepare("create table t (id int primary key)");
                 Session.Work insert = t -> t.update("insert into t values (1)");
-                assertThat(List.of(session.giveUp(Level.READ_COMMITTED, insert).said(), session.transact(Level.READ_COMMITTED, insert).said(), session.transact(Level.READ_COMMITTED, insert).said()), contains("rolled back", "committed", "duplicate"));
-                assertThat(session.transact(Level.READ_COMMITTED, t -> t.update("insert into nowhere values (1)")).said(), startsWith("rolled back, 42P01: "));
+                assertThat(
+                        List.of(
+                                session.giveUp(Level.READ_COMMITTED, insert).said(),
+                                session.transact(Level.READ_COMMITTED, insert).said(),
+                                session.transact(Level.READ_COMMITTED, insert).said()),
+                        contains("rolled back", "committed", "duplicate"));
+                assertThat(
+                        session.transact(Level.READ_COMMITTED, t -> t.update("insert into nowhere values (1)"))
+                                .said(),
+                        startsWith("rolled back, 42P01: "));
             }
         });
     }
 
     /** As people do who name the servers of theirs by --at. */
-    @Test void aReplicaMayBeNamedFirst() {
+    @Test
+    void aReplicaMayBeNamedFirst() {
         Result result = TestCase.run(folder, c -> {
             try (var ours = Database.cluster(c).replicas(1).start();
-                 var named = new DatabaseCluster(c, ours.servers.reversed().stream()
-                     .map(s -> Server.standing(s.address())).toList(), UnaryOperator.identity())) {
+                    var named = new DatabaseCluster(
+                            c,
+                            ours.servers.reversed().stream()
+                                    .map(s -> Server.standing(s.address()))
+                                    .toList(),
+                            UnaryOperator.identity())) {
                 named.start();
                 try (Session session = named.session()) {
-                    c.check("named.takes-writes", session.transact(Level.READ_COMMITTED, t -> t.append("x")).said(), is("committed"));
+                    c.check(
+                            "named.takes-writes",
+                            session.transact(Level.READ_COMMITTED, t -> t.append("x"))
+                                    .said(),
+                            is("committed"));
                 }
             }
         });
@@ -103,19 +132,23 @@ class DatabaseTest {
     }
 
     /** What people get wrong who name a database of theirs. */
-    @Test void whatCannotBeUsedIsRefusedWithARemedy() {
+    @Test
+    void whatCannotBeUsedIsRefusedWithARemedy() {
         good((c, database) -> {
             Address good = database.address();
             try (Session session = database.session()) {
                 session.prepare("create user guest password 'guest'", "revoke create on database postgres from public");
             }
             Map<Address, String> refused = Map.of(
-                new Address(good.url(), good.user(), "wrong"), "DATABASE_USER and DATABASE_PASSWORD",
-                new Address(good.url(), "", ""), "DATABASE_USER and DATABASE_PASSWORD",
-                new Address("jdbc:postgresql://127.0.0.1:1/postgres", "a", "b"), "is a server running there",
-                new Address(good.url().replace("/postgres", "/nowhere"), good.user(), good.password()), "there is no such database",
-                new Address(good.url(), "guest", "guest"), "GRANT CREATE ON DATABASE");
-            refused.forEach((address, remedy) -> assertThat(refusal(c, address), allOf(startsWith("--at " + address.url() + " cannot be used: "), containsString(remedy))));
+                    new Address(good.url(), good.user(), "wrong"), "DATABASE_USER and DATABASE_PASSWORD",
+                    new Address(good.url(), "", ""), "DATABASE_USER and DATABASE_PASSWORD",
+                    new Address("jdbc:postgresql://127.0.0.1:1/postgres", "a", "b"), "is a server running there",
+                    new Address(good.url().replace("/postgres", "/nowhere"), good.user(), good.password()),
+                            "there is no such database",
+                    new Address(good.url(), "guest", "guest"), "GRANT CREATE ON DATABASE");
+            refused.forEach((address, remedy) -> assertThat(
+                    refusal(c, address),
+                    allOf(startsWith("--at " + address.url() + " cannot be used: "), containsString(remedy))));
         });
     }
 
@@ -128,7 +161,8 @@ class DatabaseTest {
         }
     }
 
-    @Test void aStandingDatabaseKeepsWhatItHad() {
+    @Test
+    void aStandingDatabaseKeepsWhatItHad() {
         good((c, database) -> {
             List<Object> before = schemas(database);
             var second = new DatabaseCluster(c, List.of(Server.standing(database.address())), connection -> connection);
@@ -142,7 +176,9 @@ class DatabaseTest {
     private static List<Object> schemas(DatabaseCluster database) {
         List<Object> found = new ArrayList<>();
         try (Session session = database.session()) {
-            session.transact(Level.READ_COMMITTED, t -> found.addAll(t.column("select nspname from pg_namespace order by nspname")));
+            session.transact(
+                    Level.READ_COMMITTED,
+                    t -> found.addAll(t.column("select nspname from pg_namespace order by nspname")));
         }
         return found;
     }

@@ -15,11 +15,14 @@ import org.junit.jupiter.api.io.TempDir;
 /** A real etcd in podman's containers and in pods, where the programs for that are installed. */
 class ContainersTest {
     private static final String BROKEN = "for n in /run/netns/*; do nsenter --net=$n nft list tables; done;"
-        + " grep -hs '^State:.T' /proc/*/status";
+            + " grep -hs '^State:.T' /proc/*/status";
     private static final Duration BOUND = Duration.ofSeconds(90);
-    @TempDir Path folder;
 
-    @Test void aNewProjectGoesAndAJoinedOneIsMended() throws IOException {
+    @TempDir
+    Path folder;
+
+    @Test
+    void aNewProjectGoesAndAJoinedOneIsMended() throws IOException {
         String on = "--on compose:compose.yaml";
         try (var lab = new Lab(folder, "podman", "runc", "busybox", "docker-compose", "/usr/lib/podman/netavark")) {
             assertThat(lab.sh("sh \"$FILES/engines.sh\" compose"), endsWith("ready"));
@@ -31,8 +34,10 @@ class ContainersTest {
 
             lab.sh("docker-compose up -d");
             assertThat(lab.run(on), containsString("this project is running, and cases would write to it"));
-            assertThat("another file of the folder is not joined", lab.run("--on compose:shared.yaml --yes"),
-                containsString("a new project would write to"));
+            assertThat(
+                    "another file of the folder is not joined",
+                    lab.run("--on compose:shared.yaml --yes"),
+                    containsString("a new project would write to"));
             lab.hold(on + " --yes");
             String states = BROKEN + "; podman ps -aq | xargs podman inspect -f '{{.State.Status}}' | xargs";
             assertThat(lab.sh(states), allOf(containsString("table inet casebook-"), containsString("paused")));
@@ -42,7 +47,8 @@ class ContainersTest {
         }
     }
 
-    @Test void podsAreBrokenOnlyWithConsentAndAreMended() throws IOException {
+    @Test
+    void podsAreBrokenOnlyWithConsentAndAreMended() throws IOException {
         String on = "--on kubernetes:statefulset/kv --yes";
         try (var lab = new Lab(folder, "podman", "busybox", "containerd", "kubelet", "/usr/lib/cni/bridge")) {
             assertThat(lab.sh("sh \"$FILES/engines.sh\" kubernetes"), endsWith("ready"));
@@ -58,24 +64,33 @@ class ContainersTest {
         }
     }
 
-    @Test void theComposeFileOfTheManualWorks() throws IOException {
+    @Test
+    void theComposeFileOfTheManualWorks() throws IOException {
         try (var lab = new Lab(folder, "podman", "runc", "busybox", "docker-compose", "/usr/lib/podman/aardvark-dns")) {
             assertThat(lab.sh("sh \"$FILES/engines.sh\" compose_of_the_manual"), endsWith("ready"));
             assertThat(lab.run("--on compose:$CASEBOOK_HOME/docs/examples/compose.yaml"), containsString("1 PASS in"));
         }
     }
 
-    @Test void theStatefulSetOfTheManualWorksAndIsMendedWhenTheConnectionFallsSilent() throws IOException {
+    @Test
+    void theStatefulSetOfTheManualWorksAndIsMendedWhenTheConnectionFallsSilent() throws IOException {
         String on = "--on kubernetes:statefulset/kv --yes";
-        try (var lab = new Lab(folder, "podman", "busybox", "containerd", "kubelet", "kube-scheduler", "coredns",
-            "/usr/lib/cni/bridge")) {
+        try (var lab = new Lab(
+                folder,
+                "podman",
+                "busybox",
+                "containerd",
+                "kubelet",
+                "kube-scheduler",
+                "coredns",
+                "/usr/lib/cni/bridge")) {
             assertThat(lab.sh("sh \"$FILES/engines.sh\" kubernetes_of_the_manual"), endsWith("ready"));
             assertThat(lab.run(on), containsString("1 PASS in"));
 
             lab.hold(on);
             assertThat(lab.sh(BROKEN), allOf(containsString("table inet casebook-"), containsString("stopped")));
             lab.sh("nft 'add table inet lab; add chain inet lab out { type filter hook output priority 0; };"
-                + " add rule inet lab out tcp dport 10250 drop'"); // to the kubelet, which carries kubectl exec
+                    + " add rule inet lab out tcp dport 10250 drop'"); // to the kubelet, which carries kubectl exec
             lab.await(BROKEN, is(""), BOUND);
             lab.killRun();
             lab.sh("nft delete table inet lab; kubectl delete statefulset kv --cascade=foreground");

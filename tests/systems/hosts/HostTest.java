@@ -25,16 +25,19 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The shell of a host, here that of this machine. */
 class HostTest {
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
-    @Test void wordsArriveAsTheyAre() {
+    @Test
+    void wordsArriveAsTheyAre() {
         try (var host = Host.local()) {
             String word = "a 'b' \"c\" \\n \\c \\0101 %s $HOME `d`\nä€";
             assertThat(host.run(Host.script(List.of("printf", "%s", word))), is(word));
         }
     }
 
-    @Test void noScriptEndsOrStarvesTheShell() {
+    @Test
+    void noScriptEndsOrStarvesTheShell() {
         try (var host = Host.local()) {
             assertThat(host.attempt("cat; echo wrong >&2; exit 7"), is(new Said(7, "wrong")));
             assertThat(host.attempt("if '").exitCode(), is(not(0)));
@@ -43,14 +46,16 @@ class HostTest {
     }
 
     /** A verdict shows the first line of a message, and programs print their progress before their error. */
-    @Test void aFailureBeginsWithTheLastLineOfTheScript() {
+    @Test
+    void aFailureBeginsWithTheLastLineOfTheScript() {
         try (var host = Host.local()) {
             var failure = assertThrows(SetupError.class, () -> host.run("echo creating; echo denied; false"));
             assertThat(failure.getMessage(), startsWith("on this machine, a command failed: denied\n"));
         }
     }
 
-    @Test void theNewestChangeIsUndoneFirstAndEachOnce() throws IOException {
+    @Test
+    void theNewestChangeIsUndoneFirstAndEachOnce() throws IOException {
         Path file = folder.resolve("undone");
         try (var host = Host.local()) {
             host.onUndo("a", "echo replaced >> " + file);
@@ -60,13 +65,15 @@ class HostTest {
         assertThat(Files.readAllLines(file), contains("b", "a"));
     }
 
-    @Test void anUndoThatFailsIsReported() {
+    @Test
+    void anUndoThatFailsIsReported() {
         var host = Host.local();
         host.onUndo("a", "echo stuck; false");
         assertThat(assertThrows(SetupError.class, host::close).getMessage(), endsWith("not as it was before: stuck"));
     }
 
-    @Test void theWatchdogOutlivesTheShell() {
+    @Test
+    void theWatchdogOutlivesTheShell() {
         Path file = folder.resolve("undone");
         var host = Host.local();
         host.onUndo("a", "touch " + file);
@@ -77,7 +84,8 @@ class HostTest {
 
     /** As when systemd ends a session, or a CI job is cancelled. The shell's processes alone know its folder. */
     @EnabledOnOs(OS.LINUX)
-    @Test void theWatchdogOutlivesASigtermForAllProcessesOfTheShell() {
+    @Test
+    void theWatchdogOutlivesASigtermForAllProcessesOfTheShell() {
         Path file = folder.resolve("undone");
         var host = Host.local();
         host.onUndo("a", "touch " + file);

@@ -32,35 +32,65 @@ final class Lab implements AutoCloseable {
     Lab(Path folder, String... programs) throws IOException {
         this.folder = folder;
         String needs = "PATH=$PATH:/usr/sbin; for p in sshd ssh ss etcd " + String.join(" ", programs)
-            + "; do type $p || exit; done; unshare -nmpf --mount-proc nft add table inet tried";
+                + "; do type $p || exit; done; unshare -nmpf --mount-proc nft add table inet tried";
         Said fit = ChildProcess.run(new ProcessBuilder("sh", "-c", needs));
-        assumeTrue(fit.exitCode() == 0, "a lab needs root and its programs: " + fit.text().lines().toList().getLast());
+        assumeTrue(
+                fit.exitCode() == 0,
+                "a lab needs root and its programs: "
+                        + fit.text().lines().toList().getLast());
         Files.copy(FILES.resolve("faults.txt"), folder.resolve("299_faults.java"));
         Files.copy(FILES.resolve("EtcdByJson.java"), folder.resolve("EtcdByJson.java"));
-        lab = new ProcessBuilder("sh", FILES + "/lab.sh", "" + folder, "3").redirectErrorStream(true).start();
+        lab = new ProcessBuilder("sh", FILES + "/lab.sh", "" + folder, "3")
+                .redirectErrorStream(true)
+                .start();
         assertThat(lab.inputReader().readLine(), is("ready"));
     }
 
     /** Runs a script in the lab's folder and namespaces, and returns its output. */
     String sh(String script) throws IOException {
         String first = "" + lab.children().findFirst().orElseThrow().pid();
-        var builder = new ProcessBuilder("nsenter", "-n", "-m", "-p", "-t", first,
-            "sh", "-c", "PATH=$PATH:/usr/sbin; cd \"$CASEBOOK_FOLDER\"; [ -e env ] && . ./env; " + script);
-        builder.environment().putAll(Map.of("CASEBOOK_HOME", "" + ROOT, "CASEBOOK_FOLDER", "" + folder,
-            "CASEBOOK_SSH", "ssh -F " + folder + "/config", "FILES", "" + FILES));
+        var builder = new ProcessBuilder(
+                "nsenter",
+                "-n",
+                "-m",
+                "-p",
+                "-t",
+                first,
+                "sh",
+                "-c",
+                "PATH=$PATH:/usr/sbin; cd \"$CASEBOOK_FOLDER\"; [ -e env ] && . ./env; " + script);
+        builder.environment()
+                .putAll(Map.of(
+                        "CASEBOOK_HOME",
+                        "" + ROOT,
+                        "CASEBOOK_FOLDER",
+                        "" + folder,
+                        "CASEBOOK_SSH",
+                        "ssh -F " + folder + "/config",
+                        "FILES",
+                        "" + FILES));
         return ChildProcess.run(builder).text().strip();
     }
 
     private String line(String below, String flags) {
         List<String> options = List.of("-Djava.io.tmpdir=" + folder);
-        return Host.script(SyntheticRepository.line(options, "runner.RunAllProcess", "299_faults.java", "--driver",
-            "" + folder.resolve(below).resolve("EtcdByJson.java"))) + " " + flags;
+        return Host.script(SyntheticRepository.line(
+                        options,
+                        "runner.RunAllProcess",
+                        "299_faults.java",
+                        "--driver",
+                        "" + folder.resolve(below).resolve("EtcdByJson.java")))
+                + " " + flags;
     }
 
-    String run(String flags) throws IOException { return run("", flags); }
+    String run(String flags) throws IOException {
+        return run("", flags);
+    }
 
     /** A run with the driver in a folder below, so that it ignores the file "hold". */
-    String run(String below, String flags) throws IOException { return sh(line(below, flags)); }
+    String run(String below, String flags) throws IOException {
+        return sh(line(below, flags));
+    }
 
     /** Begins a run that writes to the file "out", and returns while node 1 is cut off and node 2 is paused. */
     void hold(String flags) throws IOException {
@@ -70,7 +100,9 @@ final class Lab implements AutoCloseable {
     }
 
     /** SIGKILL for the run of {@link #hold}, with its workers and their connections. */
-    void killRun() throws IOException { assertThat(sh("kill -9 -$(cat run)"), is("")); }
+    void killRun() throws IOException {
+        assertThat(sh("kill -9 -$(cat run)"), is(""));
+    }
 
     void await(String script, Matcher<String> wanted, Duration limit) {
         Wait.until(script + " " + wanted, limit, Duration.ofSeconds(1), () -> {}, () -> {
@@ -79,7 +111,8 @@ final class Lab implements AutoCloseable {
         });
     }
 
-    @Override public void close() throws IOException {
+    @Override
+    public void close() throws IOException {
         sh("[ -e env ] && podman unpause --all"); // no signal ends a frozen process
         lab.getOutputStream().close();
         Unchecked.run(lab::waitFor);

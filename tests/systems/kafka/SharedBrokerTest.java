@@ -21,9 +21,13 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** One case after the other on one broker: none meets what another one left. */
 class SharedBrokerTest {
-    private interface Use { void of(SharedBroker lent) throws Exception; }
+    private interface Use {
+        void of(SharedBroker lent) throws Exception;
+    }
 
-    @TempDir Path temp;
+    @TempDir
+    Path temp;
+
     private final List<Long> pids = new ArrayList<>();
 
     private Result lean(Use use) {
@@ -38,11 +42,14 @@ class SharedBrokerTest {
 
     private static void topic(SharedBroker lent, String name) throws Exception {
         try (var admin = Admin.create(Map.of("bootstrap.servers", lent.broker().address()))) {
-            admin.createTopics(List.of(new NewTopic(name, Optional.of(1), Optional.empty()))).all().get();
+            admin.createTopics(List.of(new NewTopic(name, Optional.of(1), Optional.empty())))
+                    .all()
+                    .get();
         }
     }
 
-    @Test void whoBreaksItKeepsIt() {
+    @Test
+    void whoBreaksItKeepsIt() {
         Result first = lean(lent -> topic(lent, "mine.a"));
         assertThat(first.reason(), first.verdict(), is(Verdict.PASS));
         assertThat(lean(lent -> lent.node().keep().kill()).verdict(), is(Verdict.PASS));
@@ -51,12 +58,20 @@ class SharedBrokerTest {
         assertThat("the third one has another", pids.get(2), is(not(pids.get(1))));
     }
 
-    @Test void aTopicThatStaysIsALeftover() {
+    @Test
+    void aTopicThatStaysIsALeftover() {
         Result result = lean(lent -> topic(lent, "stranger"));
-        assertThat(result.checksWith(Verdict.FAIL).stream().map(Result.CheckResult::id).toList(), hasItem(endsWith("leftover.no-topic")));
+        assertThat(
+                result.checksWith(Verdict.FAIL).stream()
+                        .map(Result.CheckResult::id)
+                        .toList(),
+                hasItem(endsWith("leftover.no-topic")));
         assertThat("nobody else meets it", lean(lent -> {}).verdict(), is(Verdict.PASS));
         assertThat(pids.get(1), is(not(pids.get(0))));
     }
 
-    @AfterAll static void end() { SharedProcesses.endAll(); }
+    @AfterAll
+    static void end() {
+        SharedProcesses.endAll();
+    }
 }

@@ -12,14 +12,24 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class KeyNamesTest {
-    @TempDir Path temp;
+    @TempDir
+    Path temp;
 
-    @Test void theFirstKeysBiteAndThoseOfALongLoadArePlain() {
+    @Test
+    void theFirstKeysBiteAndThoseOfALongLoadArePlain() {
         TestCase.run(temp, c -> {
             var keys = new KeyNames(c);
-            List<String> all = IntStream.range(0, 100).mapToObj(i -> keys.of("" + i)).toList();
+            List<String> all =
+                    IntStream.range(0, 100).mapToObj(i -> keys.of("" + i)).toList();
             assertThat(new HashSet<>(all), hasSize(all.size()));
-            assertThat(all.subList(0, 64), hasItems(containsString("grüße"), containsString("%2F"), endsWith("a+b"), endsWith("Photo"), endsWith("photo")));
+            assertThat(
+                    all.subList(0, 64),
+                    hasItems(
+                            containsString("grüße"),
+                            containsString("%2F"),
+                            endsWith("a+b"),
+                            endsWith("Photo"),
+                            endsWith("photo")));
             assertThat(all.getLast(), is("k999-99"));
             assertThat(IntStream.range(0, 100).mapToObj(i -> keys.of("" + i)).toList(), is(all));
         });

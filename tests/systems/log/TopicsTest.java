@@ -21,15 +21,21 @@ import org.junit.jupiter.api.io.TempDir;
 class TopicsTest {
     private static final Set<Integer> NODES = Set.of(1, 2, 3);
 
-    @Test void whoHoldsLessIsBehindEvenIfItLeads() {
+    @Test
+    void whoHoldsLessIsBehindEvenIfItLeads() {
         for (int behind : NODES) {
             var records = Map.of(behind, 0);
-            assertThat("node " + behind, Topics.alike("t-0", NODES, id -> records.getOrDefault(id, 50)).value(), is(Optional.empty()));
+            assertThat(
+                    "node " + behind,
+                    Topics.alike("t-0", NODES, id -> records.getOrDefault(id, 50))
+                            .value(),
+                    is(Optional.empty()));
         }
         assertThat(Topics.alike("t-0", NODES, id -> 50).value(), is(Optional.of(true)));
     }
 
-    @Test void aLogThatGrowsMeanwhileIsInSync() {
+    @Test
+    void aLogThatGrowsMeanwhileIsInSync() {
         var records = new AtomicInteger();
         assertThat(Topics.alike("t-0", NODES, id -> records.incrementAndGet()).value(), is(Optional.of(true)));
     }
@@ -39,33 +45,51 @@ class TopicsTest {
         private final AtomicInteger asked = new AtomicInteger();
         private String name;
 
-        @Override public void create(NewTopic topic) { name = topic.name(); }
+        @Override
+        public void create(NewTopic topic) {
+            name = topic.name();
+        }
 
-        @Override public Map<String, Partition> describe(Collection<String> topics) { return Map.of(name + "-0", new Partition(Optional.of(1), NODES, NODES)); }
+        @Override
+        public Map<String, Partition> describe(Collection<String> topics) {
+            return Map.of(name + "-0", new Partition(Optional.of(1), NODES, NODES));
+        }
 
-        @Override public Map<String, Long> ends(Collection<Topic> topics) {
+        @Override
+        public Map<String, Long> ends(Collection<Topic> topics) {
             if (asked.incrementAndGet() < 3) throw new NotLeaderOrFollowerException("not yet");
             return Map.of(name + "-0", 0L);
         }
 
-        @Override public void delete(String topic) { throw new UnsupportedOperationException(); }
+        @Override
+        public void delete(String topic) {
+            throw new UnsupportedOperationException();
+        }
 
-        @Override public void addPartitions(String topic, int count) { throw new UnsupportedOperationException(); }
+        @Override
+        public void addPartitions(String topic, int count) {
+            throw new UnsupportedOperationException();
+        }
 
-        @Override public void close() {}
+        @Override
+        public void close() {}
     }
 
-    @Test void aTopicIsThereWhenItsLeaderKnowsIt(@TempDir Path folder) throws Exception {
+    @Test
+    void aTopicIsThereWhenItsLeaderKnowsIt(@TempDir Path folder) throws Exception {
         var admin = new LateLeader();
         var asked = new AtomicInteger();
         Result result = TestCase.run(folder, c -> {
             var config = new ClusterConfig("", NODES.size(), false, 1, 1, Map.of(), new Bounds(1));
             var tiny = new TinyLog(c, config);
-            var driver = (Driver) Proxy.newProxyInstance(Driver.class.getClassLoader(), new Class<?>[] {Driver.class}, (proxy, method, arguments) -> switch (method.getName()) {
-                case "capabilities" -> Set.of(Capability.IN_SYNC_VISIBLE);
-                case "logAdmin" -> admin;
-                default -> method.invoke(tiny, arguments);
-            });
+            var driver = (Driver) Proxy.newProxyInstance(
+                    Driver.class.getClassLoader(),
+                    new Class<?>[] {Driver.class},
+                    (proxy, method, arguments) -> switch (method.getName()) {
+                        case "capabilities" -> Set.of(Capability.IN_SYNC_VISIBLE);
+                        case "logAdmin" -> admin;
+                        default -> method.invoke(tiny, arguments);
+                    });
             var cluster = new LogCluster(c, driver, config);
             cluster.launch();
             cluster.createTopic();

@@ -22,32 +22,46 @@ import org.junit.jupiter.api.io.TempDir;
 class ClientsTest {
     private static final double STARVED = 5;
     private static final Duration LIMIT = Duration.ofSeconds(10);
-    @TempDir private Path temp;
+
+    @TempDir
+    private Path temp;
 
     private static final class Idle implements AnyClient {
-        @Override public void close() {}
+        @Override
+        public void close() {}
     }
 
     private Verdict ofACountAfter(Exception answer) {
         return TestCase.run(temp, List.of(), STARVED, c -> {
-            var node = c.closeAtEnd(new Node(c, "n1", List.of(), List.of("sleep", "60"), Map.of()));
-            node.start();
-            var clients = c.closeAtEnd(new Clients<>(c.trail(), Idle::new, node));
-            assertThrows(answer.getClass(), () -> clients.ask("set deadline", _ -> { throw answer; }, LIMIT));
-            c.check("writes.all-there", 0, is(1));
-        }).verdict();
+                    var node = c.closeAtEnd(new Node(c, "n1", List.of(), List.of("sleep", "60"), Map.of()));
+                    node.start();
+                    var clients = c.closeAtEnd(new Clients<>(c.trail(), Idle::new, node));
+                    assertThrows(
+                            answer.getClass(),
+                            () -> clients.ask(
+                                    "set deadline",
+                                    _ -> {
+                                        throw answer;
+                                    },
+                                    LIMIT));
+                    c.check("writes.all-there", 0, is(1));
+                })
+                .verdict();
     }
 
-    @Test void oneThatTimedOutLeavesItUndecided() {
+    @Test
+    void oneThatTimedOutLeavesItUndecided() {
         assertThat(ofACountAfter(new IOException(new SocketTimeoutException())), is(Verdict.INCONCLUSIVE));
         assertThat("words decide nothing", ofACountAfter(new IOException("read timed out")), is(Verdict.FAIL));
     }
 
-    @Test void oneThatAKillEndedDoesNot() {
+    @Test
+    void oneThatAKillEndedDoesNot() {
         assertThat(ofACountAfter(new IOException("Connection reset")), is(Verdict.FAIL));
     }
 
-    @Test void oneThatAFollowerSentOnDoesNot() {
+    @Test
+    void oneThatAFollowerSentOnDoesNot() {
         assertThat(ofACountAfter(new NotTaken("ask node 2")), is(Verdict.FAIL));
     }
 }

@@ -19,9 +19,11 @@ import systems.kv.KvConfig;
 
 /** A store whose reads are always one write behind. */
 class LaggingReadsTest {
-    @TempDir private Path temp;
+    @TempDir
+    private Path temp;
 
-    @Test void itIsBlamedForItsReadsAndNotForItsStart() {
+    @Test
+    void itIsBlamedForItsReadsAndNotForItsStart() {
         var own = new OwnServer<KeyValueServer>(new TinyDriver("reads-lag"), "Tiny", "lags", "");
         var config = new KvConfig("", List.of(1), List.of(), false, false, Optional.empty(), Map.of(), new Bounds(0.2));
         Result result = TestCase.run(temp, c -> {
@@ -30,8 +32,12 @@ class LaggingReadsTest {
                 cluster.waitForReady(cluster.ids());
             }
         });
-        List<String> failed = result.checksWith(Verdict.FAIL).stream().map(Result.CheckResult::id).toList();
-        assertThat(result.reason(), failed,
-            contains("999/k4.nothing-is-wrong-at-first-sight", "999/k4.history-is-linearizable"));
+        List<String> failed = result.checksWith(Verdict.FAIL).stream()
+                .map(Result.CheckResult::id)
+                .toList();
+        assertThat(
+                result.reason(),
+                failed,
+                contains("999/k4.nothing-is-wrong-at-first-sight", "999/k4.history-is-linearizable"));
     }
 }

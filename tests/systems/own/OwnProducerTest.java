@@ -21,9 +21,12 @@ import org.junit.jupiter.api.io.TempDir;
 /** What a server acknowledges without its place has one all the same. */
 class OwnProducerTest {
     private static final List<Integer> NODES = List.of(1, 2, 3);
-    @TempDir Path temp;
 
-    @Test void recordsAreFoundWhereTheyStand() {
+    @TempDir
+    Path temp;
+
+    @Test
+    void recordsAreFoundWhereTheyStand() {
         var tiny = new TinyLogDriver("tells-no-place");
         var own = new OwnServer<LogServer>(tiny, "Tiny", UUID.randomUUID().toString(), "");
         List<Long> places = new ArrayList<>();
@@ -34,8 +37,9 @@ class OwnProducerTest {
             var producer = new OwnProducer(((LogTrial) trial).driver(), List.of(1), Duration.ofSeconds(10));
             for (int i : IntStream.range(0, 3).toArray()) {
                 var place = new CompletableFuture<Long>();
-                producer.send(new ProducerRecord<>("t", 0, null, new byte[] {(byte) i}),
-                    (taken, error) -> place.complete(error == null ? taken.offset() : -2));
+                producer.send(
+                        new ProducerRecord<>("t", 0, null, new byte[] {(byte) i}),
+                        (taken, error) -> place.complete(error == null ? taken.offset() : -2));
                 places.add(place.get(20, TimeUnit.SECONDS));
             }
             producer.close(Duration.ofSeconds(1));

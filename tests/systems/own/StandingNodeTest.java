@@ -36,34 +36,53 @@ import systems.kv.Request;
 /** Servers that run already are judged where they are, and are left as they were: running, and without what cases wrote. */
 class StandingNodeTest {
     private static final Duration LIMIT = Duration.ofSeconds(5);
-    @TempDir Path temp;
+
+    @TempDir
+    Path temp;
+
     private final List<Integer> clients = new ArrayList<>();
     private int runs;
 
     /** Whoever runs the server starts each node by a script, which tells its pid. */
-    @BeforeEach void start() throws Exception {
+    @BeforeEach
+    void start() throws Exception {
         List<Port> ports = IntStream.range(0, 6).mapToObj(i -> Port.free()).toList();
         ports.forEach(Port::close);
-        String peers = IntStream.rangeClosed(1, 3).mapToObj(id -> id + "=127.0.0.1:" + ports.get(id + 2).number()).collect(Collectors.joining(" "));
+        String peers = IntStream.rangeClosed(1, 3)
+                .mapToObj(id -> id + "=127.0.0.1:" + ports.get(id + 2).number())
+                .collect(Collectors.joining(" "));
         for (int id = 1; id <= 3; id++) {
             clients.add(ports.get(id - 1).number());
-            String java = ProcessHandle.current().info().command().orElseThrow() + " -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -cp '" + System.getProperty("java.class.path") + "' ";
-            Files.writeString(temp.resolve("start" + id), java + TinyStore.class.getName() + " " + id + " none " + clients.getLast() + " " + peers + " >log" + id + " 2>&1 & echo $! >pid" + id + "\n");
-            assertThat(new ProcessBuilder("sh", "start" + id).directory(temp.toFile()).start().waitFor(), is(0));
+            String java = ProcessHandle.current().info().command().orElseThrow()
+                    + " -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -cp '" + System.getProperty("java.class.path") + "' ";
+            Files.writeString(
+                    temp.resolve("start" + id),
+                    java + TinyStore.class.getName() + " " + id + " none " + clients.getLast() + " " + peers + " >log"
+                            + id + " 2>&1 & echo $! >pid" + id + "\n");
+            assertThat(
+                    new ProcessBuilder("sh", "start" + id)
+                            .directory(temp.toFile())
+                            .start()
+                            .waitFor(),
+                    is(0));
         }
         for (int id = 1; id <= 3; id++) assertThat(asked(id, "GET nothing"), is("-"));
     }
 
-    @AfterEach void end() throws Exception {
+    @AfterEach
+    void end() throws Exception {
         for (int id = 1; id <= 3; id++) ProcessHandle.of(pid(id)).ifPresent(ProcessHandle::destroyForcibly);
     }
 
-    private long pid(int id) throws IOException { return Long.parseLong(Files.readString(temp.resolve("pid" + id)).strip()); }
+    private long pid(int id) throws IOException {
+        return Long.parseLong(Files.readString(temp.resolve("pid" + id)).strip());
+    }
 
     /** As its owner would, past the kit; a node that has just been started is waited for. */
     private String asked(int id, String words) throws Exception {
         for (int i = 0; i < 200; i++) {
-            try (var socket = new Socket("127.0.0.1", clients.get(id - 1)); var in = new BufferedReader(new InputStreamReader(socket.getInputStream()))) {
+            try (var socket = new Socket("127.0.0.1", clients.get(id - 1));
+                    var in = new BufferedReader(new InputStreamReader(socket.getInputStream()))) {
                 socket.getOutputStream().write((words + "\n").getBytes());
                 return in.readLine();
             } catch (IOException e) {
@@ -74,9 +93,12 @@ class StandingNodeTest {
     }
 
     private static class Orders extends TinyDriver {
-        Orders() { super("none"); }
+        Orders() {
+            super("none");
+        }
 
-        @Override public List<String> order(Order order, Place node) {
+        @Override
+        public List<String> order(Order order, Place node) {
             return switch (order) {
                 case KILL -> List.of("sh", "-c", "kill -9 $(cat pid" + node.id() + ")");
                 case START -> List.of("sh", "start" + node.id());
@@ -85,42 +107,65 @@ class StandingNodeTest {
         }
     }
 
-    private interface Work { void with(Case c, OwnKeyValue store) throws Exception; }
+    private interface Work {
+        void with(Case c, OwnKeyValue store) throws Exception;
+    }
 
     private Result run(KeyValueServer driver, Work work) {
         String at = clients.stream().map(port -> "127.0.0.1:" + port).collect(Collectors.joining(","));
-        return TestCase.run(temp.resolve("run" + ++runs), List.of("--at", at, "--driver", temp.resolve("Tiny.java").toString()), c -> {
-            var config = new KvConfig("", List.of(1, 2, 3), List.of(), false, false, Optional.empty(), Map.of(), new Bounds(1));
-            var store = new OwnKeyValue(c, config, new OwnServer<>(driver, "Tiny", "tiny", ""), false, 3);
-            for (int id : config.ids()) c.closeAtEnd(store.process(id)).start();
-            work.with(c, store);
-            c.check("it.went-on", true, is(true));
-        });
+        return TestCase.run(
+                temp.resolve("run" + ++runs),
+                List.of("--at", at, "--driver", temp.resolve("Tiny.java").toString()),
+                c -> {
+                    var config = new KvConfig(
+                            "", List.of(1, 2, 3), List.of(), false, false, Optional.empty(), Map.of(), new Bounds(1));
+                    var store = new OwnKeyValue(c, config, new OwnServer<>(driver, "Tiny", "tiny", ""), false, 3);
+                    for (int id : config.ids()) c.closeAtEnd(store.process(id)).start();
+                    work.with(c, store);
+                    c.check("it.went-on", true, is(true));
+                });
     }
 
-    @Test void whatACaseWroteIsGoneAndWhatWasThereStays() throws Exception {
+    @Test
+    void whatACaseWroteIsGoneAndWhatWasThereStays() throws Exception {
         asked(1, "SET k mine");
         Result result = run(new TinyDriver("none"), (c, store) -> {
-            c.check("its-own.keys", store.ask(1, Api.HTTP, new Request.Get("k"), LIMIT).said(), is("absent"));
-            c.check("its-own.write", store.ask(1, Api.HTTP, new Request.Put("k", "theirs"), LIMIT).said(), is("acked"));
-            c.check("its-own.read", store.ask(2, Api.HTTP, new Request.Get("k"), LIMIT).said(), is("value theirs"));
+            c.check(
+                    "its-own.keys",
+                    store.ask(1, Api.HTTP, new Request.Get("k"), LIMIT).said(),
+                    is("absent"));
+            c.check(
+                    "its-own.write",
+                    store.ask(1, Api.HTTP, new Request.Put("k", "theirs"), LIMIT)
+                            .said(),
+                    is("acked"));
+            c.check(
+                    "its-own.read",
+                    store.ask(2, Api.HTTP, new Request.Get("k"), LIMIT).said(),
+                    is("value theirs"));
             c.check("the-owner.sees-its-value", asked(1, "GET k"), is("mine"));
         });
         assertThat(result.reason() + result.notes(), result.verdict(), is(Verdict.PASS));
         assertThat(asked(1, "GET k"), is("mine"));
         assertThat(asked(1, "TELL"), is("1 3")); // the owner's write, the case's, its deletion
-        assertThat(Files.readString(temp.resolve("run" + runs + "/999_test/case.log")),
-            matchesPattern("(?s).*asked set k = theirs on \\S+ -> acked after \\d+ ms.*"));
+        assertThat(
+                Files.readString(temp.resolve("run" + runs + "/999_test/case.log")),
+                matchesPattern("(?s).*asked set k = theirs on \\S+ -> acked after \\d+ ms.*"));
     }
 
-    @Test void aCaseThatKillsIsSkippedWhereTheDriverDoesNotKnowHow() throws Exception {
-        Result result = run(new TinyDriver("none"), (c, store) -> store.process(2).kill());
+    @Test
+    void aCaseThatKillsIsSkippedWhereTheDriverDoesNotKnowHow() throws Exception {
+        Result result =
+                run(new TinyDriver("none"), (c, store) -> store.process(2).kill());
         assertThat(result.verdict(), is(Verdict.SKIP));
-        assertThat(result.reason(), containsString("runs already at 127.0.0.1:" + clients.get(1) + ": the driver has no order(KILL)"));
+        assertThat(
+                result.reason(),
+                containsString("runs already at 127.0.0.1:" + clients.get(1) + ": the driver has no order(KILL)"));
         assertThat(asked(2, "GET k"), is("-"));
     }
 
-    @Test void aNodeThatACaseKilledRunsAgainAfterIt() throws Exception {
+    @Test
+    void aNodeThatACaseKilledRunsAgainAfterIt() throws Exception {
         long before = pid(2);
         Result result = run(new Orders(), (c, store) -> {
             store.process(2).kill();

@@ -16,13 +16,25 @@ final class TinyNodes {
     private final String flaw;
     private Place first;
 
-    TinyNodes(String flaw) { this.flaw = flaw; }
+    TinyNodes(String flaw) {
+        this.flaw = flaw;
+    }
 
     List<String> command(Place node, List<Integer> members) {
         if (node.id() == 1) first = node;
         List<String> line = new ArrayList<>(node.java());
-        line.addAll(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", TinyStore.class.getName(), "" + node.id(), flaw, "" + node.portOf("client")));
-        for (int id : members) line.add(id + "=" + (flaw.equals("round-the-links") ? "127.1." + id + "." + id + ":" + node.peerPortOf(id, "peer") : node.peer(id, "peer")));
+        line.addAll(List.of(
+                "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC",
+                TinyStore.class.getName(),
+                "" + node.id(),
+                flaw,
+                "" + node.portOf("client")));
+        for (int id : members)
+            line.add(id + "="
+                    + (flaw.equals("round-the-links")
+                            ? "127.1." + id + "." + id + ":" + node.peerPortOf(id, "peer")
+                            : node.peer(id, "peer")));
         return line;
     }
 
@@ -33,11 +45,15 @@ final class TinyNodes {
     }
 
     Told tell(Place node) throws IOException {
-        String[] words = line(flaw.equals("asks-another") ? first : node).ask("TELL").split(" ");
-        return (words[0].equals("0") ? Told.noLeader() : Told.leader(Integer.parseInt(words[0]))).applied(Long.parseLong(words[1]));
+        String[] words =
+                line(flaw.equals("asks-another") ? first : node).ask("TELL").split(" ");
+        return (words[0].equals("0") ? Told.noLeader() : Told.leader(Integer.parseInt(words[0])))
+                .applied(Long.parseLong(words[1]));
     }
 
-    Line line(Place node) throws IOException { return new Line(new Socket("127.0.0.1", node.portOf("client"))); }
+    Line line(Place node) throws IOException {
+        return new Line(new Socket("127.0.0.1", node.portOf("client")));
+    }
 
     /** A connection to one node. */
     final class Line implements AutoCloseable {
@@ -62,6 +78,9 @@ final class TinyNodes {
             }
         }
 
-        @Override public void close() throws IOException { socket.close(); }
+        @Override
+        public void close() throws IOException {
+            socket.close();
+        }
     }
 }

@@ -37,7 +37,8 @@ public final class TinyStore {
     public static void main(String[] args) throws IOException {
         var store = new TinyStore(Integer.parseInt(args[0]), args[1]);
         if (store.flaw.equals("ends")) throw new IllegalStateException("no licence");
-        for (int i = 3; i < args.length; i++) store.peers.put(Integer.parseInt(args[i].split("=")[0]), args[i].split("=")[1]);
+        for (int i = 3; i < args.length; i++)
+            store.peers.put(Integer.parseInt(args[i].split("=")[0]), args[i].split("=")[1]);
         String own = store.peers.get(store.id);
         Thread.startVirtualThread(() -> store.serve(own.split(":")[0], Integer.parseInt(own.split(":")[1])));
         if (store.id != LEADER) store.join(store.ask(LEADER, "ALL"));
@@ -56,8 +57,10 @@ public final class TinyStore {
     }
 
     private void talk(Socket client) {
-        try (client; var in = new BufferedReader(new InputStreamReader(client.getInputStream()))) {
-            for (String line = in.readLine(); line != null; line = in.readLine()) client.getOutputStream().write((answer(line) + "\n").getBytes());
+        try (client;
+                var in = new BufferedReader(new InputStreamReader(client.getInputStream()))) {
+            for (String line = in.readLine(); line != null; line = in.readLine())
+                client.getOutputStream().write((answer(line) + "\n").getBytes());
         } catch (IOException e) {
             // the client is gone
         }
@@ -69,9 +72,16 @@ public final class TinyStore {
         if (flaw.equals("to-be-formed") && !formed) return "ERROR no cluster yet";
         return switch (words[0]) {
             case "TELL" -> (flaw.equals("no-leader") ? 0 : LEADER) + " " + (flaw.equals("applied-stays") ? 7 : applied);
-            case "COPY" -> flaw.equals("loses") ? "OK"
-                : apply(words[1], flaw.equals("skips-a-key") && words[1].equals("skipped") ? "-" : words[2]);
-            case "ALL" -> String.join(",", values.entrySet().stream().map(e -> e.getKey() + " " + e.getValue()).toList());
+            case "COPY" ->
+                flaw.equals("loses")
+                        ? "OK"
+                        : apply(words[1], flaw.equals("skips-a-key") && words[1].equals("skipped") ? "-" : words[2]);
+            case "ALL" ->
+                String.join(
+                        ",",
+                        values.entrySet().stream()
+                                .map(e -> e.getKey() + " " + e.getValue())
+                                .toList());
             case "FORM" -> "OK";
             case "GET" -> (flaw.equals("reads-lag") ? before : values).getOrDefault(words[1], "-");
             default -> id == LEADER ? lead(words) : ask(LEADER, line);
@@ -99,7 +109,8 @@ public final class TinyStore {
         String value = words[0].equals("SET") ? words[2] : "-";
         String said = apply(words[1], value);
         for (int peer : peers.keySet()) {
-            boolean missed = peer != id && ask(peer, "COPY " + words[1] + " " + value).startsWith("ERROR");
+            boolean missed =
+                    peer != id && ask(peer, "COPY " + words[1] + " " + value).startsWith("ERROR");
             if (missed && flaw.equals("elects-after-a-cut") && away.add(peer)) said = "ERROR an election runs";
         }
         return said;
@@ -123,5 +134,8 @@ public final class TinyStore {
         load(all);
     }
 
-    private void load(String all) { for (String pair : all.split(",")) if (pair.contains(" ") && !pair.startsWith("ERROR")) apply(pair.split(" ")[0], pair.split(" ")[1]); }
+    private void load(String all) {
+        for (String pair : all.split(","))
+            if (pair.contains(" ") && !pair.startsWith("ERROR")) apply(pair.split(" ")[0], pair.split(" ")[1]);
+    }
 }

@@ -16,15 +16,33 @@ public final class ThisSystem implements TestedSystem {
         public int metres = 1;
     }
 
-    @Override public String kind() { return "pond"; }
+    @Override
+    public String kind() {
+        return "pond";
+    }
 
-    @Override public NumberRange numbers() { return new NumberRange(801, 802); }
+    @Override
+    public NumberRange numbers() {
+        return new NumberRange(801, 802);
+    }
 
-    @Override public List<String> targets(Repository repository) { return List.of(REFERENCE, "lake"); }
+    @Override
+    public List<String> targets(Repository repository) {
+        return List.of(REFERENCE, "lake");
+    }
 
-    @Override public boolean hasVersions(String target) { return target.equals("lake"); }
+    @Override
+    public boolean hasVersions(String target) {
+        return target.equals("lake");
+    }
 
-    @Override public boolean takesBinary(Options options) { return target(options).equals("lake"); }
+    @Override
+    public boolean takesBinary(Options options) {
+        return target(options).equals("lake");
+    }
 
-    @Override public Optional<Object> ownOptions() { return Optional.of(new Depth()); }
+    @Override
+    public Optional<Object> ownOptions() {
+        return Optional.of(new Depth());
+    }
 }

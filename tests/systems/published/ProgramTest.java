@@ -8,8 +8,12 @@ import kit.Skipped;
 import org.junit.jupiter.api.Test;
 
 class ProgramTest {
-    @Test void whereToGetAMissingOneIsSaid() {
+    @Test
+    void whereToGetAMissingOneIsSaid() {
         var skipped = assertThrows(Skipped.class, () -> new Releases("0.0.1", "0.0.2").of(Program.ETCD));
-        assertThat(skipped.getMessage(), containsString("etcd-0.0.1 is not on the PATH: put etcd of https://github.com/etcd-io/etcd/releases/tag/v0.0.1 there under this name"));
+        assertThat(
+                skipped.getMessage(),
+                containsString("etcd-0.0.1 is not on the PATH: put etcd of"
+                        + " https://github.com/etcd-io/etcd/releases/tag/v0.0.1 there under this name"));
     }
 }

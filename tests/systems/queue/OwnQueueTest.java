@@ -22,25 +22,34 @@ import runner.SyntheticRepository;
 /** The queue of docs/examples, judged as docs/queues.md says. */
 class OwnQueueTest {
     private static final Path ROOT = Repository.find().root();
-    @TempDir Path folder;
 
-    @BeforeEach void copy() throws IOException {
+    @TempDir
+    Path folder;
+
+    @BeforeEach
+    void copy() throws IOException {
         assumeTrue(OperatingSystem.onPath("python3").isPresent(), "no python3 on the PATH");
         for (String name : List.of("broker.py", "MyQueue.java"))
             Files.copy(ROOT.resolve("docs/examples").resolve(name), folder.resolve(name));
     }
 
-    @Test void bothBugsAreFoundAndTheMendedServerPasses() throws Exception {
-        assertThat(run("703,705", "--time-scale", "0.2"),
-            allOf(containsString("FAIL 703/closed.comes-again"), containsString("FAIL 705/history.none-lost")));
+    @Test
+    void bothBugsAreFoundAndTheMendedServerPasses() throws Exception {
+        assertThat(
+                run("703,705", "--time-scale", "0.2"),
+                allOf(containsString("FAIL 703/closed.comes-again"), containsString("FAIL 705/history.none-lost")));
         edit("broker.py", "            self.held = None\n", "            self.answer(\"BACK\")\n");
         edit("broker.py", "count(1)", "count(last + 1)");
         assertThat(run("703,705,710"), allOf(containsString("2 PASS, 1 SKIP"), containsString("DEAD_LETTERS")));
     }
 
-    @Test void aFeatureWithoutItsMethodIsTheFaultOfTheDriver() throws Exception {
-        edit("MyQueue.java", "QueueServer {",
-            "QueueServer { public java.util.Set<Feature> features() { return java.util.Set.of(Feature.PRIORITIES); }");
+    @Test
+    void aFeatureWithoutItsMethodIsTheFaultOfTheDriver() throws Exception {
+        edit(
+                "MyQueue.java",
+                "QueueServer {",
+                "QueueServer { public java.util.Set<Feature> features() { return java.util.Set.of(Feature.PRIORITIES);"
+                        + " }");
         assertThat(run("713"), containsString("ERROR  the driver MyQueue lacks sendUrgent()"));
     }
 

@@ -23,7 +23,8 @@ class QueueHistoryTest {
         for (Step step : steps) history.add("q", body, step, new Call("c1", step + " " + body, ++now, ++now));
     }
 
-    @Test void aMessageIsOwedUntilAConsumerTriesToAcknowledgeIt() {
+    @Test
+    void aMessageIsOwedUntilAConsumerTriesToAcknowledgeIt() {
         add("acked", CONFIRMED, DELIVERED, ACKED);
         add("perhaps-acked", CONFIRMED, DELIVERED, PERHAPS_ACKED);
         add("perhaps-sent", PERHAPS_SENT);
@@ -33,7 +34,8 @@ class QueueHistoryTest {
         assertThat(history.owed("q"), is(Set.of("unseen", "returned")));
     }
 
-    @Test void onlyWhatWasRefusedOrNeverSentIsInvented() {
+    @Test
+    void onlyWhatWasRefusedOrNeverSentIsInvented() {
         add("late", PERHAPS_SENT, DELIVERED);
         add("quick", DELIVERED, CONFIRMED);
         add("refused", REFUSED, DELIVERED);
@@ -41,14 +43,16 @@ class QueueHistoryTest {
         assertThat(history.invented(), contains(containsString("refused was"), containsString("foreign was")));
     }
 
-    @Test void aRepeatNeedsACertainAcknowledgementAndNoMark() {
+    @Test
+    void aRepeatNeedsACertainAcknowledgementAndNoMark() {
         add("marked", CONFIRMED, DELIVERED, ACKED, REDELIVERED);
         add("uncertain", CONFIRMED, DELIVERED, PERHAPS_ACKED, DELIVERED, ACKED);
         add("unmarked", CONFIRMED, DELIVERED, ACKED, DELIVERED);
         assertThat(history.repeated(), contains(containsString("unmarked was")));
     }
 
-    @Test void aSecondConsumerMayGetWhatWasGivenBackOrHeldTooLong() {
+    @Test
+    void aSecondConsumerMayGetWhatWasGivenBackOrHeldTooLong() {
         add("returned", CONFIRMED, DELIVERED, GIVEN_BACK, REDELIVERED);
         add("both", CONFIRMED, DELIVERED, DELIVERED);
         add("slow", CONFIRMED, DELIVERED);
@@ -57,12 +61,15 @@ class QueueHistoryTest {
         assertThat(history.shared(), contains(containsString("both was")));
     }
 
-    @Test void onlyFirstDeliveriesOfConfirmedMessagesKeepTheOrder() {
+    @Test
+    void onlyFirstDeliveriesOfConfirmedMessagesKeepTheOrder() {
         add("uncertain", PERHAPS_SENT);
         List.of("again", "first", "second").forEach(body -> add(body, CONFIRMED));
         List.of("second", "first", "uncertain").forEach(body -> add(body, DELIVERED));
         add("again", REDELIVERED);
-        assertThat(history.overtaken("q"), contains(stringContainsInOrder(
-            "CONFIRMED first", "CONFIRMED second", "DELIVERED second", "DELIVERED first")));
+        assertThat(
+                history.overtaken("q"),
+                contains(stringContainsInOrder(
+                        "CONFIRMED first", "CONFIRMED second", "DELIVERED second", "DELIVERED first")));
     }
 }

@@ -25,7 +25,10 @@ import systems.log.NodeView;
 /** What a case observes is what nodes say while it does. */
 class LeaderSamplerTest {
     private static final long PAUSE_MS = 300;
-    @TempDir Path temp;
+
+    @TempDir
+    Path temp;
+
     private final AtomicInteger leader = new AtomicInteger(1);
     private final CompletableFuture<Void> slow = new CompletableFuture<>();
 
@@ -36,15 +39,20 @@ class LeaderSamplerTest {
         return new NodeView(id, true, OptionalInt.of(named), OptionalInt.of(named), Instant.now());
     }
 
-    @Test void noAnswerIsFromBefore() {
+    @Test
+    void noAnswerIsFromBefore() {
         Result result = TestCase.run(temp, c -> {
             try (var sampler = new LeaderSampler(List.of(1, 2), this::ask, temp.resolve("leaders.txt"))) {
                 sampler.start();
                 Thread.sleep(PAUSE_MS); // a round is under way
                 leader.set(2);
-                CompletableFuture.delayedExecutor(PAUSE_MS, TimeUnit.MILLISECONDS).execute(() -> slow.complete(null));
+                CompletableFuture.delayedExecutor(PAUSE_MS, TimeUnit.MILLISECONDS)
+                        .execute(() -> slow.complete(null));
                 var seen = sampler.observe(Duration.ofSeconds(1), new Waiting(c, () -> "", new Cluster(List.of())));
-                c.check("observed.only-the-present-leader", seen.stream().map(LeaderSample::leader).collect(Collectors.toSet()), is(Set.of(OptionalInt.of(2))));
+                c.check(
+                        "observed.only-the-present-leader",
+                        seen.stream().map(LeaderSample::leader).collect(Collectors.toSet()),
+                        is(Set.of(OptionalInt.of(2))));
             }
         });
         assertThat(result.reason() + result.checks(), result.verdict(), is(Verdict.PASS));

@@ -25,32 +25,47 @@ import wire.Wire;
 /** What is said of a Redis that a registry could be kept in, and of what is none. */
 class RedisLookTest {
     private static final int LIMIT_MS = 1000;
-    @TempDir private Path folder;
 
-    private static RedisLook look(String url) { return RedisLook.at(url, LIMIT_MS); }
+    @TempDir
+    private Path folder;
 
-    private static String refusal(String url) { return look(url).refusal().orElse("none"); }
+    private static RedisLook look(String url) {
+        return RedisLook.at(url, LIMIT_MS);
+    }
 
-    @Test void nothingSpeaksAgainstAnEmptyOne() throws Exception {
+    private static String refusal(String url) {
+        return look(url).refusal().orElse("none");
+    }
+
+    @Test
+    void nothingSpeaksAgainstAnEmptyOne() throws Exception {
         try (var redis = new TestRedis(folder)) {
             assertThat(look(redis.url), is(new RedisLook(Optional.empty(), Optional.empty())));
-            try (var connection = redis.connect()) { assertThat("the look leaves nothing", connection.dbSize(), is(0L)); }
+            try (var connection = redis.connect()) {
+                assertThat("the look leaves nothing", connection.dbSize(), is(0L));
+            }
         }
     }
 
-    @Test void keysOfOthersAreABurden() throws Exception {
+    @Test
+    void keysOfOthersAreABurden() throws Exception {
         try (var redis = new TestRedis(folder)) {
             redis.hold(1000);
             assertThat(look(redis.url).burden(), is(Optional.empty()));
             redis.hold(1001);
             assertThat(look(redis.url), is(new RedisLook(Optional.empty(), Optional.of("it holds 1,001 keys"))));
-            assertThat("in another database they slow nobody", look(redis.url + "/1").burden(), is(Optional.empty()));
+            assertThat(
+                    "in another database they slow nobody",
+                    look(redis.url + "/1").burden(),
+                    is(Optional.empty()));
         }
     }
 
-    @Test void subscribersAreABurdenAndHearNothingOfTheLook() throws Exception {
+    @Test
+    void subscribersAreABurdenAndHearNothingOfTheLook() throws Exception {
         try (var redis = new TestRedis(folder, "--notify-keyspace-events", "KEA");
-             var subscriber = redis.connect(); var owner = redis.connect()) {
+                var subscriber = redis.connect();
+                var owner = redis.connect()) {
             subscriber.sendCommand(Protocol.Command.PSUBSCRIBE, "*");
             RedisLook look = look(redis.url);
             owner.publish("after-the-look", "");
@@ -59,7 +74,8 @@ class RedisLookTest {
         }
     }
 
-    @Test void aPasswordIsAskedFor() throws Exception {
+    @Test
+    void aPasswordIsAskedFor() throws Exception {
         try (var redis = new TestRedis(folder, "--requirepass", "sesame")) {
             assertThat(refusal(redis.url), containsString("NOAUTH"));
             assertThat(refusal(redis.url.replace("//", "//:wrong@")), containsString("WRONGPASS"));
@@ -68,7 +84,8 @@ class RedisLookTest {
     }
 
     /** The main server need not be there. */
-    @ParameterizedTest @CsvSource({"yes, READONLY", "no, none"})
+    @ParameterizedTest
+    @CsvSource({"yes, READONLY", "no, none"})
     void replicas(String readOnly, String refusal) throws Exception {
         try (var redis = new TestRedis(folder, "--replicaof", "127.0.0.1", "1", "--replica-read-only", readOnly)) {
             assertThat(refusal(redis.url), containsString(refusal));
@@ -76,26 +93,42 @@ class RedisLookTest {
         }
     }
 
-    @Test void clusterMode() throws Exception {
-        try (var redis = new TestRedis(folder, "--cluster-enabled", "yes")) { assertThat(refusal(redis.url), containsString("CLUSTERDOWN")); }
-    }
-
-    @Test void littleMemory() throws Exception {
-        try (var redis = new TestRedis(folder, "--maxmemory", "20mb")) { assertThat(look(redis.url).burden(), is(Optional.of("its memory is nearly full"))); }
-        try (var redis = new TestRedis(folder, "--maxmemory", "100kb")) { assertThat(refusal(redis.url), containsString("OOM")); }
-    }
-
-    @Test void slowAnswers() throws Exception {
-        try (var redis = new TestRedis(folder); var slow = new Wire("slow", "127.0.0.1:0", Wire.to(URI.create(redis.url).getAuthority()))) {
-            slow.carry(Effects.NONE, Effects.delay(50, 0));
-            assertThat(look("redis://" + slow.address()).burden().orElse("none"), matchesPattern("it takes [5-9]\\d ms for an answer"));
+    @Test
+    void clusterMode() throws Exception {
+        try (var redis = new TestRedis(folder, "--cluster-enabled", "yes")) {
+            assertThat(refusal(redis.url), containsString("CLUSTERDOWN"));
         }
     }
 
-    @Test void whatIsNoRedis() throws Exception {
+    @Test
+    void littleMemory() throws Exception {
+        try (var redis = new TestRedis(folder, "--maxmemory", "20mb")) {
+            assertThat(look(redis.url).burden(), is(Optional.of("its memory is nearly full")));
+        }
+        try (var redis = new TestRedis(folder, "--maxmemory", "100kb")) {
+            assertThat(refusal(redis.url), containsString("OOM"));
+        }
+    }
+
+    @Test
+    void slowAnswers() throws Exception {
+        try (var redis = new TestRedis(folder);
+                var slow = new Wire(
+                        "slow", "127.0.0.1:0", Wire.to(URI.create(redis.url).getAuthority()))) {
+            slow.carry(Effects.NONE, Effects.delay(50, 0));
+            assertThat(
+                    look("redis://" + slow.address()).burden().orElse("none"),
+                    matchesPattern("it takes [5-9]\\d ms for an answer"));
+        }
+    }
+
+    @Test
+    void whatIsNoRedis() throws Exception {
         var http = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         http.start();
-        assertThat(refusal("redis://127.0.0.1:" + http.getAddress().getPort()), startsWith("it does not speak as a Redis does"));
+        assertThat(
+                refusal("redis://127.0.0.1:" + http.getAddress().getPort()),
+                startsWith("it does not speak as a Redis does"));
         http.stop(0);
         assertThat(refusal("redis://127.0.0.1:1"), is("nothing answers there"));
         try (var abrupt = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
@@ -103,8 +136,15 @@ class RedisLookTest {
             assertThat(refusal("redis://127.0.0.1:" + abrupt.getLocalPort()), startsWith("it breaks off ("));
         }
         try (var silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            assertThat(RedisLook.at("redis://127.0.0.1:" + silent.getLocalPort(), 50).refusal(), is(Optional.of("it gives no answer within 50 ms")));
-            assertThat(RedisLook.at("rediss://127.0.0.1:" + silent.getLocalPort(), 50).refusal().orElse(""), endsWith("(rediss:// asks for TLS)"));
+            assertThat(
+                    RedisLook.at("redis://127.0.0.1:" + silent.getLocalPort(), 50)
+                            .refusal(),
+                    is(Optional.of("it gives no answer within 50 ms")));
+            assertThat(
+                    RedisLook.at("rediss://127.0.0.1:" + silent.getLocalPort(), 50)
+                            .refusal()
+                            .orElse(""),
+                    endsWith("(rediss:// asks for TLS)"));
         }
     }
 
@@ -116,11 +156,30 @@ class RedisLookTest {
         }
     }
 
-    @ParameterizedTest @CsvSource({"redis://localhost, redis://localhost:6379", "redis://localhost/2, redis://localhost:6379/2", "redis://:p%40s@h, redis://:p%40s@h:6379",
-        "rediss://h?a=b, rediss://h:6379?a=b", "REDIS://h, redis://h:6379", "redis://[::1], redis://[::1]:6379", "redis://u:p@h:1/3, redis://u:p@h:1/3"})
-    void portsMayBeLeftOut(String given, String complete) { assertThat(RedisUrl.complete(given), is(complete)); }
+    @ParameterizedTest
+    @CsvSource({
+        "redis://localhost, redis://localhost:6379",
+        "redis://localhost/2, redis://localhost:6379/2",
+        "redis://:p%40s@h, redis://:p%40s@h:6379",
+        "rediss://h?a=b, rediss://h:6379?a=b",
+        "REDIS://h, redis://h:6379",
+        "redis://[::1], redis://[::1]:6379",
+        "redis://u:p@h:1/3, redis://u:p@h:1/3"
+    })
+    void portsMayBeLeftOut(String given, String complete) {
+        assertThat(RedisUrl.complete(given), is(complete));
+    }
 
-    @ParameterizedTest @CsvSource({"127.0.0.1:6379, not of the form", "unix:///run/redis.sock, not of the form", "redis://, not of the form", "redis://my_redis:6379, a host has no '_'",
-        "redis://:a@b@h:1, written as %40"})
-    void whatNamesNoServer(String given, String message) { assertThat(assertThrows(SetupError.class, () -> RedisUrl.complete(given)).getMessage(), containsString(message)); }
+    @ParameterizedTest
+    @CsvSource({
+        "127.0.0.1:6379, not of the form",
+        "unix:///run/redis.sock, not of the form",
+        "redis://, not of the form",
+        "redis://my_redis:6379, a host has no '_'",
+        "redis://:a@b@h:1, written as %40"
+    })
+    void whatNamesNoServer(String given, String message) {
+        assertThat(
+                assertThrows(SetupError.class, () -> RedisUrl.complete(given)).getMessage(), containsString(message));
+    }
 }

@@ -15,9 +15,11 @@ import org.junit.jupiter.api.io.TempDir;
 import systems.s3.S3Bucket;
 
 class RootsOfNodesTest {
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
 
-    @Test void onlyANodeWithATlsAddressKeepsTheRootsOfTheSystem() {
+    @Test
+    void onlyANodeWithATlsAddressKeepsTheRootsOfTheSystem() {
         Result result = TestCase.run(folder, c -> {
             c.check("plain.has-one-root", hasOneRoot(c, "http"), is(true));
             c.check("tls.has-those-of-the-system", hasOneRoot(c, "https"), is(false));
@@ -31,7 +33,8 @@ class RootsOfNodesTest {
         try (var cluster = Rimio.cluster(c).archive(bucket).start()) {
             long pid = cluster.node(1).process().pid();
             return root.toFile().isFile()
-                && ProcessTable.startedWith("SSL_CERT_FILE=" + root).stream().anyMatch(p -> p.pid() == pid);
+                    && ProcessTable.startedWith("SSL_CERT_FILE=" + root).stream()
+                            .anyMatch(p -> p.pid() == pid);
         }
     }
 }

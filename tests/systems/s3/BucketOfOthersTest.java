@@ -18,29 +18,40 @@ class BucketOfOthersTest {
     /** Looks at a bucket that has this configuration, and returns the methods of all requests. */
     private static List<String> look(String setting, int status, String content) throws IOException {
         byte[] body = ("<Configuration>" + content + "</Configuration>").getBytes(StandardCharsets.UTF_8);
-        try (var server = new TinyS3(TinyS3.Mistake.NONE); var relay = new Relay(server.url())) {
+        try (var server = new TinyS3(TinyS3.Mistake.NONE);
+                var relay = new Relay(server.url())) {
             server.put("theirs/", "");
-            relay.disguise(real -> r -> r.query().startsWith(setting) ? Answer.bare(status).with(body) : real.ask(r));
+            relay.disguise(real ->
+                    r -> r.query().startsWith(setting) ? Answer.bare(status).with(body) : real.ask(r));
             JudgedServer.requireAnswer(new S3Bucket(relay.url(), "theirs", "us-east-1", "id", "secret", ""));
-            return relay.takeAsked().stream().map(Relay.Asked::method).distinct().toList();
+            return relay.takeAsked().stream()
+                    .map(Relay.Asked::method)
+                    .distinct()
+                    .toList();
         }
     }
 
-    @ParameterizedTest @CsvSource({
+    @ParameterizedTest
+    @CsvSource({
         "object-lock, <Rule><DefaultRetention><Days>1</Days></DefaultRetention></Rule>",
         "notification, <QueueConfiguration><Event>s3:ObjectCreated:*</Event></QueueConfiguration>",
         "notification, <EventBridgeConfiguration/>",
-        "replication, <Rule><Status>Enabled</Status></Rule>"})
+        "replication, <Rule><Status>Enabled</Status></Rule>"
+    })
     void lastingEffectsAreRefused(String setting, String content) {
-        assertThat(assertThrows(UsageError.class, () -> look(setting, 200, content)).getMessage(),
-            stringContainsInOrder("--s3-bucket theirs", setting, "name another bucket"));
+        assertThat(
+                assertThrows(UsageError.class, () -> look(setting, 200, content))
+                        .getMessage(),
+                stringContainsInOrder("--s3-bucket theirs", setting, "name another bucket"));
     }
 
-    @ParameterizedTest @CsvSource({
+    @ParameterizedTest
+    @CsvSource({
         "object-lock, 200, <ObjectLockEnabled>Enabled</ObjectLockEnabled>",
         "notification, 200, ''",
         "notification, 403, <Code>AccessDenied</Code>",
-        "replication, 200, <Rule><Status>Disabled</Status></Rule>"})
+        "replication, 200, <Rule><Status>Disabled</Status></Rule>"
+    })
     void otherBucketsAreTakenWithoutAWrite(String setting, int status, String content) throws IOException {
         assertThat(look(setting, status, content), contains("GET"));
     }

@@ -24,9 +24,13 @@ class ReadsBesideWritesTest {
         all.add(new Operation(all.size(), "c" + all.size(), "s3", "k", 0, action, Outcome.OK, answer, from, to));
     }
 
-    private void get(String value, long from, long to) { done(new Action.Get(), Answer.read(value), from, to); }
+    private void get(String value, long from, long to) {
+        done(new Action.Get(), Answer.read(value), from, to);
+    }
 
-    private Judgement judged() { return Linearizability.judge(ReadsBesideWrites.allowed(new History(all)), Budget.standard()); }
+    private Judgement judged() {
+        return Linearizability.judge(ReadsBesideWrites.allowed(new History(all)), Budget.standard());
+    }
 
     private void oldAndNew() {
         done(new Action.Set("old"), Answer.done(), 0, 10);
@@ -34,27 +38,34 @@ class ReadsBesideWritesTest {
         get("new", 30, 40);
     }
 
-    @Test void besideAWriteTheOldDataMayComeAfterTheNew() {
+    @Test
+    void besideAWriteTheOldDataMayComeAfterTheNew() {
         oldAndNew();
         get("old", 50, 60);
         assertThat(judged(), linearizable());
-        assertThat("one order of all is more", Linearizability.judge(new History(all), Budget.standard()), not(linearizable()));
+        assertThat(
+                "one order of all is more",
+                Linearizability.judge(new History(all), Budget.standard()),
+                not(linearizable()));
     }
 
-    @Test void afterItTheNewDataIsThere() {
+    @Test
+    void afterItTheNewDataIsThere() {
         oldAndNew();
         get("old", 110, 120);
         assertThat(judged(), not(linearizable()));
     }
 
-    @Test void whatWasAnsweredBeforeCountsBesideAnotherWrite() {
+    @Test
+    void whatWasAnsweredBeforeCountsBesideAnotherWrite() {
         oldAndNew();
         done(new Action.Set("newer"), Answer.done(), 95, 300);
         get("old", 150, 160);
         assertThat(judged(), not(linearizable()));
     }
 
-    @Test void whatNobodyWroteIsNeverRight() {
+    @Test
+    void whatNobodyWroteIsNeverRight() {
         oldAndNew();
         get("torn", 50, 60);
         assertThat(judged(), not(linearizable()));

@@ -18,27 +18,36 @@ import runner.SyntheticRepository;
 class ExamplesTest {
     private static final Repository CHECKOUT = Repository.find();
     private static final Path EXAMPLES = CHECKOUT.root().resolve("docs/examples");
-    private static final List<String> CASES = List.of("one_holder", "reads_are_fresh", "jobs_are_done",
-        "orders_survive");
+    private static final List<String> CASES =
+            List.of("one_holder", "reads_are_fresh", "jobs_are_done", "orders_survive");
     /** By the file of a server, words of its bug and those that mend it. */
     private static final Map<String, Map<String, String>> MENDED = Map.of(
-        "locks.py", Map.of("continue", "return 503"),
-        "orders.py", Map.of("last_id = 0", "last_id = len(list(pathlib.Path().glob('*.order')))"),
-        "cache.py", Map.of(" and time.time() - checked > 0.5", ""),
-        "jobs.js", Map.of(
-            "work() {\n", "work() {\n  while ((await redis('LMOVE working jobs LEFT RIGHT')).length);\n",
-            "(await redis('BRPOP jobs 0'))[1]", "(await redis('BLMOVE jobs working RIGHT LEFT 0'))[0]",
-            "'RPUSH done ' + job", "`MULTI\r\nRPUSH done ${job}\r\nLREM working 1 ${job}\r\nEXEC`"));
-    @TempDir Path folder;
+            "locks.py", Map.of("continue", "return 503"),
+            "orders.py", Map.of("last_id = 0", "last_id = len(list(pathlib.Path().glob('*.order')))"),
+            "cache.py", Map.of(" and time.time() - checked > 0.5", ""),
+            "jobs.js",
+                    Map.of(
+                            "work() {\n",
+                                    "work() {\n  while ((await redis('LMOVE working jobs LEFT RIGHT')).length);\n",
+                            "(await redis('BRPOP jobs 0'))[1]", "(await redis('BLMOVE jobs working RIGHT LEFT 0'))[0]",
+                            "'RPUSH done ' + job", "`MULTI\r\nRPUSH done ${job}\r\nLREM working 1 ${job}\r\nEXEC`"));
 
-    @Test void eachCaseFindsTheBugAndNothingElse() throws Exception {
+    @TempDir
+    Path folder;
+
+    @Test
+    void eachCaseFindsTheBugAndNothingElse() throws Exception {
         for (String program : List.of("python3", "node"))
             assumeTrue(OperatingSystem.onPath(program).isPresent(), "no " + program + " on the PATH");
         for (String name : CASES) Files.copy(EXAMPLES.resolve(name + ".java"), folder.resolve(name + ".java"));
         for (String server : MENDED.keySet()) Files.copy(EXAMPLES.resolve(server), folder.resolve(server));
-        assertThat(run(), allOf(containsString("FAIL one_holder/lock.held-by-one"),
-            containsString("FAIL orders_survive/orders.are-all-there"),
-            containsString("FAIL reads_are_fresh/value.is-the-newest"), containsString("FAIL jobs_are_done/jobs.are-all-done")));
+        assertThat(
+                run(),
+                allOf(
+                        containsString("FAIL one_holder/lock.held-by-one"),
+                        containsString("FAIL orders_survive/orders.are-all-there"),
+                        containsString("FAIL reads_are_fresh/value.is-the-newest"),
+                        containsString("FAIL jobs_are_done/jobs.are-all-done")));
         for (var server : MENDED.entrySet()) mend(folder.resolve(server.getKey()), server.getValue());
         assertThat(run(), containsString("4 PASS"));
     }
@@ -66,7 +75,8 @@ class ExamplesTest {
     }
 
     /** They are meant to be copied, and name the kit as it is installed. */
-    @Test void theCasesAreShortAndNameThisVersion() throws Exception {
+    @Test
+    void theCasesAreShortAndNameThisVersion() throws Exception {
         for (String name : CASES) {
             List<String> lines = Files.readAllLines(EXAMPLES.resolve(name + ".java"));
             assertThat(lines, hasItem("//DEPS " + Repository.COORDINATES + CHECKOUT.version()));

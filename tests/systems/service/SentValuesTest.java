@@ -21,7 +21,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Values that were sent to a service are found again: none is lost, none comes twice, each client's come in order. */
 class SentValuesTest {
-    @TempDir Path temp;
+    @TempDir
+    Path temp;
 
     private static <T> String mismatch(T actual, Matcher<? super T> expected) {
         var text = new StringDescription();
@@ -32,13 +33,19 @@ class SentValuesTest {
     /** Sends three values: the first is acknowledged, the second refused, and the third gets no answer. */
     private void afterThree(Consumer<SentValues> judge) {
         var result = TestCase.run(temp, c -> {
-            var node = Service.of(c).command(n -> List.of("sleep", "60")).ready(ServiceNode::isAlive).start().node(1);
+            var node = Service.of(c)
+                    .command(n -> List.of("sleep", "60"))
+                    .ready(ServiceNode::isAlive)
+                    .start()
+                    .node(1);
             var sent = SentValues.of(c);
             Thread.currentThread().setName("c1");
             sent.send(node, value -> true);
             sent.send(node, value -> false);
             try {
-                sent.send(node, value -> { throw new IOException("reset"); });
+                sent.send(node, value -> {
+                    throw new IOException("reset");
+                });
             } catch (IOException e) {
                 c.check("it.is-told", e.getMessage(), is("reset"));
             }
@@ -47,19 +54,22 @@ class SentValuesTest {
         assertThat(result.reason(), result.verdict().good(), is(true));
     }
 
-    @Test void anAcknowledgedValueIsThere() {
+    @Test
+    void anAcknowledgedValueIsThere() {
         afterThree(sent -> {
             Matcher<Collection<String>> all = sent.areAllThere();
             assertThat(mismatch(List.of("c1-1"), all), is(""));
             assertThat(mismatch(List.of("c1-3", "c1-1", "c1-2"), all), is(""));
-            assertThat(mismatch(List.of("c1-2"), all),
-                matchesRegex("1 values found, 1 wrong or missing:\n"
-                    + "  c1-1 is missing: sent c1-1 to node at \\d+ ms -> acknowledged"));
+            assertThat(
+                    mismatch(List.of("c1-2"), all),
+                    matchesRegex("1 values found, 1 wrong or missing:\n"
+                            + "  c1-1 is missing: sent c1-1 to node at \\d+ ms -> acknowledged"));
             assertThat(mismatch(List.of("c1-1", "x"), all), endsWith("x is there, and no client sent it"));
         });
     }
 
-    @Test void eachComesOnceAndInItsOrder() {
+    @Test
+    void eachComesOnceAndInItsOrder() {
         afterThree(sent -> {
             Matcher<Collection<String>> once = sent.comeOnceAndInOrder();
             assertThat(mismatch(List.of(), once), is(""));
@@ -69,22 +79,34 @@ class SentValuesTest {
         });
     }
 
-    @Test void ofManyLostValuesTheFirstAndTheLastAreNamedInTheOrderOfSending() {
+    @Test
+    void ofManyLostValuesTheFirstAndTheLastAreNamedInTheOrderOfSending() {
         var result = TestCase.run(temp, c -> {
-            var node = Service.of(c).command(n -> List.of("sleep", "60")).ready(ServiceNode::isAlive).start().node(1);
+            var node = Service.of(c)
+                    .command(n -> List.of("sleep", "60"))
+                    .ready(ServiceNode::isAlive)
+                    .start()
+                    .node(1);
             var sent = SentValues.of(c);
             Thread.currentThread().setName("c1");
             for (int i = 0; i < 12; i++) sent.send(node, value -> true);
-            c.check("told.in-order", mismatch(List.<String>of(), sent.areAllThere()).replaceAll(" is missing.*", ""),
-                is("0 values found, 12 wrong or missing:\n  c1-1\n  c1-2\n  c1-3\n  c1-4\n  and the last: c1-12"));
+            c.check(
+                    "told.in-order",
+                    mismatch(List.<String>of(), sent.areAllThere()).replaceAll(" is missing.*", ""),
+                    is("0 values found, 12 wrong or missing:\n  c1-1\n  c1-2\n  c1-3\n  c1-4\n  and the last: c1-12"));
         });
         assertThat(result.reason(), result.verdict().good(), is(true));
     }
 
     /** The server applies a value that it did not acknowledge at any later time, or never. */
-    @Test void lateValuesAreLegalAndAnyLossOrRepeatIsNot() {
+    @Test
+    void lateValuesAreLegalAndAnyLossOrRepeatIsNot() {
         var result = TestCase.run(temp, c -> {
-            var node = Service.of(c).command(n -> List.of("sleep", "60")).ready(ServiceNode::isAlive).start().node(1);
+            var node = Service.of(c)
+                    .command(n -> List.of("sleep", "60"))
+                    .ready(ServiceNode::isAlive)
+                    .start()
+                    .node(1);
             for (int seed = 0; seed < 100; seed++) {
                 var random = new Random(seed);
                 var sent = SentValues.of(c);
@@ -106,7 +128,8 @@ class SentValuesTest {
         assertThat(result.reason(), result.verdict(), is(Verdict.PASS));
     }
 
-    @Test void fractionsOfASumCount() {
+    @Test
+    void fractionsOfASumCount() {
         var random = new Random(1);
         double from = 100;
         double to = 200;
@@ -120,7 +143,8 @@ class SentValuesTest {
         assertThat(mismatch(Arrays.asList(300, null), sumIs(300)), containsString("a number is missing"));
     }
 
-    @Test void aSumStays() {
+    @Test
+    void aSumStays() {
         assertThat(mismatch(List.of(100, 200), sumIs(300)), is(""));
         assertThat(mismatch(List.of(100, 199), sumIs(300)), is("the sum was <299L>"));
     }

@@ -33,11 +33,16 @@ import org.junit.jupiter.params.provider.CsvSource;
 class VacuousPassTest {
     private static final Register.Ask WRITE = new Register.Write("r", "a");
     private static final Register.Ask READ = new Register.Read("r");
-    @TempDir Path temp;
+
+    @TempDir
+    Path temp;
 
     private static ServiceCluster idle(Case c) {
-        return Service.of(c).command(n -> List.of("sleep", "600")).ready(ServiceNode::isAlive)
-            .startsWithin(Duration.ofSeconds(2)).start();
+        return Service.of(c)
+                .command(n -> List.of("sleep", "600"))
+                .ready(ServiceNode::isAlive)
+                .startsWithin(Duration.ofSeconds(2))
+                .start();
     }
 
     private void assertEnds(Verdict verdict, String reason, Case.Body body) {
@@ -55,15 +60,21 @@ class VacuousPassTest {
         turns.await();
     }
 
-    @Test void failedWritesAreReportedWithCountsAndError() {
-        assertEnds(Verdict.INCONCLUSIVE, "no write was acknowledged (2 requests, 0 acknowledged writes, 1 successful"
-            + " observations); most frequent error (1 times): unknown: java.io.IOException: full", c -> {
-            var service = idle(c);
-            var value = service.judgedBy(new Register());
-            Unchecked.quietly(() -> value.ask(service.node(1), WRITE, () -> { throw new IOException("full"); }));
-            value.ask(service.node(1), READ, () -> null);
-            c.check("value.is-fresh", value.judge(), linearizable());
-        });
+    @Test
+    void failedWritesAreReportedWithCountsAndError() {
+        assertEnds(
+                Verdict.INCONCLUSIVE,
+                "no write was acknowledged (2 requests, 0 acknowledged writes, 1 successful"
+                        + " observations); most frequent error (1 times): unknown: java.io.IOException: full",
+                c -> {
+                    var service = idle(c);
+                    var value = service.judgedBy(new Register());
+                    Unchecked.quietly(() -> value.ask(service.node(1), WRITE, () -> {
+                        throw new IOException("full");
+                    }));
+                    value.ask(service.node(1), READ, () -> null);
+                    c.check("value.is-fresh", value.judge(), linearizable());
+                });
     }
 
     @ParameterizedTest
@@ -79,7 +90,8 @@ class VacuousPassTest {
         });
     }
 
-    @ParameterizedTest @CsvSource({"false, no write was acknowledged", "true, no write was read back"})
+    @ParameterizedTest
+    @CsvSource({"false, no write was acknowledged", "true, no write was read back"})
     void anEmptyListIsNoEvidence(boolean acknowledged, String reason) {
         assertEnds(Verdict.INCONCLUSIVE, reason, c -> {
             var sent = SentValues.of(c);
@@ -88,7 +100,8 @@ class VacuousPassTest {
         });
     }
 
-    @ParameterizedTest @CsvSource({"true, PASS, null", "false, FAIL, service.serves-after-faults"})
+    @ParameterizedTest
+    @CsvSource({"true, PASS, null", "false, FAIL, service.serves-after-faults"})
     void writesMustSucceedAgainAfterARestart(boolean recovers, Verdict verdict, String reason) {
         assertEnds(verdict, reason, c -> {
             var service = idle(c);
@@ -105,39 +118,56 @@ class VacuousPassTest {
         });
     }
 
-    @Test void aSumThatStaysBecauseEveryTransferFailedProvesNothing() {
+    @Test
+    void aSumThatStaysBecauseEveryTransferFailedProvesNothing() {
         assertEnds(Verdict.INCONCLUSIVE, "the HTTP writes to node tested nothing", c -> {
-            work(idle(c), (node, _) -> node.http().post("/transfer", new byte[0]).attempt());
+            work(
+                    idle(c),
+                    (node, _) -> node.http().post("/transfer", new byte[0]).attempt());
             c.check("sum.stays", List.of(100, 200), SumIs.sumIs(300));
         });
     }
 
-    @Test void errorsOfClientsReachTheVerdict() {
+    @Test
+    void errorsOfClientsReachTheVerdict() {
         Map<Verdict, Case.Body> errors = Map.of(
-            Verdict.FAIL, _ -> assertThat(1, is(2)),
-            Verdict.INCONCLUSIVE, c -> c.witness("work", 1, is(2)),
-            Verdict.ERROR, _ -> { throw new NullPointerException(); });
+                Verdict.FAIL, _ -> assertThat(1, is(2)),
+                Verdict.INCONCLUSIVE, c -> c.witness("work", 1, is(2)),
+                Verdict.ERROR,
+                        _ -> {
+                            throw new NullPointerException();
+                        });
         errors.forEach((verdict, error) -> assertEnds(verdict, "client", c -> {
             var turns = new AtomicInteger();
-            work(idle(c), (_, _) -> { if (turns.incrementAndGet() > 1) error.run(c); });
+            work(idle(c), (_, _) -> {
+                if (turns.incrementAndGet() > 1) error.run(c);
+            });
         }));
     }
 
-    @Test void aMissingWitnessInAnUnreadFutureReachesTheVerdict() {
+    @Test
+    void aMissingWitnessInAnUnreadFutureReachesTheVerdict() {
         assertEnds(Verdict.INCONCLUSIVE, "work: expected", c -> {
-            Thread.startVirtualThread(new FutureTask<>(() -> c.witness("work", 1, is(2)), null)).join();
+            Thread.startVirtualThread(new FutureTask<>(() -> c.witness("work", 1, is(2)), null))
+                    .join();
             c.check("it.holds", 1, is(1));
         });
     }
 
-    @Test void nodesNeverGetTheFilesOfTheUser() throws IOException {
+    @Test
+    void nodesNeverGetTheFilesOfTheUser() throws IOException {
         Path beside = Files.createDirectory(temp.resolve("case"));
         Path node = temp.resolve("node1");
         List<String> line = List.of("server.py", "orders.db", "app.conf");
         for (String name : line) Files.writeString(beside.resolve(name), "include more.conf; data orders.db");
         Files.writeString(beside.resolve("more.conf"), "include app.conf");
-        assertEnds(Verdict.PASS, "", c -> c.check("line.is-resolved", new CaseFiles(c, beside, node).resolve(line),
-            is(List.of(beside + "/server.py", "orders.db", node + "/app.conf"))));
+        assertEnds(
+                Verdict.PASS,
+                "",
+                c -> c.check(
+                        "line.is-resolved",
+                        new CaseFiles(c, beside, node).resolve(line),
+                        is(List.of(beside + "/server.py", "orders.db", node + "/app.conf"))));
         assertThat(Set.of(node.toFile().list()), is(Set.of("app.conf", "more.conf")));
     }
 }

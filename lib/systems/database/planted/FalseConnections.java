@@ -21,11 +21,18 @@ public final class FalseConnections implements UnaryOperator<Connection> {
     private final AtomicInteger commits = new AtomicInteger();
     private final AtomicInteger reads = new AtomicInteger();
 
-    public FalseConnections(List<Defect> planted) { this.planted = planted; }
+    public FalseConnections(List<Defect> planted) {
+        this.planted = planted;
+    }
 
-    @Override public Connection apply(Connection sound) { return instead(Connection.class, sound, (proxy, method, arguments) -> call(sound, method, arguments)); }
+    @Override
+    public Connection apply(Connection sound) {
+        return instead(Connection.class, sound, (proxy, method, arguments) -> call(sound, method, arguments));
+    }
 
-    private static <T> T instead(Class<T> type, T sound, InvocationHandler handler) { return type.cast(Proxy.newProxyInstance(sound.getClass().getClassLoader(), new Class<?>[] {type}, handler)); }
+    private static <T> T instead(Class<T> type, T sound, InvocationHandler handler) {
+        return type.cast(Proxy.newProxyInstance(sound.getClass().getClassLoader(), new Class<?>[] {type}, handler));
+    }
 
     private Object call(Connection sound, Method method, Object[] arguments) throws Throwable {
         boolean alone = planted.contains(Defect.COMMITS_EACH_STATEMENT);
@@ -33,7 +40,9 @@ public final class FalseConnections implements UnaryOperator<Connection> {
             case "setAutoCommit" -> alone ? null : invoke(sound, method, arguments);
             case "rollback" -> alone ? null : invoke(sound, method, arguments);
             case "commit" -> alone ? null : commit(sound, method);
-            case "prepareStatement" -> statement(PreparedStatement.class, (PreparedStatement) invoke(sound, method, new Object[] {sent((String) arguments[0])}));
+            case "prepareStatement" ->
+                statement(PreparedStatement.class, (PreparedStatement)
+                        invoke(sound, method, new Object[] {sent((String) arguments[0])}));
             case "createStatement" -> statement(Statement.class, (Statement) invoke(sound, method, arguments));
             default -> invoke(sound, method, arguments);
         };
@@ -41,20 +50,32 @@ public final class FalseConnections implements UnaryOperator<Connection> {
 
     private Object commit(Connection sound, Method method) throws Throwable {
         if (planted.contains(Defect.ALL_REFUSED)) throw new SQLException("planted", "40001");
-        if (!planted.contains(Defect.COMMIT_LOST) || commits.incrementAndGet() % LOST != 0) return invoke(sound, method, null);
+        if (!planted.contains(Defect.COMMIT_LOST) || commits.incrementAndGet() % LOST != 0)
+            return invoke(sound, method, null);
         sound.rollback();
         return null;
     }
 
     private <T extends Statement> T statement(Class<T> type, T sound) {
-        return instead(type, sound, (proxy, method, arguments) -> invoke(sound, method, arguments != null && arguments.length == 1 && arguments[0] instanceof String sql ? new Object[] {sent(sql)} : arguments));
+        return instead(
+                type,
+                sound,
+                (proxy, method, arguments) -> invoke(
+                        sound,
+                        method,
+                        arguments != null && arguments.length == 1 && arguments[0] instanceof String sql
+                                ? new Object[] {sent(sql)}
+                                : arguments));
     }
 
     private String sent(String sql) {
         boolean writes = sql.matches("(?s)(insert|update|delete) .*");
         if (writes && planted.contains(Defect.WRITES_REFUSED)) return "refused " + sql;
         if (writes && planted.contains(Defect.WRITES_IGNORED)) return "savepoint w; " + sql + "; rollback to w";
-        String sent = planted.contains(Defect.READS_MISSED) && sql.endsWith(READ) && reads.incrementAndGet() % MISSED == 0 ? sql + " and 1 = 0" : sql;
+        String sent =
+                planted.contains(Defect.READS_MISSED) && sql.endsWith(READ) && reads.incrementAndGet() % MISSED == 0
+                        ? sql + " and 1 = 0"
+                        : sql;
         if (planted.contains(Defect.LEVEL_IGNORED)) sent = sent.replaceFirst("level [a-z ]+", "level read committed");
         for (Defect defect : planted)
             if (!defect.replaced.isEmpty()) sent = sent.replace(defect.replaced.getFirst(), defect.replaced.getLast());
@@ -65,7 +86,9 @@ public final class FalseConnections implements UnaryOperator<Connection> {
         try {
             return method.invoke(sound, arguments);
         } catch (InvocationTargetException e) {
-            throw planted.contains(Defect.ERRORS_UNNAMED) && e.getCause() instanceof SQLException told ? new SQLException(told.getMessage()) : e.getCause();
+            throw planted.contains(Defect.ERRORS_UNNAMED) && e.getCause() instanceof SQLException told
+                    ? new SQLException(told.getMessage())
+                    : e.getCause();
         }
     }
 }

@@ -33,7 +33,8 @@ public enum Defect {
     READ_CHANGES("13", "the first read of a record finds another one than later reads"),
     READS_NOTHING("9, 13, 21", "a consumer is given no records"),
 
-    SECOND_CLAIMANT("1, 104, 105, 115, 116, 119, 125, 131", "now and then a node claims to lead in the term that it is in"),
+    SECOND_CLAIMANT(
+            "1, 104, 105, 115, 116, 119, 125, 131", "now and then a node claims to lead in the term that it is in"),
     DEAD_ANSWERS("102, 105", "a dead node answers as it did before"),
     SILENT_IN_NEED("104", "nodes do not answer while another is dead"),
     SILENT_WITHOUT_LEADER("104, 119, 120, 125", "a node that knows of no leader does not answer"),
@@ -64,5 +65,9 @@ public enum Defect {
     }
 
     /** All that can be planted in the system of this name. */
-    public static List<SeededDefect> all(String system) { return Arrays.stream(values()).map(d -> SeededDefect.of(system, d, d.breaks, d.text)).toList(); }
+    public static List<SeededDefect> all(String system) {
+        return Arrays.stream(values())
+                .map(d -> SeededDefect.of(system, d, d.breaks, d.text))
+                .toList();
+    }
 }

@@ -18,16 +18,20 @@ final class FalseAdmin extends KafkaAdmin {
         this.planted = planted;
     }
 
-    @Override public Map<String, Long> ends(Collection<Topic> topics) throws Exception {
+    @Override
+    public Map<String, Long> ends(Collection<Topic> topics) throws Exception {
         Map<String, Long> ends = super.ends(topics);
         if (planted.contains(Defect.END_TOO_LOW)) ends.replaceAll((partition, end) -> end - 1);
         return ends;
     }
 
     /** A leader moves to the last other replica that is in sync. */
-    @Override protected Partition partition(Node leader, List<Node> replicas, List<Node> inSync) {
+    @Override
+    protected Partition partition(Node leader, List<Node> replicas, List<Node> inSync) {
         boolean moves = planted.contains(Defect.PARTITION_LEADER_MOVES) && leader != null;
-        var other = inSync.reversed().stream().filter(n -> moves && n.id() != leader.id()).findFirst();
+        var other = inSync.reversed().stream()
+                .filter(n -> moves && n.id() != leader.id())
+                .findFirst();
         return super.partition(other.orElse(leader), replicas, inSync);
     }
 }

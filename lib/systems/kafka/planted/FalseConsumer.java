@@ -17,6 +17,7 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 final class FalseConsumer extends KafkaConsumer<byte[], byte[]> {
     /** Records that anybody in this process has read. */
     private static final Set<String> SEEN = ConcurrentHashMap.newKeySet();
+
     private final Set<Defect> planted;
 
     FalseConsumer(Map<String, Object> settings, Set<Defect> planted) {
@@ -24,7 +25,8 @@ final class FalseConsumer extends KafkaConsumer<byte[], byte[]> {
         this.planted = planted;
     }
 
-    @Override public ConsumerRecords<byte[], byte[]> poll(Duration limit) {
+    @Override
+    public ConsumerRecords<byte[], byte[]> poll(Duration limit) {
         ConsumerRecords<byte[], byte[]> given = super.poll(limit);
         if (planted.contains(Defect.READS_NOTHING)) return new ConsumerRecords<>(Map.of(), given.nextOffsets());
         return planted.contains(Defect.READ_CHANGES) ? changed(given) : given;
@@ -36,7 +38,8 @@ final class FalseConsumer extends KafkaConsumer<byte[], byte[]> {
         for (ConsumerRecord<byte[], byte[]> r : given) {
             boolean first = SEEN.add(r.topic() + "-" + r.partition() + "@" + r.offset());
             var told = first ? new ConsumerRecord<>(r.topic(), r.partition(), r.offset(), r.key(), r.value()) : r;
-            changed.computeIfAbsent(new TopicPartition(r.topic(), r.partition()), k -> new ArrayList<>()).add(told);
+            changed.computeIfAbsent(new TopicPartition(r.topic(), r.partition()), k -> new ArrayList<>())
+                    .add(told);
         }
         return new ConsumerRecords<>(changed, given.nextOffsets());
     }

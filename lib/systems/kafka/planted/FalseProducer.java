@@ -28,7 +28,8 @@ final class FalseProducer extends MockProducer<byte[], byte[]> {
     private final Producer<byte[], byte[]> client;
     private final Set<Defect> planted;
     private final BooleanSupplier inNeed;
-    private final ScheduledExecutorService later = Executors.newSingleThreadScheduledExecutor(Thread.ofPlatform().daemon().factory());
+    private final ScheduledExecutorService later = Executors.newSingleThreadScheduledExecutor(
+            Thread.ofPlatform().daemon().factory());
     private int sent;
 
     /** @param inNeed whether a node was lost */
@@ -39,18 +40,24 @@ final class FalseProducer extends MockProducer<byte[], byte[]> {
         this.inNeed = inNeed;
     }
 
-    @Override public synchronized Future<RecordMetadata> send(ProducerRecord<byte[], byte[]> record, Callback callback) {
+    @Override
+    public synchronized Future<RecordMetadata> send(ProducerRecord<byte[], byte[]> record, Callback callback) {
         boolean chosen = ++sent % EVERY == 0;
         if (planted.contains(Defect.REFUSED) || planted.contains(Defect.REFUSED_IN_NEED) && inNeed.getAsBoolean()) {
             callback.onCompletion(null, new RecordTooLargeException("planted"));
             return new CompletableFuture<>();
         }
         if (planted.contains(Defect.SENDING_PAUSES) && sent == PAUSES_AT) LockSupport.parkNanos(PAUSE.toNanos());
-        if (planted.contains(Defect.ACKED_LATE)) return client.send(record, (taken, error) -> later.schedule(() -> callback.onCompletion(taken, error), ACKED_LATE_MS, TimeUnit.MILLISECONDS));
-        if (planted.contains(Defect.ACKED_ANYWAY)) return client.send(record, (taken, error) -> {
-            if (error == null) callback.onCompletion(taken, null);
-            else acked(record, callback);
-        });
+        if (planted.contains(Defect.ACKED_LATE))
+            return client.send(
+                    record,
+                    (taken, error) -> later.schedule(
+                            () -> callback.onCompletion(taken, error), ACKED_LATE_MS, TimeUnit.MILLISECONDS));
+        if (planted.contains(Defect.ACKED_ANYWAY))
+            return client.send(record, (taken, error) -> {
+                if (error == null) callback.onCompletion(taken, null);
+                else acked(record, callback);
+            });
         if (planted.contains(Defect.ACKED_UNSENT) && chosen) return acked(record, callback);
         if (planted.contains(Defect.SENT_LATE) && chosen) {
             later.schedule(() -> client.send(record, callback), LATE_MS, TimeUnit.MILLISECONDS);
@@ -61,7 +68,10 @@ final class FalseProducer extends MockProducer<byte[], byte[]> {
     }
 
     private Future<RecordMetadata> acked(ProducerRecord<byte[], byte[]> record, Callback callback) {
-        callback.onCompletion(new RecordMetadata(new TopicPartition(record.topic(), record.partition()), 1_000_000L + sent, 0, 0, 0, 0), null);
+        callback.onCompletion(
+                new RecordMetadata(
+                        new TopicPartition(record.topic(), record.partition()), 1_000_000L + sent, 0, 0, 0, 0),
+                null);
         return new CompletableFuture<>();
     }
 
@@ -72,7 +82,8 @@ final class FalseProducer extends MockProducer<byte[], byte[]> {
         return new ProducerRecord<>(r.topic(), r.partition(), r.timestamp(), r.key(), value, r.headers());
     }
 
-    @Override public void close(Duration limit) {
+    @Override
+    public void close(Duration limit) {
         later.shutdownNow();
         client.close(limit);
     }

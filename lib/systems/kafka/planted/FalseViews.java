@@ -19,6 +19,7 @@ final class FalseViews {
     private final AtomicInteger firstTerm = new AtomicInteger(-1);
     /** What each node answered last. */
     private final Map<Integer, NodeView> answered = new ConcurrentHashMap<>();
+
     private final Set<Integer> returned = ConcurrentHashMap.newKeySet();
     private final Set<Integer> haveLed = ConcurrentHashMap.newKeySet();
     private volatile boolean someoneDied;
@@ -29,12 +30,18 @@ final class FalseViews {
         this.last = last;
     }
 
-    private boolean has(Defect d) { return planted.contains(d); }
+    private boolean has(Defect d) {
+        return planted.contains(d);
+    }
 
-    void returns(int id) { returned.add(id); }
+    void returns(int id) {
+        returned.add(id);
+    }
 
     /** Whether a node that had answered did so no more. */
-    boolean someoneDied() { return someoneDied; }
+    boolean someoneDied() {
+        return someoneDied;
+    }
 
     NodeView instead(NodeView v) {
         NodeView before = v.answered() ? answered.put(v.nodeId(), v) : answered.get(v.nodeId());
@@ -42,7 +49,8 @@ final class FalseViews {
         if (lost) someoneDied = true;
         if (lost && has(Defect.DEAD_ANSWERS)) return before;
         if (!v.answered() || someoneDied && has(Defect.SILENT_IN_NEED)) return NodeView.noAnswer(v.nodeId(), v.term());
-        if (has(Defect.SILENT_WITHOUT_LEADER) && v.currentLeader().isEmpty()) return NodeView.noAnswer(v.nodeId(), v.term());
+        if (has(Defect.SILENT_WITHOUT_LEADER) && v.currentLeader().isEmpty())
+            return NodeView.noAnswer(v.nodeId(), v.term());
         return new NodeView(v.nodeId(), true, leader(v), term(v), v.at());
     }
 
@@ -52,14 +60,18 @@ final class FalseViews {
         if (has(Defect.RETURNED_IS_MUTE) && returned.contains(v.nodeId())) return OptionalInt.empty();
         boolean nowAndThen = views.incrementAndGet() % NOW_AND_THEN == 0;
         if (has(Defect.SECOND_CLAIMANT) && nowAndThen && v.term().isPresent()) return OptionalInt.of(v.nodeId());
-        if (has(Defect.LEADER_WANDERS) && v.currentLeader().isPresent()) return OptionalInt.of((v.currentLeader().getAsInt() - 1 + wandered()) % last + 1);
+        if (has(Defect.LEADER_WANDERS) && v.currentLeader().isPresent())
+            return OptionalInt.of((v.currentLeader().getAsInt() - 1 + wandered()) % last + 1);
         if (has(Defect.NO_LEADER_NAMED) && v.nodeId() == last) return OptionalInt.empty();
-        if (has(Defect.LEADER_MOVES) && someoneDied && v.currentLeader().isPresent()) return OptionalInt.of(v.currentLeader().getAsInt() % last + 1);
+        if (has(Defect.LEADER_MOVES) && someoneDied && v.currentLeader().isPresent())
+            return OptionalInt.of(v.currentLeader().getAsInt() % last + 1);
         return v.currentLeader();
     }
 
     /** How often the leader has changed by itself. */
-    private int wandered() { return (int) ((System.nanoTime() - startNanos) / WANDERING.toNanos()); }
+    private int wandered() {
+        return (int) ((System.nanoTime() - startNanos) / WANDERING.toNanos());
+    }
 
     private OptionalInt term(NodeView v) {
         if (v.term().isEmpty() || has(Defect.TERM_HIDDEN)) return OptionalInt.empty();

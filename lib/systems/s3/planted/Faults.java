@@ -21,9 +21,13 @@ final class Faults {
 
     private Faults() {}
 
-    static boolean isObject(Request request) { return request.path().indexOf('/', 1) > 0; }
+    static boolean isObject(Request request) {
+        return request.path().indexOf('/', 1) > 0;
+    }
 
-    static boolean isList(Request request) { return request.method().equals("GET") && !isObject(request); }
+    static boolean isList(Request request) {
+        return request.method().equals("GET") && !isObject(request);
+    }
 
     /** A plus is a blank then, too. */
     static Request alike(Request request) {
@@ -41,7 +45,8 @@ final class Faults {
                 }
                 return server.ask(request);
             } catch (IOException gone) {
-                if (request.method().equals("PUT")) torn.add(request.with(Arrays.copyOf(request.body(), request.body().length / 2)));
+                if (request.method().equals("PUT"))
+                    torn.add(request.with(Arrays.copyOf(request.body(), request.body().length / 2)));
                 throw gone;
             }
         };
@@ -64,27 +69,40 @@ final class Faults {
         String bucket = request.path().substring(0, request.path().indexOf('/', 1) + 1);
         String folder = request.path().replaceFirst("/?$", "/").substring(bucket.length());
         Answer below = server.ask(request.instead("GET", bucket).asking("prefix=" + folder));
-        for (String key : KEY.matcher(text(below)).results().map(found -> found.group(1)).toList()) server.ask(request.instead("DELETE", bucket + Percent.path(key)));
+        for (String key :
+                KEY.matcher(text(below)).results().map(found -> found.group(1)).toList())
+            server.ask(request.instead("DELETE", bucket + Percent.path(key)));
     }
 
     static Upstream doublingKeys(Upstream server) {
         return request -> {
             Answer answer = server.ask(request);
-            return isList(request) ? answer.with(text(answer).replaceAll("(?s)<Contents>.*?</Contents>", "$0$0").getBytes(StandardCharsets.UTF_8)) : answer;
+            return isList(request)
+                    ? answer.with(text(answer)
+                            .replaceAll("(?s)<Contents>.*?</Contents>", "$0$0")
+                            .getBytes(StandardCharsets.UTF_8))
+                    : answer;
         };
     }
 
     static Upstream showingUploads(Upstream server) {
         return request -> {
-            if (request.method().equals("POST") && request.query().matches("uploads=?")) server.ask(request.instead("PUT", request.path()));
+            if (request.method().equals("POST") && request.query().matches("uploads=?"))
+                server.ask(request.instead("PUT", request.path()));
             return server.ask(request);
         };
     }
 
     static Upstream forgettingUploads(Upstream server) {
         Set<String> completed = ConcurrentHashMap.newKeySet();
-        return request -> request.method().equals("POST") && request.query().contains("uploadId=") && !completed.add(request.query()) ? Answer.bare(404) : server.ask(request);
+        return request -> request.method().equals("POST")
+                        && request.query().contains("uploadId=")
+                        && !completed.add(request.query())
+                ? Answer.bare(404)
+                : server.ask(request);
     }
 
-    private static String text(Answer answer) { return new String(answer.body(), StandardCharsets.UTF_8); }
+    private static String text(Answer answer) {
+        return new String(answer.body(), StandardCharsets.UTF_8);
+    }
 }

@@ -11,13 +11,20 @@ import java.util.List;
  * @param copies whether other nodes will come, and two of them keep each object
  * @param changed whether somebody in between changes requests, so that their signatures hold no more
  */
-public record S3Place(Path folder, List<Port> ports, String accessKeyId, String secretAccessKey, boolean copies, boolean changed) {
+public record S3Place(
+        Path folder, List<Port> ports, String accessKeyId, String secretAccessKey, boolean copies, boolean changed) {
     /** The number of a port, as a word of a command line. */
-    String port(int i) { return String.valueOf(ports.get(i).number()); }
+    String port(int i) {
+        return String.valueOf(ports.get(i).number());
+    }
 
     /** The address at which it listens. */
-    String host() { return address().substring(0, address().lastIndexOf(':')); }
+    String host() {
+        return address().substring(0, address().lastIndexOf(':'));
+    }
 
     /** {@code host:port} at which S3 is served. */
-    String address() { return ports.getFirst().address(); }
+    String address() {
+        return ports.getFirst().address();
+    }
 }

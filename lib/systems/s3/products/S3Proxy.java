@@ -8,12 +8,19 @@ import kit.TextFile;
 
 /** S3Proxy from Maven Central. Its buckets are folders, and it checks the signature of each request. */
 public final class S3Proxy implements S3Product {
-    @Override public String program() { return "servers/s3proxy.java"; }
+    @Override
+    public String program() {
+        return "servers/s3proxy.java";
+    }
 
     /** It takes any other host for a bucket, also its own address. */
-    @Override public String domain() { return "127.0.0.1"; }
+    @Override
+    public String domain() {
+        return "127.0.0.1";
+    }
 
-    @Override public List<String> arguments(S3Place place) throws IOException {
+    @Override
+    public List<String> arguments(S3Place place) throws IOException {
         Path buckets = Files.createDirectories(place.folder().resolve("buckets"));
         Path properties = place.folder().resolve("s3proxy.properties");
         Files.writeString(properties, """
@@ -26,7 +33,13 @@ public final class S3Proxy implements S3Product {
             jclouds.identity=unused
             jclouds.credential=unused
             jclouds.filesystem.basedir=%s
-            """.formatted(place.address(), place.changed() ? "none" : "aws-v4", place.accessKeyId(), place.secretAccessKey(), domain(), TextFile.propertyValue(buckets.toString())));
+            """.formatted(
+                        place.address(),
+                        place.changed() ? "none" : "aws-v4",
+                        place.accessKeyId(),
+                        place.secretAccessKey(),
+                        domain(),
+                        TextFile.propertyValue(buckets.toString())));
         return List.of("--properties", properties.toString());
     }
 }
