@@ -11,6 +11,7 @@ import japicmp.cmp.JarArchiveComparatorOptions;
 import japicmp.model.AccessModifier;
 import japicmp.model.JApiClass;
 import japicmp.model.JApiCompatibility;
+import japicmp.model.JApiHasAccessModifier;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
@@ -151,6 +152,7 @@ record ReleasedApi(Path jar, Set<String> types) {
     }
 
     private static void collect(String name, JApiCompatibility element, List<String> broken) {
+        if (element instanceof JApiHasAccessModifier member && member.getAccessModifier().getOldModifier().filter(old -> old != AccessModifier.PUBLIC).isPresent()) return;
         element.getCompatibilityChanges().stream()
                 .filter(change -> !change.isBinaryCompatible() || !change.isSourceCompatible())
                 .forEach(change -> broken.add(name + ": " + change.getType()));

@@ -61,6 +61,10 @@ public final class SourceFormat {
     private static String format(Formatter formatter, String text) throws FormatterException {
         Matcher header = HEADER.matcher(text);
         int start = header.lookingAt() ? header.end() : 0;
-        return text.substring(0, start) + formatter.formatSourceAndFixImports(text.substring(start));
+        String body = text.substring(start);
+        String formatted = formatter.formatSourceAndFixImports(body);
+        // a reflowed string can change the layout around it
+        if (!formatted.equals(body)) formatted = formatter.formatSourceAndFixImports(formatted);
+        return text.substring(0, start) + formatted;
     }
 }
