@@ -8,7 +8,7 @@
 //FILES cluster/=cluster/*.txt
 //FILES history/TraceReplay.tla=history/TraceReplay.tla history/pictures.css=history/pictures.css
 //FILES report/=report/report.*
-//FILES systems/hosts/host.sh=systems/hosts/host.sh
+//FILES deploy/remote/host.sh=deploy/remote/host.sh
 //FILES runner/=runner/*.txt
 // Every version that cases share is pinned here; a case names a library by itself only where no other needs it.
 //DEPS io.netty:netty-bom:4.2.7.Final@pom

@@ -1,6 +1,7 @@
 package systems;
 
 import cluster.LossyDisks;
+import deploy.remote.RemoteSite;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,7 +17,6 @@ import kit.Unchecked;
 import kit.UsageError;
 import systems.etcd.EtcdDriver;
 import systems.ferrium.FerriumDriver;
-import systems.hosts.Site;
 import systems.kv.Bounds;
 import systems.kv.Capability;
 import systems.kv.Certificates;
@@ -62,7 +62,7 @@ public final class KeyValue {
 
     /** Those of these numbers of nodes that {@code --on} or {@code --at} can give; all, if it can give none. */
     public static List<Integer> sizes(Case c, Integer... wanted) {
-        var there = Stream.of(wanted).filter(n -> Site.of(c).map(site -> site.gives(n)).orElse(true)).toList();
+        var there = Stream.of(wanted).filter(n -> RemoteSite.of(c).map(site -> site.gives(n)).orElse(true)).toList();
         if (there.isEmpty()) return List.of(wanted);
         there.forEach(count -> requireAllowed(c, count)); // before the case works on a smaller cluster
         if (there.size() < wanted.length) c.note("of clusters of " + List.of(wanted) + " nodes, it judges " + there);
@@ -213,7 +213,7 @@ public final class KeyValue {
 
     /** A node that the system kills for want of memory proves nothing. */
     private void requireMemory() {
-        if (Site.of(c).isPresent()) return;
+        if (RemoteSite.of(c).isPresent()) return;
         int count = ids.size() + later.size();
         long wanted = MIB_BESIDE + (long) MIB_PER_NODE * count;
         long available = OperatingSystem.here().availableMib();

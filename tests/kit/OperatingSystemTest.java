@@ -152,7 +152,7 @@ class OperatingSystemTest {
                 if (look.matcher(TextFile.of(file)).find())
                     looking.add(lib.relativize(file).toString());
         }
-        looking.removeIf(file -> file.startsWith("systems/hosts/")); // their scripts run on the hosts of nodes
+        looking.removeIf(file -> file.startsWith("deploy/remote/")); // their scripts run on the hosts of nodes
         assertThat(
                 "ask kit.OperatingSystem",
                 looking,

@@ -1,5 +1,7 @@
 package systems.chronik;
 
+import deploy.Addresses;
+import deploy.Addresses.Ports;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -7,8 +9,6 @@ import java.util.Optional;
 import kit.SetupError;
 import links.Question;
 import systems.log.ClusterConfig;
-import systems.quorum.Addresses;
-import systems.quorum.Addresses.Ports;
 
 /**
  * The configuration files of a cluster (docs/contracts/log.md#how-chronik-is-run). Some ports follow from a node's id,

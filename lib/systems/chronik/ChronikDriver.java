@@ -29,10 +29,10 @@ import systems.log.Driver;
 import systems.log.LogAdmin;
 import systems.log.NodeView;
 import systems.log.Payload;
-import systems.quorum.Nodes;
+import systems.quorum.DeployedDriver;
 
 /** Chronik Stream, a server of the Kafka protocol with a Raft of its own (docs/contracts/log.md#how-chronik-is-run). */
-public final class ChronikDriver extends Nodes implements Driver {
+public final class ChronikDriver extends DeployedDriver implements Driver {
     private static final Duration VIEW_LIMIT = Duration.ofMillis(1500);
     private final Path binary;
     private final ChronikConfig files;

@@ -3,6 +3,7 @@ package systems.etcd;
 import cluster.LeastVersion;
 import cluster.Node;
 import cluster.Port;
+import deploy.Addresses.Ports;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -25,7 +26,6 @@ import systems.kv.HttpDriver;
 import systems.kv.KvConfig;
 import systems.kv.TlsMode;
 import systems.published.Program;
-import systems.quorum.Addresses.Ports;
 
 /** The processes of an etcd cluster, by their command lines (docs/contracts/key-value.md#how-etcd-is-asked). */
 abstract class EtcdProcesses extends HttpDriver {

@@ -2,6 +2,7 @@ package systems.ferrium;
 
 import cluster.Node;
 import com.fasterxml.jackson.databind.JsonNode;
+import deploy.Addresses.Ports;
 import http.Http;
 import http.Reply;
 import java.io.IOException;
@@ -38,7 +39,6 @@ import systems.kv.RawWrite;
 import systems.kv.Request;
 import systems.kv.Status;
 import systems.log.NodeView;
-import systems.quorum.Addresses.Ports;
 import tls.ClientTls;
 import wire.Wire;
 

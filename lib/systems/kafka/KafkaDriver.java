@@ -1,6 +1,7 @@
 package systems.kafka;
 
 import cluster.OlderRelease;
+import deploy.Addresses;
 import history.Entry;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -36,11 +37,10 @@ import systems.log.Driver;
 import systems.log.NodeView;
 import systems.log.Payload;
 import systems.log.Wire;
-import systems.quorum.Addresses;
-import systems.quorum.Nodes;
+import systems.quorum.DeployedDriver;
 
 /** Apache Kafka in KRaft mode: each node is broker and controller in one plain Java process (docs/contracts/log.md#how-kafka-is-run). */
-public class KafkaDriver extends Nodes implements Driver {
+public class KafkaDriver extends DeployedDriver implements Driver {
     private static final Duration VIEW_LIMIT = Duration.ofMillis(1500);
     private static final byte CONTROLLERS = 2;
     /** From which cases upgrade that name none. */

@@ -1,6 +1,8 @@
 package systems.kafka;
 
 import cluster.Node;
+import deploy.Addresses;
+import deploy.Addresses.Ports;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -13,8 +15,6 @@ import kit.Trail;
 import kit.Unchecked;
 import links.Question;
 import org.apache.kafka.common.Uuid;
-import systems.quorum.Addresses;
-import systems.quorum.Addresses.Ports;
 
 /**
  * The configuration files of a cluster (docs/contracts/log.md#how-kafka-is-run).

@@ -4,6 +4,7 @@ import cluster.Node;
 import cluster.Port;
 import cluster.SharedNode;
 import cluster.Wait;
+import deploy.Addresses;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -13,7 +14,6 @@ import kit.Lifeline;
 import kit.Running;
 import kit.TextFile;
 import kit.Trail;
-import systems.quorum.Addresses;
 
 /** A broker for a system that needs a log beside it: one node of {@code servers/kafka.java}, in the same setting as those of 101–199. */
 public final class OneBroker implements AutoCloseable, Running {

@@ -1,11 +1,11 @@
 package systems.kv;
 
+import deploy.Addresses;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Stream;
-import systems.quorum.Addresses;
 import tls.Authority;
 import tls.CertFactory;
 import tls.CertifiedKey;

@@ -1,5 +1,6 @@
 package systems.kv;
 
+import deploy.Addresses;
 import http.ConnectionReuse;
 import http.Http;
 import http.Listener;
@@ -12,12 +13,11 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import kit.Case;
 import links.ByteRecorder;
-import systems.quorum.Addresses;
-import systems.quorum.Nodes;
+import systems.quorum.DeployedDriver;
 import tls.ClientTls;
 
 /** The clients of a product whose nodes are asked by HTTP: the cluster's own, the kit's, and those of strangers. */
-public abstract class HttpDriver extends Nodes implements Driver {
+public abstract class HttpDriver extends DeployedDriver implements Driver {
     protected static final Duration LOOK_LIMIT = Duration.ofMillis(1500);
     protected final KvConfig config;
     private final Recordings recordings = new Recordings();

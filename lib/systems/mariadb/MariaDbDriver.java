@@ -1,5 +1,6 @@
 package systems.mariadb;
 
+import cluster.NewFiles;
 import cluster.Node;
 import cluster.Port;
 import cluster.Program;
@@ -22,7 +23,6 @@ import kit.Surroundings;
 import kit.Unchecked;
 import systems.database.Address;
 import systems.database.Driver;
-import systems.database.NewFiles;
 import systems.database.Server;
 
 /** MariaDB or MySQL from the PATH, or by {@code --binary}, as a process of one case. */

@@ -4,6 +4,7 @@ import cluster.FileGuard;
 import cluster.Node;
 import cluster.Wait;
 import cluster.Wait.Seen;
+import deploy.remote.RemoteSite;
 import driver.Told;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -26,12 +27,11 @@ import kit.Unchecked;
 import kit.UsageError;
 import links.Impairment;
 import links.Links;
-import systems.hosts.Site;
 import systems.kv.Bounds;
 
 /**
  * Whether a driver does what cases rely on: found out once after each change of it or of its program, before the first case, in a sentence each. A case
- * on a driver that is wrong would blame the server. Nodes of a {@code Site} are asked once a run.
+ * on a driver that is wrong would blame the server. Nodes of a {@code RemoteSite} are asked once a run.
  */
 final class DriverCheck {
     private static final Duration TURN = Duration.ofMinutes(5);
@@ -59,7 +59,7 @@ final class DriverCheck {
 
     /** Returns whether links between its nodes can be cut. @throws SetupError that says what the driver does not do */
     static boolean once(Case c, OwnServer<?> own, boolean caseCuts, Trials trials) {
-        if (caseCuts) Site.of(c).ifPresent(Site::requireCuts);
+        if (caseCuts) RemoteSite.of(c).ifPresent(RemoteSite::requireCuts);
         var check = new DriverCheck(c, own);
         Path ofRun = c.workspace().caseFolder().resolveSibling("driver-check.json");
         Path good = check.standing

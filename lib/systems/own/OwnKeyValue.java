@@ -1,5 +1,6 @@
 package systems.own;
 
+import deploy.remote.RemoteSite;
 import driver.KeyValueServer;
 import driver.KeyValueServer.Client;
 import driver.KeyValueServer.Feature;
@@ -19,7 +20,6 @@ import java.util.TreeMap;
 import kit.Case;
 import kit.Skipped;
 import links.Link;
-import systems.hosts.Site;
 import systems.kv.Answer;
 import systems.kv.Api;
 import systems.kv.Capability;
@@ -69,7 +69,7 @@ public final class OwnKeyValue extends OwnNodes implements Driver {
         server = own.server();
         for (int id : config.all())
             clients.put(id, c.closeAtEnd(new Clients<>(c.trail(), () -> server.connect(place(id)), process(id))));
-        keys = c.closeAtEnd(Keys.of(c, Site.of(c).filter(Site::isJoined).isEmpty() ? List.of() : clients.values()));
+        keys = c.closeAtEnd(Keys.of(c, RemoteSite.of(c).filter(RemoteSite::isJoined).isEmpty() ? List.of() : clients.values()));
     }
 
     @Override
@@ -129,7 +129,7 @@ public final class OwnKeyValue extends OwnNodes implements Driver {
         Set<Capability> all = EnumSet.noneOf(Capability.class);
         server.features().forEach(feature -> all.add(CAPABILITIES.get(feature)));
         if (cuttable) all.add(Capability.LINK_FAULTS);
-        if (Site.of(c).isPresent()) all.remove(Capability.BACKUP); // the folders of its nodes are elsewhere
+        if (RemoteSite.of(c).isPresent()) all.remove(Capability.BACKUP); // the folders of its nodes are elsewhere
         return all;
     }
 

@@ -3,6 +3,11 @@ package systems.own;
 import cluster.Node;
 import cluster.Wait;
 import cluster.Wait.Seen;
+import deploy.Addresses;
+import deploy.Addresses.Ports;
+import deploy.remote.HostedNode;
+import deploy.remote.PacketFilter;
+import deploy.remote.RemoteSite;
 import driver.Certificate;
 import driver.Place;
 import driver.Server;
@@ -34,21 +39,16 @@ import kit.SetupError;
 import kit.Unchecked;
 import links.Link;
 import links.Question;
-import systems.hosts.HostedNode;
-import systems.hosts.PacketFilter;
-import systems.hosts.Site;
 import systems.kv.Certificates;
 import systems.kv.Status;
 import systems.kv.TlsMode;
 import systems.log.NodeView;
-import systems.quorum.Addresses;
-import systems.quorum.Addresses.Ports;
-import systems.quorum.Nodes;
+import systems.quorum.DeployedDriver;
 import tls.KeyKind;
 import wire.Wire;
 
 /** The nodes of a server of one's own, whatever its kind: where they are, how they run, and what they tell. */
-class OwnNodes extends Nodes {
+class OwnNodes extends DeployedDriver {
     /** Of what a request may take. */
     private static final double LOOK = 0.3;
 
@@ -77,7 +77,7 @@ class OwnNodes extends Nodes {
         this.own = own;
         server = own.server();
         c.closeAtEnd(looks::shutdownNow);
-        Optional<Site> site = Site.of(c);
+        Optional<RemoteSite> site = RemoteSite.of(c);
         if (site.isEmpty()) {
             server.ports().forEach(port -> ports.put(port, addresses.forClients(0)));
             server.peerPorts().forEach(port -> peers.put(port, addresses.forPeers(port, Question.HTTP, 0)));
@@ -102,7 +102,7 @@ class OwnNodes extends Nodes {
                             () -> prepare(place),
                             e -> new SetupError(own.name() + ".command(node " + id + ") failed: " + e, e))));
         } else {
-            var plan = new Site.Plan(
+            var plan = new RemoteSite.Plan(
                     c,
                     server,
                     own.libraries(),

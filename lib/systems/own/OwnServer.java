@@ -3,6 +3,7 @@ package systems.own;
 import compile.CaseCompiler;
 import compile.CompileError;
 import compile.Jbang;
+import deploy.remote.RemoteSite;
 import driver.Server;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,7 +20,6 @@ import kit.Repository;
 import kit.TextFile;
 import kit.Typed;
 import kit.UsageError;
-import systems.hosts.Site;
 
 /**
  * The class of a file that {@code --driver} names, compiled against the kit and its own {@code //DEPS}.
@@ -33,9 +33,9 @@ public record OwnServer<T extends Server>(T server, String name, String fingerpr
     private static final Pattern SOURCES = Pattern.compile("(?m)^//SOURCES\\s+(.*)");
     private static final Pattern PACKAGE = Pattern.compile("(?m)^\\s*package\\s+([\\w.]+)\\s*;");
 
-    /** The nodes of a cluster: those that a {@link Site} has, else the wanted ones. */
+    /** The nodes of a cluster: those that a {@link RemoteSite} has, else the wanted ones. */
     public static List<Integer> nodes(Case c, List<Integer> wanted) {
-        return Site.of(c).map(site -> site.ids(wanted)).orElse(wanted);
+        return RemoteSite.of(c).map(site -> site.ids(wanted)).orElse(wanted);
     }
 
     /** What a request may take while the driver is checked, or a node is looked at; a scale below 1 is for bounds alone. */

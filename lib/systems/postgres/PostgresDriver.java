@@ -2,9 +2,11 @@ package systems.postgres;
 
 import cluster.Interruptible;
 import cluster.KeptFolder;
+import cluster.NewFiles;
 import cluster.Node;
 import cluster.Port;
 import cluster.Script;
+import deploy.UnprivilegedUser;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -27,7 +29,6 @@ import kit.TextFile;
 import kit.Unchecked;
 import systems.database.Address;
 import systems.database.Driver;
-import systems.database.NewFiles;
 import systems.database.Server;
 
 /** PostgreSQL from Maven Central, or by {@code --binary}, as processes of one case. */
@@ -47,7 +48,7 @@ public final class PostgresDriver implements Driver {
 
     private final Case c;
     private final Map<String, String> settings;
-    private final Account account;
+    private final UnprivilegedUser account;
     private final Path programs;
     private final Path empty;
     private final String password;
@@ -59,7 +60,7 @@ public final class PostgresDriver implements Driver {
         this.settings = new TreeMap<>(SETTINGS);
         this.settings.putAll(settings);
         Path work = c.workspace().dataFolder();
-        account = new Account(work);
+        account = new UnprivilegedUser(work);
         account.letThrough(work);
         programs = account.reachable(
                 release.map(this::released)

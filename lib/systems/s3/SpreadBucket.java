@@ -5,6 +5,7 @@ import cluster.Node;
 import cluster.Port;
 import cluster.Wait;
 import cluster.Wait.Seen;
+import deploy.Addresses;
 import fault.BreakableNode;
 import fault.Cut;
 import fault.CutMode;
@@ -20,7 +21,6 @@ import kit.Unchecked;
 import links.Link;
 import links.Links;
 import links.Question;
-import systems.quorum.Addresses;
 import systems.s3.products.S3Cluster;
 import systems.s3.products.S3Place;
 

@@ -3,6 +3,7 @@ package systems.schedule;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import search.Dice;
 import systems.schedule.Step.Change;
 import systems.schedule.Step.State;
 

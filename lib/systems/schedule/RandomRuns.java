@@ -14,6 +14,7 @@ import java.util.function.LongFunction;
 import java.util.stream.LongStream;
 import kit.Case;
 import kit.CheckFailed;
+import search.Shrinker;
 
 /**
  * The random runs of a case (docs/testing.md#random-runs), each with a fresh cluster. The first that fails is the last one: its schedule is made

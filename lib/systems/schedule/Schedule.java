@@ -17,6 +17,7 @@ import kit.Handwritten;
 import kit.Json;
 import kit.Unchecked;
 import kit.UsageError;
+import search.Dice;
 
 /**
  * What happens to a cluster in one random run: a function of its seed alone (docs/testing.md#random-runs). Every step makes sense where it

@@ -11,6 +11,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import search.Dice;
 
 /**
  * What a random run may ask of a server: operations, each with options that have a few values

@@ -4,6 +4,7 @@ import cluster.Cluster;
 import cluster.LossyDisks;
 import cluster.Node;
 import cluster.OlderRelease;
+import deploy.CaseLinks;
 import fault.Cut;
 import fault.CutMode;
 import fault.Injected;
@@ -79,7 +80,7 @@ public final class ServiceCluster extends JudgedCluster {
     private ServiceNode node(ServicePlace place, List<String> line, Map<String, String> environment) {
         Node server = new Node(c, place.name(), place.ports(), line, environment);
         server.worksIn(place.folder());
-        ServiceLinks.of(c).register(server);
+        CaseLinks.of(c).register(server);
         return new ServiceNode(
                 c, place.id(), server, place::at, described.ready, described.startLimit, described.stopLimit, traffic);
     }
@@ -90,7 +91,7 @@ public final class ServiceCluster extends JudgedCluster {
     }
 
     ServiceCluster launch() {
-        ServiceLinks.of(c).open();
+        CaseLinks.of(c).open();
         c.closeAtEnd(this);
         processes.startAll();
         return this;
@@ -155,7 +156,7 @@ public final class ServiceCluster extends JudgedCluster {
 
     /** The links of all services of the case, for other faults: {@code new Bandwidth(cluster.links(), …).in(c)}. */
     public Links links() {
-        return ServiceLinks.of(c).links();
+        return CaseLinks.of(c).links();
     }
 
     private List<Link> around(int... ids) {
@@ -181,6 +182,6 @@ public final class ServiceCluster extends JudgedCluster {
     protected void end() {
         if (!described.judged) nodes.forEach(n -> n.process().discard());
         processes.close();
-        ServiceLinks.of(c).end(nodes.stream().map(ServiceNode::name).collect(Collectors.toSet()));
+        CaseLinks.of(c).end(nodes.stream().map(ServiceNode::name).collect(Collectors.toSet()));
     }
 }

@@ -1,6 +1,7 @@
 package systems.service;
 
 import cluster.Port;
+import deploy.CaseLinks;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -82,7 +83,7 @@ public final class ServicePlace implements AutoCloseable {
         if (other < 1 || other > all.size())
             throw new IllegalArgumentException("peer(" + other + "): there are nodes 1 to " + all.size());
         ServicePlace it = all.get(other - 1);
-        return it == this ? at(port) : ServiceLinks.of(c).between(name, it.name, port, it.at(port));
+        return it == this ? at(port) : CaseLinks.of(c).between(name, it.name, port, it.at(port));
     }
 
     /** All the others, as {@link #peer(int)} has them. */
@@ -92,7 +93,7 @@ public final class ServicePlace implements AutoCloseable {
 
     /** {@code host:port} where this node finds one of another service of the case, over a link as well. */
     public String to(ServiceNode other) {
-        return ServiceLinks.of(c).between(name, other.name(), FIRST, other.address());
+        return CaseLinks.of(c).between(name, other.name(), FIRST, other.address());
     }
 
     /** Writes a file into the node's folder, such as its configuration. */

@@ -1,0 +1,70 @@
+package deploy.remote;
+
+import driver.Certificate;
+import driver.Place;
+import java.nio.file.Path;
+import java.util.List;
+import kit.Case;
+import kit.Skipped;
+
+/** The place of a node that the driver does not start. Addresses of {@code --at} go before the node's own. */
+class HostedPlace implements Place {
+    private final HostedNode node;
+    private final Case c;
+
+    HostedPlace(HostedNode node) {
+        this.node = node;
+        c = node.plan.c();
+    }
+
+    @Override
+    public int id() {
+        return node.number;
+    }
+
+    @Override
+    public Path folder() {
+        return c.workspace().newDataFolder(node.id());
+    }
+
+    @Override
+    public String at(String port) {
+        List<String> ports = node.plan.server().ports();
+        if (!ports.contains(port)) throw new IllegalArgumentException("at(\"" + port + "\"): ports() has " + ports);
+        return c.options().at().isEmpty() ? node.at(port) : GivenAddresses.given(node.plan, id(), port);
+    }
+
+    @Override
+    public String program(String usual) {
+        return usual;
+    }
+
+    @Override
+    public List<String> java() {
+        throw notStarted("java()");
+    }
+
+    @Override
+    public String peer(int other, String port) {
+        throw notStarted("peer()");
+    }
+
+    @Override
+    public Path hosts() {
+        throw notStarted("hosts()");
+    }
+
+    @Override
+    public Certificate certificate() {
+        throw new Skipped("certificates are for local processes only");
+    }
+
+    @Override
+    public String secret(String variable) {
+        return c.options().secret(variable);
+    }
+
+    private static IllegalStateException notStarted(String method) {
+        return new IllegalStateException(method + " is for command(), which does not start this node");
+    }
+}

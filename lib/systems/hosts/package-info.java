@@ -1,2 +1,0 @@
-/** Nodes on other hosts, in containers and in pods (docs/where-servers-run.md). Cases do not use it. */
-package systems.hosts;
