@@ -12,7 +12,8 @@ import kit.Repository;
 /** The Java files of the checkout. */
 final class SourceFiles {
     static final Path ROOT = Repository.find().root();
-    private static final List<String> FOLDERS = List.of("lib", "tests", "reference", "cases", "servers", "drivers");
+    private static final List<String> FOLDERS =
+            List.of("lib", "tests", "reference", "cases", "servers", "drivers", "tools");
 
     private SourceFiles() {}
 
