@@ -15,6 +15,7 @@
 import static org.hamcrest.Matchers.*;
 
 import java.time.Duration;
+import java.util.function.Supplier;
 import kit.Case;
 import systems.FetchBox;
 import systems.fetchbox.JobOutcomes;
@@ -34,20 +35,21 @@ class KillsOverManyJobs {
     private final ManyJobs jobs;
     private final RandomKills kills;
 
-    KillsOverManyJobs(Case c, Pipeline box) {
+    KillsOverManyJobs(Case c, Pipeline box, Supplier<RandomKills> draw) {
         this.c = c;
         this.box = box;
         jobs = ManyJobs.on(c, box);
-        kills = RandomKills.drawn(c, box, c.options().log().runs().orElse(KILLS));
+        kills = draw.get();
     }
 
     static void check(Case c) {
-        try (var box = FetchBox.pipeline(c).workers(2).set("worker.max_inflight_tasks", 8).start()) {
-            var run = new KillsOverManyJobs(c, box);
+        var pipeline = FetchBox.pipeline(c).workers(2).set("worker.max_inflight_tasks", 8);
+        RandomKills.search(c, pipeline::start, c.options().log().runs().orElse(KILLS), (box, kills) -> {
+            var run = new KillsOverManyJobs(c, box, kills);
             c.step("jobs come in, and part after part is killed", run::kill);
             c.step("all is done, and each job has ended", run::end);
             c.step("what became of them", run::judge);
-        }
+        });
     }
 
     void kill() {

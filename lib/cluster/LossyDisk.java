@@ -7,7 +7,7 @@ import kit.Unchecked;
 
 /** A folder that forgets, when told, what was not fsynced there. */
 public record LossyDisk(LossyDisks all, Path folder) {
-    /** The same as that of its node. */
+    /** That of its folder, which is named after its node. */
     public String name() {
         return folder.getFileName().toString();
     }

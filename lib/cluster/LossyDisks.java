@@ -10,8 +10,10 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kit.Case;
 import kit.ChildProcess;
@@ -36,11 +38,11 @@ public final class LossyDisks implements AutoCloseable {
     private final Process process;
     private final PrintWriter commands;
     private final BufferedReader answers;
-    private boolean closed;
+    private volatile boolean closed;
 
-    private LossyDisks(Path kept, List<Path> folders, Process process) {
+    private LossyDisks(Path kept, Map<String, Path> folders, Process process) {
         this.kept = kept;
-        folders.forEach(folder -> disks.put(folder.getFileName().toString(), new LossyDisk(this, folder)));
+        folders.forEach((node, folder) -> disks.put(node, new LossyDisk(this, folder)));
         this.process = process;
         commands = new PrintWriter(process.getOutputStream(), true, StandardCharsets.UTF_8);
         answers = process.inputReader(StandardCharsets.UTF_8);
@@ -48,15 +50,17 @@ public final class LossyDisks implements AutoCloseable {
 
     /** @param names of the folders of nodes in the data of the case. The case is skipped where the machine cannot show them. */
     public static LossyDisks under(Case c, Collection<String> names) {
-        if (c.options().on().filter(on -> !on.way().equals("compose")).isPresent()
-                || !c.options().at().isEmpty())
-            throw new Skipped("a disk that loses power needs local processes, or a new Compose project");
-        if (!Files.exists(DEVICE)
-                || OperatingSystem.onPath(Leftovers.FUSERMOUNT).isEmpty()) throw new Skipped(INSTALL);
-        if (!Files.isWritable(DEVICE))
-            throw new Skipped("simulated power loss needs write access: sudo chmod 666 " + DEVICE);
+        return mount(
+                c, names.stream().distinct().collect(Collectors.toMap(name -> name, c.workspace()::newDataFolder)));
+    }
+
+    /** As {@link #under}, with the folder of each node by the node's name. */
+    public static LossyDisks mount(Case c, Map<String, Path> byNode) {
+        unavailable(c).ifPresent(reason -> {
+            throw new Skipped(reason);
+        });
         Path kept = c.workspace().freshDataFolder("disks");
-        List<Path> folders = names.stream().map(c.workspace()::newDataFolder).toList();
+        Collection<Path> folders = byNode.values();
         folders.forEach(Lifeline.get()::mounted);
         Path log = c.workspace().file("nodes").resolve(kept.getFileName() + ".log");
         var script = Script.of("servers/lossydisk.java", c.repository(), Map.of());
@@ -65,15 +69,27 @@ public final class LossyDisks implements AutoCloseable {
         folders.forEach(folder -> line.add(folder.toString()));
         return Unchecked.get("cannot start the FUSE disk", () -> {
             Process process = Lifeline.get().start(ChildProcess.of(line).redirectError(log.toFile()));
-            var all = c.closeAtEnd(new LossyDisks(kept, folders, process));
+            var all = c.closeAtEnd(new LossyDisks(kept, byNode, process));
             if (all.answers.readLine() == null)
                 throw new Skipped("cannot mount the FUSE disk: "
                         + TextFile.of(log).lines().findFirst().orElse("its log is empty"));
             PREPARED.putAll(all.disks);
             if (c.open(PowerCut.class).stream().anyMatch(cut -> !cut.ext4()))
-                all.disks.keySet().forEach(name -> all.ask("strict " + name));
+                all.all().forEach(disk -> all.ask("strict " + disk.name()));
             return all;
         });
+    }
+
+    /** The reason for which this case cannot have such disks, with the remedy. */
+    public static Optional<String> unavailable(Case c) {
+        if (c.options().on().filter(on -> !on.way().equals("compose")).isPresent()
+                || !c.options().at().isEmpty())
+            return Optional.of("a disk that loses power needs local processes, or a new Compose project");
+        if (!Files.exists(DEVICE)
+                || OperatingSystem.onPath(Leftovers.FUSERMOUNT).isEmpty()) return Optional.of(INSTALL);
+        if (!Files.isWritable(DEVICE))
+            return Optional.of("simulated power loss needs write access: sudo chmod 666 " + DEVICE);
+        return Optional.empty();
     }
 
     /** By their names. */
@@ -83,10 +99,17 @@ public final class LossyDisks implements AutoCloseable {
 
     /** That of a node. */
     public static LossyDisk of(Case c, String node) {
-        return c.open(LossyDisks.class).stream()
-                .flatMap(all -> Stream.ofNullable(all.disks.get(node)))
-                .findFirst()
+        return find(c, node)
                 .orElseThrow(() -> new SetupError(node + " cannot lose power: start it with onLossyDisks()"));
+    }
+
+    /** That of the latest node of this name, if it has one. */
+    public static Optional<LossyDisk> find(Case c, String node) {
+        return mounted(c).flatMap(all -> Stream.ofNullable(all.disks.get(node))).findFirst();
+    }
+
+    private static Stream<LossyDisks> mounted(Case c) {
+        return c.open(LossyDisks.class).stream().filter(all -> !all.closed);
     }
 
     /** What was laid there for a node before its first start, such as its configuration, is kept. */
@@ -98,7 +121,7 @@ public final class LossyDisks implements AutoCloseable {
     /** What servers wrote at their start is kept from now on, as it would be after half a minute. Nothing happens in a case without such disks, or with a {@link PowerCut}. */
     public static void settle(Case c) {
         if (c.open(PowerCut.class).isEmpty())
-            c.open(LossyDisks.class).forEach(all -> all.disks.values().forEach(LossyDisk::settle));
+            mounted(c).forEach(all -> all.disks.values().forEach(LossyDisk::settle));
     }
 
     synchronized String ask(String command) {

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -38,6 +39,8 @@ public class Node implements AutoCloseable, Running, Wait.Server {
     private final String id;
     private final List<Port> ports;
     private volatile List<String> command;
+    private volatile List<String> restartCommand;
+    private final List<Runnable> afterStart = new CopyOnWriteArrayList<>();
     private final Map<String, String> environment;
     private final Path log;
     /** Its working directory; null for that of this process. */
@@ -55,6 +58,7 @@ public class Node implements AutoCloseable, Running, Wait.Server {
         this.id = id;
         this.ports = List.copyOf(ports);
         this.command = List.copyOf(command);
+        restartCommand = this.command;
         this.environment = environment;
         this.log = log;
         this.trail = trail;
@@ -90,7 +94,20 @@ public class Node implements AutoCloseable, Running, Wait.Server {
     public List<String> command() { return command; }
 
     /** From its next start on, it runs by this command line. */
-    public void becomes(List<String> line) { command = List.copyOf(line); }
+    public void becomes(List<String> line) {
+        command = List.copyOf(line);
+        restartCommand = command;
+    }
+
+    /** Sets the command line of all starts after the next one. */
+    public void restartsBy(List<String> line) { restartCommand = List.copyOf(line); }
+
+    public List<String> restartCommand() { return restartCommand; }
+
+    /** Adds a step that follows each start, before the node is ready. */
+    public void afterEachStart(Runnable step) { afterStart.add(step); }
+
+    protected final void runStepsAfterStart() { afterStart.forEach(Runnable::run); }
 
     /** Each start runs in this folder, where whatever a server writes beside itself goes with the case. */
     public void worksIn(Path ownFolder) { folder = ownFolder; }
@@ -148,7 +165,10 @@ public class Node implements AutoCloseable, Running, Wait.Server {
     }
 
     /** Spawns the process; it is not ready yet. */
-    public synchronized void start() { start(command, folder); }
+    public synchronized void start() {
+        start(command, folder);
+        command = restartCommand;
+    }
 
     /** As {@link #start()}, by another command line and in a working directory of its own. */
     public synchronized void start(List<String> command, Path folder) {
@@ -163,6 +183,7 @@ public class Node implements AutoCloseable, Running, Wait.Server {
         trail.nodeIs(id, process.first.pid(), NodeState.UP, "pid " + process.first.pid());
         ServerProcess started = process;
         started.first.onExit().thenAccept(p -> exited(started, p));
+        runStepsAfterStart();
     }
 
     /** Comes some time after the end; an end that was asked for is known by then. */
@@ -320,6 +341,9 @@ public class Node implements AutoCloseable, Running, Wait.Server {
         if (endedByItself()) return List.of(id + " exited with code " + process.exitCode() + "; its last log lines:\n" + logTail());
         return all && process != null ? List.of(id + " logged last:\n" + new ServerLog(log).tail(FEW_LINES)) : List.of();
     }
+
+    /** Until its next start, an exit of its own is no failure. */
+    public void mayExit() { wanted = false; }
 
     /** True when the node should run and does not. */
     public synchronized boolean endedByItself() { return wanted && process != null && !process.isAlive(); }

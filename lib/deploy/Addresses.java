@@ -10,11 +10,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import kit.NoWitness;
 import kit.SetupError;
 import kit.Unchecked;
 import links.Link;
-import links.Links;
 import links.Question;
 
 /**
@@ -29,7 +27,6 @@ public final class Addresses implements AutoCloseable {
     private final List<Port> held = new ArrayList<>();
     private final List<Port> fronts = new ArrayList<>();
     private final List<Link> wanted = new ArrayList<>();
-    private Links links;
 
     /** One port of each node. */
     public record Ports(Map<Integer, Port> byNode, boolean linked) {
@@ -137,21 +134,8 @@ public final class Addresses implements AutoCloseable {
         return List.copyOf(wanted);
     }
 
-    public void carriedBy(Links opened) {
-        links = opened;
-    }
-
-    public Links links() {
-        if (links != null) return links;
-        throw new NoWitness("the cluster has no links that could be broken; a case asks for them by links()");
-    }
-
-    /** The link over which node s dials node d. */
-    public Link link(String protocol, int s, int d) {
-        return links().named(name(protocol, s, d));
-    }
-
-    private String name(String protocol, int s, int d) {
+    /** The name of the link over which node s dials node d. */
+    public String name(String protocol, int s, int d) {
         return prefix + "l" + s + "_" + d + "_" + protocol;
     }
 
@@ -165,7 +149,6 @@ public final class Addresses implements AutoCloseable {
 
     @Override
     public void close() {
-        if (links != null) links.close();
         held.forEach(Port::close);
     }
 }

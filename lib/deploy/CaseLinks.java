@@ -5,7 +5,6 @@ import cluster.Port;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import kit.Case;
@@ -14,7 +13,7 @@ import links.Link;
 import links.Links;
 import links.Question;
 
-/** The links of all services of a case: one for each address of another node that a node was given. */
+/** The links that all deployments of a case share: one for each address of another node that a node was given. */
 final class CaseLinks implements AutoCloseable {
     private final Case c;
     private final Map<String, Port> listening = new TreeMap<>();
@@ -53,15 +52,19 @@ final class CaseLinks implements AutoCloseable {
     synchronized void open() {
         if (wanted.isEmpty()) return;
         wanted.forEach(link -> listening.get(link.name()).release());
-        if (links == null)
+        if (links == null || links.isClosed())
             links = Links.open(c, wanted).connecting(nodesByName::get).requiringTraffic();
         else links.add(wanted);
         wanted.clear();
     }
 
     /** Ends all links from and to these nodes, so that the next ones of their names get links of their own. */
-    synchronized void end(Set<String> nodes) {
+    synchronized void end(List<Node> processes) {
         if (links == null) return;
+        List<String> nodes = processes.stream()
+                .filter(node -> nodesByName.get(node.id()) == node)
+                .map(Node::id)
+                .toList();
         var gone = links.all().stream()
                 .filter(l -> nodes.contains(l.from()) || nodes.contains(l.to()))
                 .toList();
@@ -72,8 +75,9 @@ final class CaseLinks implements AutoCloseable {
 
     synchronized Links links() {
         if (links == null)
-            throw new NoWitness("no node was given the address of another by n.peer(2) or n.to(…), "
-                    + "so that there is nothing to cut");
+            throw new NoWitness(
+                    "there is nothing to cut: ask the cluster for links(), or give a node of a service the address of"
+                            + " another by n.peer(2) or n.to(…)");
         return links;
     }
 

@@ -12,26 +12,22 @@ import kit.OperatingSystem;
 import kit.Skipped;
 import kit.Unchecked;
 
-/** As whom PostgreSQL runs. It refuses root, who therefore starts it as nobody, on files that nobody owns. */
-final class UnprivilegedUser {
+/** Runs a server that refuses root as the user nobody, on files that nobody owns. For other users it does nothing. */
+public final class UnprivilegedUser {
     private static final int NOBODY = 65534;
     private final boolean isRoot;
 
     /** @param own a folder that this process made */
-    UnprivilegedUser(Path own) {
+    public UnprivilegedUser(Path own) {
         isRoot = Unchecked.get("cannot tell the owner of " + own, () -> Files.getAttribute(own, "unix:uid"))
                 .equals(0);
         if (isRoot && OperatingSystem.onPath("setpriv").isEmpty())
-            throw new Skipped("PostgreSQL refuses to run as root, and there is no setpriv to start it as another"
+            throw new Skipped("the server refuses to run as root, and there is no setpriv to start it as another"
                     + " user: install util-linux, or run this as an ordinary user");
-        if (System.getProperty("user.name").equals("?"))
-            throw new Skipped(
-                    "PostgreSQL does not start for a user without a name: add one to /etc/passwd, or run this as"
-                            + " another user");
     }
 
     /** The same command, as that user. */
-    List<String> command(List<String> line) {
+    public List<String> command(List<String> line) {
         if (!isRoot) return line;
         return Stream.concat(
                         Stream.of("setpriv", "--reuid=" + NOBODY, "--regid=" + NOBODY, "--clear-groups"), line.stream())
@@ -39,20 +35,20 @@ final class UnprivilegedUser {
     }
 
     /** Gives a folder and all in it to that user, who can enter those above it. */
-    void own(Path folder) {
+    public void own(Path folder) {
         if (isRoot) ChildProcess.output(List.of("chown", "-hR", NOBODY + ":" + NOBODY, folder.toString()));
     }
 
     /** Lets that user pass through a folder of ours, whose list it does not get to see. */
-    void letThrough(Path folder) {
+    public void letThrough(Path folder) {
         if (isRoot)
             Unchecked.run(
-                    "cannot open " + folder + " to the user of PostgreSQL",
+                    "cannot open " + folder + " to the user nobody",
                     () -> Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwx--x--x")));
     }
 
     /** A folder whose files that user can read: this one, or a copy where a folder above it is shut. */
-    Path reachable(Path folder, Path copies) {
+    public Path reachable(Path folder, Path copies) {
         if (!isRoot || isOpen(folder)) return folder;
         Path copy = copies.resolve(folder.getFileName());
         return Files.exists(copy) ? copy : NewFiles.copy(folder, copy);

@@ -25,6 +25,21 @@ public interface Server {
                 "it says by no command() how a node is started, and no --at names one that runs");
     }
 
+    /** The command line of every start but the first, such as one without a bootstrap flag; empty for the same. */
+    default List<String> restartCommand(Place node, List<Integer> members) throws Exception {
+        return List.of();
+    }
+
+    /** The command lines of further processes of the node. They start with it, and meet the same faults. */
+    default List<List<String>> sidecars(Place node, List<Integer> members) throws Exception {
+        return List.of();
+    }
+
+    /** Whether the server refuses to run as root. If the case does, the user nobody runs it and owns its folder. */
+    default boolean refusesRoot() {
+        return false;
+    }
+
     /**
      * How long a node may take to end in good order after SIGTERM, such as its own grace period and a few seconds more. It counts where it is longer than what
      * the contract allows: 15 s for a key-value store, 30 s for a log.

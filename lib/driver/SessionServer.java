@@ -1,6 +1,5 @@
 package driver;
 
-import java.net.InetAddress;
 import java.net.Socket;
 import java.util.Set;
 
@@ -18,7 +17,7 @@ public interface SessionServer extends Server {
     /** By default a node serves when its first port takes a connection. No case asks which node leads. */
     @Override
     default Told tell(Place node) throws Exception {
-        new Socket(InetAddress.getLoopbackAddress(), node.portOf(ports().getFirst())).close();
+        new Socket(node.hostOf(ports().getFirst()), node.portOf(ports().getFirst())).close();
         return Told.noLeader();
     }
 

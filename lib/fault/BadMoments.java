@@ -14,6 +14,8 @@ import kit.Case;
 import kit.SetupError;
 import kit.Skipped;
 import kit.Unchecked;
+import search.FaultSchedule;
+import search.ScheduleStep;
 
 /**
  * A search for the moment at which a loss of power hurts (docs/faults.md#the-bad-moment). The steps of a case are taken
@@ -22,6 +24,7 @@ import kit.Unchecked;
  */
 public final class BadMoments {
     private static final int LOOK_MS = 10;
+    private static final String STEP = "crash-point";
     /** Of all times that something came: the first and the last one say most. */
     private static final double[] PARTS = {0, 1, 0.5, 0.25, 0.75, 0.125, 0.375, 0.625, 0.875};
 
@@ -29,6 +32,7 @@ public final class BadMoments {
     private final List<Moment> learned = new ArrayList<>();
     private final List<String> unsynced = new ArrayList<>();
     private int tries;
+    private int nodes = 1;
 
     /** What a case does on a cluster of its own {@code onLossyDisks()}, and how it judges what is left. */
     public interface Steps {
@@ -46,8 +50,9 @@ public final class BadMoments {
      * none is found in {@code --minutes}.
      */
     public Optional<String> search(Steps steps) {
-        if (c.options().log().moment().isPresent()) {
-            PowerCut asked = c.closeAtEnd(PowerCut.of(c.options().log().moment().get()));
+        Optional<String> replayed = c.options().log().moment().or(this::scheduledMoment);
+        if (replayed.isPresent()) {
+            PowerCut asked = c.closeAtEnd(PowerCut.of(replayed.get()));
             c.step("the power goes at " + asked, () -> steps.take(new Trial("asked", asked)));
             return c.unexpected().isEmpty() ? Optional.empty() : Optional.of(String.join(", ", c.unexpected()));
         }
@@ -76,6 +81,15 @@ public final class BadMoments {
         return List.copyOf(unsynced);
     }
 
+    /** The schedule of another case of the same run has no such step. */
+    private Optional<String> scheduledMoment() {
+        return FaultSchedule.replayed(c).stream()
+                .flatMap(schedule -> schedule.steps().stream())
+                .filter(step -> step.name().equals(STEP))
+                .map(step -> String.join(" ", step.arguments()))
+                .findFirst();
+    }
+
     private Optional<String> hurts(PowerCut cut, Steps steps) {
         Optional<String> failed = once(cut, steps);
         if (failed.isEmpty()) return failed;
@@ -84,6 +98,8 @@ public final class BadMoments {
             c.note(told + ", and not a second time");
             return Optional.empty();
         }
+        new FaultSchedule(c.seed(), nodes, List.of(new ScheduleStep(STEP, List.of(cut.toString()))))
+                .store(c, List.of());
         c.note(told + "; again: " + c.again("--moment", cut.toString()));
         if (cut.ext4() || once(cut.onExt4(), steps).isPresent()) return Optional.of(told);
         unsynced.add(told);
@@ -146,6 +162,7 @@ public final class BadMoments {
 
         private void learn(List<LossyDisk> disks) {
             learned.clear();
+            nodes = disks.size();
             for (int i = 0; i < disks.size(); i++)
                 for (String moment : disks.get(i).moments()) learn(i + 1, moment);
         }

@@ -8,6 +8,8 @@ import cluster.Wait;
 import cluster.Wait.Seen;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import kit.Case;
@@ -15,11 +17,13 @@ import kit.SetupError;
 
 /** One node of a cluster as a case breaks it: its process is ended or paused, each with proof, until it answers again. */
 public class BreakableNode {
+    private static final Duration START_LIMIT = Duration.ofSeconds(60);
+
     protected final Case c;
     protected final Node process;
     private final BooleanSupplier answers;
-    /** What took the process away, until a new one answers; null while there is nothing of the kind. */
-    private Injected down;
+    /** The faults that took its process away since it last answered. */
+    private final List<Injected> down = new CopyOnWriteArrayList<>();
 
     private Injected pause;
     /** Command lines of the release that is judged, and of the one before; null where there is one only. */
@@ -55,19 +59,20 @@ public class BreakableNode {
 
     /** SIGKILL; returns when the process is gone. An error if it is not there. */
     public void kill() {
-        down = new Kill(process, answers).in(c);
+        endBy(new Kill(process, answers));
     }
 
     /** Its machine loses power: the process is gone at once, and with it what it did not fsync. Of a cluster on {@link LossyDisks}. */
     public void losePower() {
-        down = new PowerLoss(process, lossyDisk(), answers).in(c);
+        endBy(new PowerLoss(process, lossyDisk(), answers));
     }
 
     /** From its first start on, it runs the release before the one that is judged. */
     public void begin(OlderRelease release) {
-        newer = process.command();
+        newer = process.restartCommand();
         older = release.line().apply(newer);
-        process.becomes(older);
+        process.becomes(release.line().apply(process.command()));
+        process.restartsBy(older);
     }
 
     /** Ends it in good order, and starts it again as the release that is judged; it may not answer yet. @param runs what the node says that it runs */
@@ -85,11 +90,48 @@ public class BreakableNode {
         change(older, limit, runs);
     }
 
+    /** Stops it in good order, starts it as the release under test with the same data, and waits until it answers. */
+    public void upgrade() {
+        upgrade(stopLimit(), this::version);
+        awaitReady();
+    }
+
+    /** As {@link #upgrade()}, back to the older release. */
+    public void downgrade() {
+        downgrade(stopLimit(), this::version);
+        awaitReady();
+    }
+
+    /** Stops it in good order; its next start is as the release under test. */
+    public void stopForUpgrade() {
+        stopAndBecome(newer, stopLimit(), this::version);
+    }
+
+    /** For a second object of the same process. */
+    protected final void takeReleasesOf(BreakableNode other) {
+        newer = other.newer;
+        older = other.older;
+    }
+
+    /** Whether it runs the older of two releases. */
+    public boolean isUpgradable() {
+        return process.restartCommand().equals(older);
+    }
+
+    /** What the node says that it runs. */
+    protected String version() {
+        return OlderRelease.programOf(process);
+    }
+
     private void change(List<String> line, Duration limit, Supplier<String> runs) {
+        stopAndBecome(line, limit, runs);
+        process.start();
+    }
+
+    private void stopAndBecome(List<String> line, Duration limit, Supplier<String> runs) {
         if (line == null)
             throw new SetupError(process.id() + " has one release only; a case asks for two by upgradable()");
-        down = new ReleaseChange(process, line, limit, runs, answers).in(c);
-        process.start();
+        endBy(new ReleaseChange(process, line, limit, runs, answers));
     }
 
     /** Nothing more fits on its disk, until that is undone, at the end of the block or the case. */
@@ -117,18 +159,38 @@ public class BreakableNode {
         return clock(ahead, 0);
     }
 
+    /** Its disk, if that can lose power. */
+    public Optional<LossyDisk> findLossyDisk() {
+        return LossyDisks.find(c, process.id());
+    }
+
     private LossyDisk lossyDisk() {
         return LossyDisks.of(c, process.id());
     }
 
     /** SIGTERM, and time to end in good order. @param limit after which it is killed */
     public void stopWithin(Duration limit) {
-        down = new Stop(process, limit, answers).in(c);
+        endBy(new Stop(process, limit, answers));
+    }
+
+    /** Stops it in good order, within {@link #stopLimit}. */
+    public void shutDown() {
+        stopWithin(stopLimit());
+    }
+
+    /** The time that it gets to stop in good order. */
+    public Duration stopLimit() {
+        return Node.STOP_LIMIT;
+    }
+
+    /** Injects a fault that ends its process, and lasts until a new one answers. */
+    protected void endBy(Fault fault) {
+        down.add(fault.in(c));
     }
 
     /** SIGINT, as Ctrl-C gives it, and time to end in good order. */
     public void interruptWithin(Duration limit) {
-        down = new Interrupt(process, limit, answers).in(c);
+        endBy(new Interrupt(process, limit, answers));
     }
 
     /** SIGSTOP, until {@link #resume}, or the end of the block or the case. */
@@ -154,9 +216,30 @@ public class BreakableNode {
         process.start();
     }
 
+    /** As {@link #restart}, without the wait: for nodes that need each other. */
+    public void launch() {
+        relaunch();
+    }
+
+    /** Starts the process again as {@link #relaunch} does, and waits until it answers. */
+    public void restart() {
+        launch();
+        awaitReady();
+    }
+
+    /** Waits until it answers, for as long as its kind of server may take. */
+    public void awaitReady() {
+        awaitAnswer(START_LIMIT);
+    }
+
+    /** Whether it runs and answers now. */
+    public boolean isReady() {
+        return runs() && answers();
+    }
+
     /** Whether it was started again, and its answer is not awaited yet. */
     public boolean returns() {
-        return down != null && runs();
+        return !down.isEmpty() && runs();
     }
 
     /** Waits until the process that was started answers. What took the former one away is undone then. */
@@ -171,7 +254,8 @@ public class BreakableNode {
 
     /** It was seen to answer: as after {@link #awaitAnswer}. */
     public void isBack() {
-        if (down != null) down.undo();
-        down = null;
+        List<Injected> ended = List.copyOf(down);
+        down.removeAll(ended);
+        ended.forEach(Injected::undo);
     }
 }

@@ -42,7 +42,7 @@ public final class Injected implements AutoCloseable {
         Optional<String> missed = impact.missed().map(reason -> "the " + name + " did not hit the server: " + reason);
         missed.ifPresent(reason -> {
             band.missed();
-            c.untested(reason);
+            MissedFaults.report(c, reason);
         });
         return missed;
     }

@@ -1,6 +1,7 @@
 package fault;
 
 import cluster.Node;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -10,6 +11,11 @@ import java.util.function.BooleanSupplier;
  * @param answers whether the node answers a request; asked after it went on
  */
 public record Pause(Node node, BooleanSupplier answers) implements Fault {
+    private static final BooleanSupplier NOT_ASKED = () -> true;
+
+    /** A pause after which no answer is awaited, since other faults may leave the node without a quorum. */
+    public static Pause besideOtherFaults(Node node) { return new Pause(node, NOT_ASKED); }
+
     @Override public String target() { return node.id(); }
 
     /** Looks at the end, since a case may time the start of a pause closely. */
@@ -20,7 +26,7 @@ public record Pause(Node node, BooleanSupplier answers) implements Fault {
         node.pause();
         return new Witness(ProcessState.stopped(node, pid), () -> {
             if (node.isAlive() && node.pid() == pid) node.resume();
-            return ProcessState.resumed(node, pid, answers);
+            return ProcessState.resumed(node, pid, Optional.of(answers).filter(it -> it != NOT_ASKED));
         });
     }
 

@@ -35,10 +35,10 @@ final class ProcessState {
     static String stopped(Node node, long pid) { return run(pid) + " is in state " + Witness.of(run(pid) + " is stopped", SEEN_LIMIT, () -> node.state(pid), STOPPED::equals); }
 
     /** It runs and answers; one that has ended meanwhile is not stopped any more, either. */
-    static String resumed(Node node, long pid, BooleanSupplier answers) {
+    static String resumed(Node node, long pid, Optional<BooleanSupplier> answers) {
         String state = Witness.of(run(pid) + " runs again", SEEN_LIMIT, () -> node.state(pid), s -> !s.equals(STOPPED));
         if (state.equals(ProcessTable.GONE)) return run(pid) + " is gone";
-        return run(pid) + " is in state " + state + " and " + answers(node, answers);
+        return run(pid) + " is in state " + state + answers.map(it -> " and " + answers(node, it)).orElse("");
     }
 
     private static String replaced(Node node, long pid, BooleanSupplier answers) {

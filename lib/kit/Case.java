@@ -166,6 +166,13 @@ public final class Case {
     /** Work whose checks do not count, such as a try whether a smaller schedule fails, too; what it opens is closed at its end. Returns the ids of those that failed. */
     public List<String> rehearse(Work work) { return run.rehearse(work); }
 
+    /** Does the work, and then closes all that it has opened, the last one first. Its checks count. */
+    public void scoped(Work work) throws Exception {
+        try (var _ = run.resources.scope()) {
+            work.run();
+        }
+    }
+
     /** The findings of a rehearsal beside its failed checks: a safety failure, and the reasons of {@link #untested}. */
     public record Rehearsal(boolean violatedSafety, List<String> untested) {}
 

@@ -51,7 +51,8 @@ public record Judged(Options options, Repository repository) {
     }
 
     private void require(TestedSystem system, On on) {
-        if (options.driver().isEmpty()) throw new UsageError(on + " needs --driver, which says how a node is asked");
+        if (options.driver().isEmpty() && !system.describesOwnNodes())
+            throw new UsageError(on + " needs --driver, which says how a node is asked");
         if (on.inContainers() && !system.takesAt(options))
             throw new UsageError(on + ": in containers, cases judge key-value stores only");
         if (on.inContainers() && options.binary().isPresent())

@@ -1,6 +1,7 @@
 package kit;
 
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Set;
@@ -34,15 +35,27 @@ final class Resources {
 
     synchronized <C> List<C> ofType(Class<C> type) { return open.stream().filter(type::isInstance).map(type::cast).toList(); }
 
-    private synchronized List<AutoCloseable> taken() {
-        List<AutoCloseable> all = List.copyOf(open);
-        open.clear();
-        return all;
+    /** Returns what closes all that is added from now on. The first failure is thrown, once all are closed. */
+synchronized AutoCloseable scope() {
+int before = open.size();
+return () -> {
+List<Exception> failures = new ArrayList<>();
+close(takeAllBut(before), (_, e) -> failures.add(e));
+if (!failures.isEmpty()) throw failures.getFirst();
+};
+}
+
+private synchronized List<AutoCloseable> takeAllBut(int oldest) {
+        List<AutoCloseable> taken = new ArrayList<>();
+while (open.size() > oldest) taken.add(open.pop());
+return taken;
     }
 
     /** Closes each, whatever becomes of the others. @param failed told of those that cannot be closed */
-    void close(BiConsumer<AutoCloseable, Exception> failed) {
-        for (AutoCloseable r : taken()) {
+    void close(BiConsumer<AutoCloseable, Exception> failed) { close(takeAllBut(0), failed); }
+
+private static void close(List<AutoCloseable> all, BiConsumer<AutoCloseable, Exception> failed) {
+for (AutoCloseable r : all) {
             try {
                 r.close();
             } catch (Exception e) {

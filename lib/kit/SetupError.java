@@ -1,5 +1,7 @@
 package kit;
 
+import java.util.Optional;
+
 /** The set-up broke: a missing binary, a taken port, a node that exited. The case ends as ERROR, not as FAIL, unless a server is to blame that had served before. */
 public final class SetupError extends RuntimeException {
     /** The check that fails by it; null where no server is to blame. */
@@ -29,6 +31,9 @@ public final class SetupError extends RuntimeException {
      * @param log the server's last log lines, or empty
      */
     public static SetupError ofServer(String check, String what, String log) { return new SetupError(check, what, log); }
+
+    /** The check that fails by it, if a server is to blame. */
+    public Optional<String> failedCheck() { return Optional.ofNullable(owed); }
 
     /** Marks it as a missed deadline, which a starved machine can cause. Returns this. */
     public SetupError asTimeout() {

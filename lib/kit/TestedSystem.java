@@ -69,6 +69,11 @@ public interface TestedSystem {
         return false;
     }
 
+    /** Whether its cases say how nodes start, so that {@code --on ssh:} needs no driver. */
+    default boolean describesOwnNodes() {
+        return false;
+    }
+
     /** Whether its cases can judge a server that runs already, by {@code --at}. */
     default boolean takesAt(Options options) {
         return false;
@@ -138,8 +143,8 @@ public interface TestedSystem {
         return List.of();
     }
 
-    /** For each kind of fault that it has: the number of a case that applies it, or else the call that does. */
-    default Map<FaultType, String> faults() {
+    /** By the label of a fault: the number of a case that applies it, or else the call that does. */
+    default Map<String, String> faults() {
         return Map.of();
     }
 

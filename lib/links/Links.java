@@ -146,12 +146,16 @@ public final class Links implements AutoCloseable {
 
     /** The connections that nodes (or clients) of one set open to nodes of the other. */
     public List<Link> oneWay(Set<String> from, Set<String> to) {
+        List<Link> found = opened(from, to);
+        if (found.isEmpty()) throw new NoWitness("no links from " + from + " to " + to);
+        return found;
+    }
+
+    private List<Link> opened(Set<String> from, Set<String> to) {
         Set<String> known = nodes();
         links.values().forEach(l -> known.add(l.from()));
         for (Set<String> side : List.of(from, to)) if (side.isEmpty() || !known.containsAll(side)) throw new NoWitness("no links from " + from + " to " + to + ": there are " + known);
-        List<Link> found = links.values().stream().filter(l -> from.contains(l.from()) && to.contains(l.to())).toList();
-        if (found.isEmpty()) throw new NoWitness("no links from " + from + " to " + to);
-        return found;
+        return links.values().stream().filter(l -> from.contains(l.from()) && to.contains(l.to())).toList();
     }
 
     /** The connections between two sets of nodes, whoever opens them. */
@@ -165,8 +169,9 @@ public final class Links implements AutoCloseable {
             for (Set<String> to : groups) {
                 if (from == to) continue;
                 if (!Collections.disjoint(from, to)) throw new NoWitness("a node is in two groups: " + groups);
-                found.addAll(oneWay(from, to));
+                found.addAll(opened(from, to));
             }
+        if (found.isEmpty()) throw new NoWitness("no links between " + groups);
         return links.values().stream().filter(found::contains).toList();
     }
 
@@ -257,6 +262,8 @@ public final class Links implements AutoCloseable {
 
     /** The impairments of a link by the ids under which their toxics go. */
     public synchronized Map<String, Impairment> impairmentsOf(Link link) { return Map.copyOf(held.getOrDefault(link.name(), Map.of())); }
+
+    public synchronized boolean isClosed() { return closed; }
 
     /** Removes the proxies, and so the connections through them; a second call does nothing. */
     @Override public synchronized void close() {

@@ -5,10 +5,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import kit.FaultType;
 import kit.Result;
 import kit.TestedSystem;
 import kit.TestedSystems;
+import nemesis.kinds.FaultKinds;
 
 /**
  * The kinds of fault that a run applied to one target, and those that it did not.
@@ -16,7 +16,7 @@ import kit.TestedSystems;
  * @param notApplied for each such kind, what would enable it
  */
 public record FaultCoverage(String system, String target, List<String> applied, Map<String, String> notApplied) {
-    private static final String NO_CASE = "no case for this kind of server";
+    private static final String NO_CASE = "a case of your own: docs/faults.md";
     private static final String HEADING = "  not applied: ";
     private static final int WIDTH = 118;
 
@@ -39,22 +39,22 @@ public record FaultCoverage(String system, String target, List<String> applied, 
     static FaultCoverage of(TestedSystem system, List<Result> results) {
         List<String> applied = results.stream()
                 .flatMap(result -> result.conditions().appliedFaults().stream())
-                .map(FaultType::labelOf)
+                .map(FaultKinds::labelOf)
                 .distinct()
                 .sorted()
                 .toList();
         Map<String, String> notApplied = new LinkedHashMap<>();
-        for (FaultType type : FaultType.values())
-            if (!applied.contains(type.label())) notApplied.put(type.label(), remedy(system, type, results));
+        for (String label : FaultKinds.labels())
+            if (!applied.contains(label)) notApplied.put(label, remedy(system, label, results));
         return new FaultCoverage(system.kind(), results.getFirst().target(), applied, notApplied);
     }
 
-    private static String remedy(TestedSystem system, FaultType type, List<Result> results) {
-        String source = system.faults().getOrDefault(type, NO_CASE);
+    private static String remedy(TestedSystem system, String label, List<Result> results) {
+        String source = system.faults().getOrDefault(label, NO_CASE);
         for (Result result : results) {
             boolean tried = result.name().startsWith(source + "_")
                     || result.faults().stream()
-                            .anyMatch(fault -> FaultType.labelOf(fault.name()).equals(type.label()));
+                            .anyMatch(fault -> FaultKinds.labelOf(fault.name()).equals(label));
             if (!tried) continue;
             String reason = Objects.toString(result.reason(), "it left that step out")
                     .lines()

@@ -4,17 +4,17 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /** Draws from SplitMix64 by remainders: a seed stands for the same schedule in every release. */
-record Dice(SplittableRandom random) {
-    Dice(long seed) {
+public record Dice(SplittableRandom random) {
+    public Dice(long seed) {
         this(new SplittableRandom(seed));
     }
 
     /** From {@code least} to {@code most}, both included. */
-    int between(int least, int most) {
+    public int between(int least, int most) {
         return least + (int) Long.remainderUnsigned(random.nextLong(), most - least + 1L);
     }
 
-    <T> T oneOf(List<T> choices) {
+    public <T> T oneOf(List<T> choices) {
         return choices.get(between(0, choices.size() - 1));
     }
 }

@@ -1,6 +1,7 @@
 package systems;
 
 import cluster.LossyDisks;
+import deploy.Deployment;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.util.ArrayList;
@@ -37,6 +38,8 @@ public final class Database {
     private final Map<String, String> settings = new TreeMap<>();
     private int replicas;
     private boolean lossyDisks;
+    private boolean links;
+    private boolean upgradable;
     private boolean changeFeed;
     private Optional<String> postgres = Optional.empty();
 
@@ -57,6 +60,18 @@ public final class Database {
     /** Each server has a disk of its own that can lose power. The case is skipped where the machine has no FUSE. */
     public Database onLossyDisks() {
         lossyDisks = true;
+        return this;
+    }
+
+    /** With links that can be broken: from the replicas to the primary, or without replicas from the clients. */
+    public Database links() {
+        links = true;
+        return this;
+    }
+
+    /** Servers begin as the older minor release of {@code --target postgres@OLD,NEW} or {@code --old-binary}. */
+    public Database upgradable() {
+        upgradable = true;
         return this;
     }
 
@@ -86,8 +101,11 @@ public final class Database {
     public DatabaseCluster start() {
         return c.settingUp(() -> {
             UnaryOperator<Connection> between = c.options().defects().isEmpty() ? UnaryOperator.identity() : planted();
-            Driver driver = c.options().at().isEmpty() ? driver() : null;
-            var cluster = new DatabaseCluster(c, driver == null ? standing() : prepared(driver), between);
+            var deployment = Deployment.local(c).withLinks(links).onLossyDisks(lossyDisks);
+            Driver driver = c.options().at().isEmpty() ? driver(deployment) : null;
+            var cluster = new DatabaseCluster(
+                    c, deployment, driver == null ? standing() : prepared(deployment, driver), between);
+            if (upgradable) deployment.beginAs(driver.older(c.options()));
             cluster.start(driver);
             LossyDisks.settle(c);
             return cluster;
@@ -100,31 +118,29 @@ public final class Database {
         return new FalseConnections(planted);
     }
 
-    private Driver driver() {
+    private Driver driver(Deployment deployment) {
         c.options().ownIfTaken(DatabaseOptions.class).ifPresent(own -> settings.putAll(own.settings()));
         boolean isPostgres = postgres.isPresent() || isPostgres(c);
         if (changeFeed) (isPostgres ? PostgresDriver.FEED : MariaDbDriver.FEED).forEach(settings::putIfAbsent);
-        return isPostgres ? new PostgresDriver(c, postgres, settings) : new MariaDbDriver(c, settings);
+        return isPostgres
+                ? new PostgresDriver(c, deployment, postgres, settings)
+                : new MariaDbDriver(c, deployment, settings);
     }
 
-    private List<Server> prepared(Driver driver) {
+    private List<Server> prepared(Deployment deployment, Driver driver) {
         List<Path> folders = Stream.concat(
                         Stream.of("primary"), Stream.generate(() -> "replica").limit(replicas))
                 .map(c.workspace()::freshDataFolder)
                 .toList();
-        if (lossyDisks)
-            LossyDisks.under(
-                    c,
-                    folders.stream()
-                            .map(folder -> folder.getFileName().toString())
-                            .toList());
+        deployment.useFolders(folders);
         List<Server> servers = new ArrayList<>(List.of(driver.primary(folders.getFirst())));
         for (Path folder : folders.subList(1, folders.size())) servers.add(driver.replica(servers.getFirst(), folder));
         return servers;
     }
 
     private List<Server> standing() {
-        if (changeFeed || lossyDisks) throw new Skipped("it needs a server of its own; that of --at is its owner's");
+        if (changeFeed || lossyDisks || links || upgradable)
+            throw new Skipped("it needs a server of its own; that of --at is its owner's");
         String password = c.options().environment(Address.PASSWORD).orElse("");
         Secrets.keep(password);
         String user = c.options().environment(Address.USER).orElse("");

@@ -1,11 +1,14 @@
 package systems;
 
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import kit.Case;
 import kit.Skipped;
+import systems.fetchbox.Equipment;
 import systems.fetchbox.Pipeline;
 import systems.fetchbox.PipelineConfig;
 import systems.fetchbox.ThisSystem;
@@ -23,6 +26,7 @@ public final class FetchBox {
     private final PipelineConfig config = new PipelineConfig();
     private final List<String> buckets = new ArrayList<>();
     private final Map<String, String> variables = new TreeMap<>();
+    private final Set<Equipment> equipment = EnumSet.noneOf(Equipment.class);
     private int workers = 1;
     private boolean watchStore;
     private boolean apart;
@@ -87,6 +91,24 @@ public final class FetchBox {
         return this;
     }
 
+    /** With links from API and workers to the store that can be broken. */
+    public FetchBox links() {
+        equipment.add(Equipment.LINKS);
+        return this;
+    }
+
+    /** The API's ledger lies on a disk that can lose power, run full and be slow. */
+    public FetchBox onLossyDisks() {
+        equipment.add(Equipment.LOSSY_DISK);
+        return this;
+    }
+
+    /** It begins as the program of {@code --old-binary}, until {@code node(1).upgrade()}. */
+    public FetchBox upgradable() {
+        equipment.add(Equipment.OLDER_RELEASE);
+        return this;
+    }
+
     /** Starts log, store, API and workers, and waits until all answer. A program without POST /jobs is no pipeline yet: the case is skipped, unless it wants {@link #oneProcess}. */
     public Pipeline start() {
         boolean reference = ThisSystem.startsReference(c.options());
@@ -94,6 +116,6 @@ public final class FetchBox {
         if (!c.options().defects().isEmpty() && !reference) throw new Skipped("only the reference server has defects");
         config.with("handlers." + Pipeline.TYPE + ".handler", "default");
         if (!defaultPool.isEmpty()) config.with("handlers." + Pipeline.TYPE + ".proxy_pool", defaultPool);
-        return c.settingUp(() -> Pipeline.start(c, config, new Wanted(workers, watchStore, buckets, variables)));
+        return c.settingUp(() -> Pipeline.start(c, config, new Wanted(workers, watchStore, buckets, variables), equipment));
     }
 }

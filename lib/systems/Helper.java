@@ -1,8 +1,10 @@
 package systems;
 
 import cluster.Node;
+import deploy.Deployment;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -50,7 +52,10 @@ public final class Helper extends ServiceNode {
     /** PostgreSQL with an empty database {@code postgres}. */
     public static Helper postgres(Case c) {
         Path folder = c.workspace().freshDataFolder("postgres");
-        Server server = new PostgresDriver(c, Optional.of(PostgresDriver.USUAL_VERSION), Map.of()).primary(folder);
+        var deployment = Deployment.local(c);
+        deployment.useFolders(List.of(folder));
+        Server server =
+                new PostgresDriver(c, deployment, Optional.of(PostgresDriver.USUAL_VERSION), Map.of()).primary(folder);
         Node node = server.process().orElseThrow();
         c.closeAtEnd(server::end);
         var at = server.address();

@@ -1,6 +1,7 @@
 package systems;
 
 import cluster.LossyDisks;
+import deploy.Deployment;
 import deploy.remote.RemoteSite;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -182,7 +183,6 @@ public final class KeyValue {
         requireMemory();
         return c.settingUp(() -> {
             var config = new KvConfig(name, OwnServer.nodes(c, ids), later, links, recorded, certificates(), settings, new Bounds(c.options().timeScale()));
-            if (lossyDisks) LossyDisks.under(c, config.all().stream().map(config::nodeName).toList());
             Driver driver = driver(config);
             needed.stream().filter(n -> !driver.capabilities().contains(n)).findFirst().ifPresent(n -> { throw new Skipped(driver.target() + ": " + n.otherwise()); });
             c.note("target: " + driver.target());
@@ -201,12 +201,14 @@ public final class KeyValue {
     }
 
     private Driver driver(KvConfig config) {
-        if (etcd.isPresent()) return new EtcdDriver(c, config, etcd);
-        if (shelf.isPresent()) return OwnKeyValue.of(c, config, shelf.get(), ids.size());
-        if (c.options().driver().isPresent()) return OwnKeyValue.of(c, config, ids.size());
+        boolean movable = etcd.isEmpty() && (shelf.isPresent() || c.options().driver().isPresent());
+        Deployment deployment = (movable ? RemoteSite.deployment(c) : Deployment.local(c)).onLossyDisks(lossyDisks);
+        if (etcd.isPresent()) return new EtcdDriver(c, deployment, config, etcd);
+        if (shelf.isPresent()) return OwnKeyValue.of(c, deployment, config, shelf.get(), ids.size());
+        if (c.options().driver().isPresent()) return OwnKeyValue.of(c, deployment, config, ids.size());
         return switch (c.options().target(c.header())) {
-            case "reference", "ferrium" -> new FerriumDriver(c, config);
-            case "etcd" -> new EtcdDriver(c, config, Optional.empty());
+            case "reference", "ferrium" -> new FerriumDriver(c, deployment, config);
+            case "etcd" -> new EtcdDriver(c, deployment, config, Optional.empty());
             case String other -> throw new UsageError("--target " + other + ": there is no driver for it");
         };
     }

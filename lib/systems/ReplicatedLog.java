@@ -3,6 +3,8 @@ package systems;
 import static org.hamcrest.Matchers.is;
 
 import cluster.LossyDisks;
+import deploy.Deployment;
+import deploy.remote.RemoteSite;
 import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.List;
@@ -128,7 +130,6 @@ public final class ReplicatedLog {
         requireMemory();
         var config = new ClusterConfig(name, nodes, links, electionTimeoutMs, heartbeatIntervalMs, properties, new Bounds(c.options().timeScale()));
         return c.settingUp(() -> {
-            if (lossyDisks) LossyDisks.under(c, config.ids().stream().map(config::nodeName).toList());
             Driver driver = driver(config);
             if (links && !driver.capabilities().contains(Capability.LINK_FAULTS)) lacks(Capability.LINK_FAULTS.otherwise());
             needed.forEach(driver::need);
@@ -148,11 +149,13 @@ public final class ReplicatedLog {
     }
 
     private Driver driver(ClusterConfig config) {
-        if (shelf.isPresent()) return OwnLog.of(c, config, shelf.get());
-        if (kafka.isPresent()) return new KafkaDriver(c, config, kafka.get());
-        if (c.options().driver().isPresent()) return OwnLog.of(c, config);
-        if (c.options().target(c.header()).equals("chronik")) return new ChronikDriver(c, config);
-        return c.options().defects().isEmpty() ? new KafkaDriver(c, config) : new FalseDriver(c, config);
+        boolean movable = shelf.isPresent() || (kafka.isEmpty() && c.options().driver().isPresent());
+        Deployment deployment = (movable ? RemoteSite.deployment(c) : Deployment.local(c)).onLossyDisks(lossyDisks);
+        if (shelf.isPresent()) return OwnLog.of(c, deployment, config, shelf.get());
+        if (kafka.isPresent()) return new KafkaDriver(c, deployment, config, kafka.get());
+        if (c.options().driver().isPresent()) return OwnLog.of(c, deployment, config);
+        if (c.options().target(c.header()).equals("chronik")) return new ChronikDriver(c, deployment, config);
+        return c.options().defects().isEmpty() ? new KafkaDriver(c, deployment, config) : new FalseDriver(c, deployment, config);
     }
 
     /** A node that the system kills for want of memory proves nothing. */

@@ -156,11 +156,8 @@ final class ComposeProject extends RemoteSite {
     /** The folders of the disks that can lose power, by service; empty if the case asked for none. */
     private Map<String, Path> disks(Plan plan) {
         Map<String, Path> found = new HashMap<>();
-        c.open(LossyDisks.class).stream()
-                .flatMap(disks -> disks.all().stream())
-                .forEach(disk -> plan.ids().stream()
-                        .filter(id -> plan.name(id).equals(disk.name()))
-                        .forEach(id -> found.put(services.get(id - 1), disk.folder())));
+        for (int id : plan.ids())
+            LossyDisks.find(c, plan.name(id)).ifPresent(disk -> found.put(services.get(id - 1), disk.folder()));
         if (!found.isEmpty() && (joined || !local.run("id -u").equals("0")))
             throw new Skipped("a volume that loses power needs root, and a project that does not run yet");
         return found;

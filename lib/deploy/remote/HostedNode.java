@@ -3,12 +3,12 @@ package deploy.remote;
 import static kit.Typed.quoted;
 
 import cluster.Node;
+import deploy.NodeContext;
+import deploy.Site;
 import driver.Order;
-import driver.Place;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,7 +25,7 @@ public abstract class HostedNode extends Node {
     static final String RUNS = "S";
     static final String STOPPED = "T";
     private static final long LOOK_NANOS = Duration.ofSeconds(3).toNanos();
-    final RemoteSite.Plan plan;
+    final Site.Plan plan;
     final int number;
     volatile Host host;
     /** The address by which other nodes know it; empty where it has none of its own. */
@@ -34,7 +34,6 @@ public abstract class HostedNode extends Node {
     volatile long localPid;
 
     Duration stopLimit = STOP_LIMIT;
-    private final List<Runnable> afterStart = new ArrayList<>();
     private final boolean joined;
     private volatile int runs;
     private volatile boolean down = true;
@@ -42,7 +41,7 @@ public abstract class HostedNode extends Node {
     private volatile boolean crashed;
     private long looked = System.nanoTime();
 
-    HostedNode(RemoteSite.Plan plan, int number, Host host, boolean joined) {
+    HostedNode(Site.Plan plan, int number, Host host, boolean joined) {
         super(plan.c(), plan.name(number), List.of(), List.of(), Map.of());
         this.plan = plan;
         this.number = number;
@@ -105,18 +104,13 @@ public abstract class HostedNode extends Node {
         return new Skipped(id() + " runs already at " + address() + ": " + what);
     }
 
-    /** A start may give the node another address and network namespace. */
-    public void afterEachStart(Runnable step) {
-        afterStart.add(step);
-    }
-
-    public Place place() {
+    public NodeContext place() {
         return new HostedPlace(this);
     }
 
     @Override
     public String address() {
-        return place().at(plan.server().ports().getFirst());
+        return place().address();
     }
 
     @SuppressWarnings("UnsynchronizedOverridesSynchronized") // clients ask while a start takes its time
@@ -143,7 +137,7 @@ public abstract class HostedNode extends Node {
     @Override
     public String state(long run) {
         if (run != pid()) return ProcessTable.GONE;
-        return look().orElseGet(() -> plan.serves().test(number) ? RUNS : paused ? STOPPED : ProcessTable.GONE);
+        return look().orElseGet(() -> plan.serves(place()) ? RUNS : paused ? STOPPED : ProcessTable.GONE);
     }
 
     @Override
@@ -158,7 +152,7 @@ public abstract class HostedNode extends Node {
         runs++;
         crashed = false;
         is(NodeState.UP, address());
-        afterStart.forEach(Runnable::run);
+        runStepsAfterStart(); // it may have another address and network namespace now
     }
 
     private void is(NodeState state, String how) {

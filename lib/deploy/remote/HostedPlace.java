@@ -1,14 +1,14 @@
 package deploy.remote;
 
+import deploy.NodeContext;
 import driver.Certificate;
-import driver.Place;
 import java.nio.file.Path;
 import java.util.List;
 import kit.Case;
 import kit.Skipped;
 
 /** The place of a node that the driver does not start. Addresses of {@code --at} go before the node's own. */
-class HostedPlace implements Place {
+class HostedPlace implements NodeContext {
     private final HostedNode node;
     private final Case c;
 
@@ -29,9 +29,28 @@ class HostedPlace implements Place {
 
     @Override
     public String at(String port) {
-        List<String> ports = node.plan.server().ports();
-        if (!ports.contains(port)) throw new IllegalArgumentException("at(\"" + port + "\"): ports() has " + ports);
+        node.plan.requirePort(port);
         return c.options().at().isEmpty() ? node.at(port) : GivenAddresses.given(node.plan, id(), port);
+    }
+
+    @Override
+    public String name() {
+        return node.id();
+    }
+
+    @Override
+    public String address() {
+        return at(node.plan.clientPort());
+    }
+
+    @Override
+    public String reach(int other, String port) {
+        throw notStarted("reach()");
+    }
+
+    @Override
+    public String shipped(Path file) {
+        throw notStarted("shipped()");
     }
 
     @Override

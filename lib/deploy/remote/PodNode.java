@@ -3,6 +3,7 @@ package deploy.remote;
 import cluster.Wait;
 import cluster.Wait.Seen;
 import com.fasterxml.jackson.databind.JsonNode;
+import deploy.Site;
 import driver.Order;
 import java.time.Duration;
 import java.time.Instant;
@@ -27,7 +28,7 @@ final class PodNode extends HostedNode {
     /** The first process of the container, its shim, and its network namespace. */
     private volatile String[] found;
 
-    PodNode(RemoteSite.Plan plan, int id, StatefulSet set, String pod) {
+    PodNode(Site.Plan plan, int id, StatefulSet set, String pod) {
         super(plan, id, null, true);
         this.set = set;
         this.pod = pod;

@@ -1,15 +1,17 @@
 package deploy.remote;
 
-import driver.Server;
+import deploy.Deployment;
+import deploy.Site;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.IntPredicate;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import kit.Case;
 import kit.Skipped;
+import links.Links;
 
 /** The place of nodes that are no processes of this JVM: those of {@code --on} and {@code --at}. */
-public abstract class RemoteSite implements AutoCloseable {
+public abstract class RemoteSite implements Site, AutoCloseable {
     final Case c;
     final Host local;
 
@@ -21,6 +23,11 @@ public abstract class RemoteSite implements AutoCloseable {
     /** Looked at once a case, without a change. Empty where nodes are local processes. */
     public static Optional<RemoteSite> of(Case c) {
         return c.open(RemoteSite.class).stream().findFirst().or(() -> named(c).map(c::closeAtEnd));
+    }
+
+    /** An empty deployment at the site that the command line names, or else on this machine. */
+    public static Deployment deployment(Case c) {
+        return of(c).map(site -> new Deployment(c, site)).orElseGet(() -> Deployment.local(c));
     }
 
     private static Optional<RemoteSite> named(Case c) {
@@ -46,7 +53,12 @@ public abstract class RemoteSite implements AutoCloseable {
         return nodes == size();
     }
 
-    /** Whether the cluster was there before the case, so that its data must stay. */
+    @Override
+    public boolean isLocal() {
+        return false;
+    }
+
+    @Override
     public boolean isJoined() {
         return true;
     }
@@ -57,30 +69,17 @@ public abstract class RemoteSite implements AutoCloseable {
     /** Prepares the nodes of one cluster, in the order of their ids. */
     public abstract List<? extends HostedNode> nodes(Plan plan);
 
-    /**
-     * The cluster that a case asks for.
-     *
-     * @param libraries the driver's class path
-     * @param wanted how many nodes the case counts on
-     * @param serves whether the node with this id answers now
-     */
-    public record Plan(
-            Case c,
-            Server server,
-            String libraries,
-            String prefix,
-            List<Integer> ids,
-            int wanted,
-            IntPredicate serves) {
-        String name(int id) {
-            return prefix + "n" + id;
+    @Override
+    public List<Placed> place(Plan plan) {
+        if (!plan.deployment().ids().isEmpty()) throw new Skipped("only local clusters can get further nodes");
+        List<? extends HostedNode> nodes = nodes(plan);
+        if (plan.deployment().hasLinks()) {
+            // a packet filter needs root, which a case that cuts nothing does not
+            var filter = new AtomicReference<Links>();
+            plan.deployment()
+                    .connectBy(() -> filter.updateAndGet(open -> open == null ? PacketFilter.between(c, nodes) : open));
         }
-
-        /** Skips a case that breaks a cluster of another size: its idea of a majority would be wrong. */
-        void requireSize() {
-            if (wanted != ids.size())
-                throw new Skipped("the case breaks a cluster of " + wanted + " nodes, and this one has " + ids.size());
-        }
+        return nodes.stream().map(node -> new Placed(node.place(), node)).toList();
     }
 
     @Override

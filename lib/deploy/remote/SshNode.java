@@ -3,6 +3,9 @@ package deploy.remote;
 import static java.util.stream.Collectors.joining;
 import static kit.Typed.quoted;
 
+import deploy.Launch;
+import deploy.NodeContext;
+import deploy.Site;
 import driver.Order;
 import driver.Place;
 import java.io.IOException;
@@ -10,17 +13,17 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import kit.ChildProcess;
 import kit.ChildProcess.Said;
 import kit.ClassPath;
-import kit.SetupError;
 import kit.Unchecked;
 import kit.UsageError;
 
@@ -35,11 +38,13 @@ final class SshNode extends HostedNode {
     private final Path root;
     private final String pid;
     private final List<SshNode> all;
-    private final Map<String, Integer> ports = new HashMap<>();
+    private final Map<String, Integer> ports = new ConcurrentHashMap<>();
     private final Map<String, Integer> peers = new TreeMap<>();
-    private final List<String> line = new ArrayList<>(List.of("env"));
+    private final Iterator<Integer> free;
+    private Launch launch;
+    private boolean restarts;
 
-    SshNode(RemoteSite.Plan plan, int id, Host host, String ssh, Path root, List<SshNode> all) {
+    SshNode(Site.Plan plan, int id, Host host, String ssh, Path root, List<SshNode> all) {
         super(plan, id, host, false);
         this.ssh = ssh;
         this.root = root;
@@ -48,7 +53,7 @@ final class SshNode extends HostedNode {
         ip = host.run("set -- $SSH_CONNECTION; echo $3");
         if (!ip.matches("[\\d.]+")) throw new UsageError(host + " was reached at '" + ip + "': name it by IPv4");
         String taken = host.attempt("cat /proc/net/tcp*").text();
-        var free = new Random()
+        free = new Random()
                 .ints(LOWEST_PORT, PacketFilter.CLIENT_PORTS)
                 .distinct()
                 .filter(port -> !taken.contains(":%04X ".formatted(port)))
@@ -64,14 +69,10 @@ final class SshNode extends HostedNode {
                 all.stream()
                         .map(node -> node.ip + " n" + node.number + "\n")
                         .collect(joining("", "127.0.0.1 localhost\n", ""))));
-        String program = Unchecked.orThrow(
-                () -> {
-                    List<String> command = plan.server().command(place(), plan.ids());
-                    plan.server().environment(place()).forEach((name, value) -> line.add(name + "=" + value));
-                    line.addAll(command);
-                    return command.getFirst();
-                },
-                e -> new SetupError("command(node " + number + ") failed: " + e, e));
+        launch = plan.launch(place());
+        if (launch.refusesRoot() && host.run("id -u").equals("0"))
+            throw new UsageError("the server refuses to run as root: log in to " + host + " as another user");
+        String program = launch.firstCommand().getFirst();
         if (program.startsWith("" + root)) Unchecked.run("cannot read " + program, () -> requireFit(Path.of(program)));
         else requireProgram(program);
         List.of("setsid", "tar").forEach(this::requireProgram);
@@ -107,7 +108,18 @@ final class SshNode extends HostedNode {
 
     @Override
     void comeUp(boolean first) {
+        restarts = !first;
         give(Order.START);
+    }
+
+    private List<String> line() {
+        List<String> line = new ArrayList<>(List.of("env"));
+        launch.environment().forEach((name, value) -> {
+            if (value == null) line.addAll(1, List.of("-u", name));
+            else line.add(name + "=" + value);
+        });
+        line.addAll(restarts ? launch.restartCommand() : launch.firstCommand());
+        return line;
     }
 
     @Override
@@ -117,7 +129,7 @@ final class SshNode extends HostedNode {
         return switch (order) {
             case START ->
                 "cd " + root + "/data && rm -f ../pid ../exit || exit; (trap '' HUP; setsid sh -c"
-                        + " 'echo $$ > ../pid; exec \"$@\"' - " + Host.script(line)
+                        + " 'echo $$ > ../pid; exec \"$@\"' - " + Host.script(line())
                         + "; echo $? > ../exit) >> ../log 2>&1 &"
                         + " for _ in $(seq 500); do [ -s ../pid ] && exit; sleep 0.01; done; exit 1";
             case STOP -> signal("TERM") + end + "; " + script(Order.KILL);
@@ -139,12 +151,13 @@ final class SshNode extends HostedNode {
 
     @Override
     String at(String port) {
-        return ip + ":" + ports.get(port);
+        return ip + ":" + ports.computeIfAbsent(port, _ -> free.next());
     }
 
     @Override
     List<Integer> peerPorts() {
-        return List.copyOf(peers.values());
+        // a server that declares no ports may use any of them between its nodes
+        return List.copyOf(plan.server().ports().isEmpty() ? ports.values() : peers.values());
     }
 
     @Override
@@ -154,14 +167,18 @@ final class SshNode extends HostedNode {
 
     /** The path that a local file or folder has on the host. */
     private String shipped(Path file) {
-        Path there = root.resolve("programs").resolve(file.getFileName());
         if (!Files.exists(file)) throw new UsageError(file + ": no such file to copy to " + host);
-        if (!Files.exists(there)) Unchecked.run(() -> Files.createSymbolicLink(there, file.toAbsolutePath()));
-        return there.toString();
+        return Unchecked.get(() -> {
+            Path there = root.resolve("programs").resolve(file.getFileName());
+            for (int i = 2; Files.exists(there) && !Files.isSameFile(there, file); i++)
+                there = there.resolveSibling(i + "-" + file.getFileName());
+            if (!Files.exists(there)) Files.createSymbolicLink(there, file.toAbsolutePath());
+            return there.toString();
+        });
     }
 
     @Override
-    public Place place() {
+    public NodeContext place() {
         return new HostedPlace(this) {
             @Override
             public Path folder() {
@@ -179,13 +196,23 @@ final class SshNode extends HostedNode {
             }
 
             @Override
+            public String reach(int id, String port) {
+                return member(id).at(port);
+            }
+
+            @Override
+            public String shipped(Path file) {
+                return SshNode.this.shipped(file);
+            }
+
+            @Override
             public String program(String usual) {
                 return plan.c().options().binary().map(SshNode.this::shipped).orElse(usual);
             }
 
             @Override
             public List<String> java() {
-                var files = ClassPath.paths(plan.libraries()).stream();
+                var files = ClassPath.paths(plan.server().classPath()).stream();
                 return List.of("java", "-cp", files.map(SshNode.this::shipped).collect(joining(":")));
             }
 

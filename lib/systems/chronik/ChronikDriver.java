@@ -3,6 +3,10 @@ package systems.chronik;
 import cluster.Node;
 import cluster.Program;
 import com.fasterxml.jackson.databind.JsonNode;
+import deploy.Addresses;
+import deploy.Deployment;
+import deploy.Launch;
+import deploy.NodeGroup;
 import history.Entry;
 import http.Http;
 import java.io.IOException;
@@ -35,31 +39,38 @@ import systems.quorum.DeployedDriver;
 public final class ChronikDriver extends DeployedDriver implements Driver {
     private static final Duration VIEW_LIMIT = Duration.ofMillis(1500);
     private final Path binary;
+    private final Addresses addresses;
     private final ChronikConfig files;
     private final List<TermOfLog> terms;
 
     /** Prepares addresses, folders and command lines of all nodes; nothing is started. The case is skipped without a binary. */
-    public ChronikDriver(Case c, ClusterConfig config) {
+    public ChronikDriver(Case c, Deployment deployment, ClusterConfig config) {
         var asked = c.options().log();
         var made = ChronikConfig.of(config, asked.chronikNodeIdBase(), asked.baseKafkaPort(), asked.baseRaftPort());
-        super(c, made.addresses());
+        super(c, deployment);
+        addresses = c.closeAtEnd(made.addresses());
         files = made;
         binary = Program.executable("Chronik's binary", c.options().chronikBinary().or(c.options()::binary)
             .orElseThrow(() -> new Skipped("no Chronik binary; give --binary FILE or CHRONIK_BIN")));
         if (!c.options().defects().isEmpty()) throw new UsageError("--defect: the target chronik has none");
         if (c.options().baseHttpPort() != 0) c.note("--base-http-port: not mapped, Chronik derives the ports of HTTP from the ids of its nodes");
         if (config.links()) openLinks(addresses.between());
-        config.ids().forEach(id -> nodes.put(id, prepare(id, config.nodeName(id))));
-        terms = nodes.values().stream().map(p -> new TermOfLog(p.log())).toList();
+        terms = deployment.add(NodeGroup.numbered(config.name(), config.ids()), node -> prepare(node.id(), node.name()))
+            .stream().map(p -> new TermOfLog(p.log())).toList();
     }
 
-    private Node prepare(int id, String name) {
-        String toml = files.toml(id, c.workspace().newDataFolder(name));
+    private Launch prepare(int id, String name) {
+        String toml = files.toml(id, deployment.folder(name));
         Path file = Unchecked.get(() -> Files.writeString(shown(name + ".toml"), toml));
         var line = List.of(binary.toAbsolutePath().toString(), "start", "--config", file.toString(), "--bind",
             "127.0.0.1", "--disable-hot-text");
         var environment = Node.without("CHRONIK_", Map.of("RUST_LOG", "info", "NO_COLOR", "1"));
-        return new Node(c, name, addresses.boundBy(id), line, environment);
+        return Launch.of(line).onPorts(addresses.boundBy(id)).withEnvironment(environment);
+    }
+
+    @Override public void ended() {
+        super.ended();
+        addresses.close();
     }
 
     @Override public String target() {
@@ -92,10 +103,10 @@ public final class ChronikDriver extends DeployedDriver implements Driver {
     @Override public int node(int brokerId) { return brokerId - files.idBase(); }
 
     /** The leader opens the connection over which it is heard. */
-    @Override public Link raftLink(int from, int to) { return addresses.link("raft", to, from); }
+    @Override public Link raftLink(int from, int to) { return links().named(addresses.name("raft", to, from)); }
 
     @Override public Link replicationLink(int from, int to) {
-        return addresses.link("wal", to, from);
+        return links().named(addresses.name("wal", to, from));
     }
 
     @Override public LogAdmin logAdmin(String at, Duration limit) { return new MetadataAdmin(this::node, at, limit); }

@@ -38,6 +38,11 @@ public final class Coordination extends DrivenCluster<CoordinationServer, Partic
         return new Participant(this, node, server, Duration.ofSeconds(Math.max(4, lease)), grants);
     }
 
+    @Override
+    protected boolean syncsBeforeAcknowledging() {
+        return has(Feature.SYNCS);
+    }
+
     /** A client whose lease outlasts the case, so that no fault excuses the loss of what it holds. */
     public Participant lastingClient() {
         return atAnyNode(node -> new Participant(this, node, server, LONG_LEASE, grants));

@@ -3,7 +3,6 @@ package systems.coordination;
 import driver.CoordinationServer;
 import java.util.List;
 import java.util.Map;
-import kit.FaultType;
 import kit.NumberRange;
 import systems.own.DrivenSystem;
 import systems.own.Planted;
@@ -33,14 +32,25 @@ public final class ThisSystem extends DrivenSystem<CoordinationServer> {
     }
 
     @Override
-    public Map<FaultType, String> faults() {
+    public Map<String, String> faults() {
         return Map.of(
-                FaultType.KILL, "754",
-                FaultType.STOP, "755",
-                FaultType.PAUSE, "756",
-                FaultType.PARTITION, "757",
-                FaultType.POWER_LOSS, "758",
-                FaultType.CLOCK_SKEW, "760",
-                FaultType.UPGRADE, "759");
+                "kill",
+                "754",
+                "stop",
+                "755",
+                "pause",
+                "756",
+                "partition",
+                "757",
+                "power loss",
+                "758",
+                "clock skew",
+                "760",
+                "slow network",
+                "767",
+                "slow disk",
+                "767",
+                "upgrade",
+                "759");
     }
 }

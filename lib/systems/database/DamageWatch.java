@@ -62,6 +62,11 @@ final class DamageWatch {
         }
     }
 
+    /** Stops watching a server until it has started again. */
+    synchronized void forget(Node node) {
+        checkpointers.remove(node);
+    }
+
     /** To be called before a server is ended on purpose. */
     synchronized void checkForCrashes() {
         // the client of a crashed backend learns of it before the server does

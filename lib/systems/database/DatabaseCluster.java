@@ -1,20 +1,18 @@
 package systems.database;
 
 import cluster.Cluster;
-import cluster.LossyDisks;
 import cluster.Node;
 import cluster.Wait;
 import cluster.Wait.Seen;
+import deploy.Deployment;
 import fault.Injected;
-import fault.Kill;
-import fault.PowerLoss;
-import fault.WrongClock;
 import history.transactions.Level;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -43,11 +41,20 @@ public final class DatabaseCluster extends JudgedCluster {
     private Schema schema;
 
     private Story story;
-    private Injected down;
+    private final Map<Server, DatabaseNode> nodes = new HashMap<>();
+    /** The address at which sessions find a server, where a link stands before it. */
+    private final Map<Server, Address> linked = new HashMap<>();
+    /** The node that {@link #restart} starts. */
+    private DatabaseNode down;
 
     /** @param servers in any order; at least one takes writes; @param between what stands between the clients and their connections */
     public DatabaseCluster(Case c, List<Server> servers, UnaryOperator<Connection> between) {
-        super(c);
+        this(c, Deployment.local(c), servers, between);
+    }
+
+    /** As above, for servers that were prepared in this deployment. */
+    public DatabaseCluster(Case c, Deployment deployment, List<Server> servers, UnaryOperator<Connection> between) {
+        super(c, deployment);
         Optional<String> parameters = c.options().environment(Address.PARAMETERS);
         this.servers = servers.stream()
                 .map(server -> server.process().isPresent()
@@ -62,6 +69,19 @@ public final class DatabaseCluster extends JudgedCluster {
         this.between = between;
         damage = new DamageWatch(c);
         bounds = new Bounds(c.options().timeScale());
+        servers.stream().filter(server -> server.process().isPresent()).forEach(this::manage);
+    }
+
+    private void manage(Server server) {
+        Node process = server.process().orElseThrow();
+        boolean first = deployment.ids().isEmpty() || deployment.node(1).process() == process;
+        nodes.put(
+                server,
+                deployment.manage(first ? "primary" : "replica", new DatabaseNode(c, server, damage, bounds.ready())));
+        if (servers.size() > 1 || !deployment.hasLinks()) return;
+        Address direct = server.address();
+        String url = direct.url().replace(process.address(), deployment.linkFromClients(process));
+        linked.put(server, new Address(url, direct.user(), direct.password()));
     }
 
     /** Starts what does not run yet, and waits until it answers. */
@@ -85,7 +105,9 @@ public final class DatabaseCluster extends JudgedCluster {
 
     private void launch() {
         c.closeAtEnd(this);
-        processes.startAll();
+        servers.stream()
+                .filter(nodes::containsKey)
+                .forEach(server -> nodes.get(server).launch());
         servers.forEach(server -> server.process()
                 .ifPresent(node -> Wait.until(
                         node.id() + " answers",
@@ -98,7 +120,9 @@ public final class DatabaseCluster extends JudgedCluster {
     /** Starts a further server, which gets the schema of this database and no other one. */
     private DatabaseCluster beside(String name, Function<Path, Server> prepare) {
         if (driver == null) throw new Skipped("it starts a second server, and the database of --at is its owner's");
-        var other = new DatabaseCluster(c, List.of(prepare.apply(c.workspace().freshDataFolder(name))), between);
+        Path folder = c.workspace().freshDataFolder(name);
+        deployment.onLossyDisks(false).useFolders(List.of(folder));
+        var other = new DatabaseCluster(c, deployment, List.of(prepare.apply(folder)), between);
         other.launch();
         other.writable = other.servers;
         other.schema = schema;
@@ -170,7 +194,7 @@ public final class DatabaseCluster extends JudgedCluster {
     }
 
     private Session opened(Server server, int client) throws SQLException {
-        Address address = server.address();
+        Address address = linked.getOrDefault(server, server.address());
         return new Session(
                 between.apply(address.connect()), address.dialect(), schema.name(), client + 1, damage::failed);
     }
@@ -224,31 +248,31 @@ public final class DatabaseCluster extends JudgedCluster {
 
     /** SIGKILL to all processes of the server that takes writes. The case is skipped where it is not ours to kill. */
     public void kill() {
-        damage.checkForCrashes();
-        down = new Kill(own(), writable.getFirst()::answers).in(c);
+        down = own();
+        down.kill();
     }
 
     /** As {@link #kill}, and what the server did not fsync is gone, too. Of a database {@code onLossyDisks()}. */
     public void losePower() {
-        damage.checkForCrashes();
-        down = new PowerLoss(own(), LossyDisks.of(c, own().id()), writable.getFirst()::answers).in(c);
+        down = own();
+        down.losePower();
     }
 
     /** The clock of the server that takes writes is so much ahead, or behind for less than nothing, until that is undone. */
     public Injected clock(Duration ahead) {
-        return new WrongClock(own(), ahead, 0, writable.getFirst()::answers).in(c);
+        return own().clock(ahead);
     }
 
-    private Node own() {
-        return writable.getFirst()
-                .process()
+    private DatabaseNode own() {
+        return Optional.ofNullable(nodes.get(writable.getFirst()))
                 .orElseThrow(() -> new Skipped("it kills the server, and that of --at is its owner's"));
     }
 
     /** Starts it again and waits until it answers. */
     public void restart() {
-        down.undo();
-        servers.forEach(damage::started);
+        DatabaseNode node = down == null ? own() : down;
+        if (!node.runs()) node.launch();
+        node.awaitReady();
     }
 
     @Override

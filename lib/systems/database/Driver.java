@@ -1,7 +1,9 @@
 package systems.database;
 
+import cluster.OlderRelease;
 import java.nio.file.Path;
 import java.util.List;
+import kit.Options;
 
 /** Starts the servers of one product, each on the data of an empty folder, after which its process is called. */
 public interface Driver {
@@ -10,6 +12,11 @@ public interface Driver {
 
     /** Prepares one that repeats what the primary does, and can be read. @throws kit.Skipped where this product has none here */
     Server replica(Server primary, Path folder);
+
+    /** The release before the one under test, which has to read the same files. */
+    default OlderRelease older(Options options) {
+        return OlderRelease.ofProgram(options);
+    }
 
     /** Makes the tables on both servers, and lets the second one apply the first one's changes of them. */
     void subscribe(Server from, Server to, String schema, List<String> tables);

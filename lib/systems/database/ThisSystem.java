@@ -6,7 +6,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import kit.FaultType;
 import kit.NumberRange;
 import kit.Options;
 import kit.OptionsShown;
@@ -107,10 +106,7 @@ public final class ThisSystem implements TestedSystem {
     }
 
     @Override
-    public Map<FaultType, String> faults() {
-        return Map.of(
-                FaultType.KILL, "508",
-                FaultType.POWER_LOSS, "512",
-                FaultType.CLOCK_SKEW, "520");
+    public Map<String, String> faults() {
+        return Map.of("kill", "508", "pause", "508", "power loss", "512", "clock skew", "520");
     }
 }

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import cluster.OlderRelease;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import deploy.Deployment;
 import http.Http;
 import http.NoAnswer;
 import http.Reply;
@@ -40,7 +41,7 @@ import systems.published.Program;
 /** Real etcd by its JSON gateway (docs/contracts/key-value.md#how-etcd-is-asked). Its nodes form a cluster by themselves, and pass requests on to their leader. */
 public final class EtcdDriver extends EtcdProcesses {
     /** @param program else the one that the command line names, or the one on the PATH */
-    public EtcdDriver(Case c, KvConfig config, Optional<Path> program) { super(c, config, program); }
+    public EtcdDriver(Case c, Deployment deployment, KvConfig config, Optional<Path> program) { super(c, deployment, config, program); }
 
     @Override public Set<Capability> capabilities() {
         return EnumSet.of(Capability.PER_NODE_READ, Capability.LEARNER, Capability.EXISTED_FLAG, Capability.BATCH, Capability.PEER_TLS, Capability.RAW_REQUESTS, Capability.SNAPSHOT_SOON,

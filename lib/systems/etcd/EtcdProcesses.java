@@ -4,6 +4,9 @@ import cluster.LeastVersion;
 import cluster.Node;
 import cluster.Port;
 import deploy.Addresses.Ports;
+import deploy.Deployment;
+import deploy.Launch;
+import deploy.NodeGroup;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -42,13 +45,13 @@ abstract class EtcdProcesses extends HttpDriver {
     final Map<String, Integer> members = new ConcurrentHashMap<>();
     private final List<PeerRelay> relays = new ArrayList<>();
 
-    EtcdProcesses(Case c, KvConfig config, Optional<Path> program) {
-        super(c, config, config.links());
+    EtcdProcesses(Case c, Deployment deployment, KvConfig config, Optional<Path> program) {
+        super(c, deployment, config, config.links());
         binary = program.orElseGet(() -> binary(c));
         LeastVersion.of(binary.toString(), Etcd.LEAST, "--version", Etcd.GATEWAY);
         if (config.links()) openLinks(addresses.between());
         config.all().forEach(id -> peerUrls.put(id, peerScheme() + "://" + advertised(id)));
-        config.all().forEach(id -> nodes.put(id, prepare(id)));
+        deployment.add(NodeGroup.numbered(config.name(), config.all()), node -> prepare(node.id()));
         config.all().forEach(this::connect);
     }
 
@@ -71,7 +74,7 @@ abstract class EtcdProcesses extends HttpDriver {
         return Driver.program(c, found, "etcd is not on the PATH; give --binary FILE");
     }
 
-    private Node prepare(int id) {
+    private Launch prepare(int id) {
         String name = config.nodeName(id);
         List<Integer> first = new ArrayList<>(config.ids());
         if (!config.ids().contains(id)) first.add(id);
@@ -82,7 +85,7 @@ abstract class EtcdProcesses extends HttpDriver {
             "--initial-cluster-token", name.substring(0, name.length() - ("n" + id).length()) + c.workspace().dataFolder().getFileName(),
             "--heartbeat-interval", "150", "--election-timeout", "1000", "--snapshot-count", "" + SNAPSHOT_COUNT, "--max-txn-ops", "" + MOST_PAIRS));
         config.certificates().ifPresent(certificates -> line.addAll(security(certificates.files(id), certificates.peerFiles(id))));
-        return new Node(c, name, addresses.boundBy(id), line, Node.without("ETCD_", Map.of()));
+        return Launch.of(line).onPorts(addresses.boundBy(id)).withEnvironment(Node.without("ETCD_", Map.of()));
     }
 
     /** Between nodes each shows its certificate, as the contract's servers do (docs/contracts/key-value.md#certificates). */
@@ -105,7 +108,7 @@ abstract class EtcdProcesses extends HttpDriver {
         ChildProcess.output(line);
     }
 
-    Path dataFolder(int id) { return c.workspace().newDataFolder(config.nodeName(id)).resolve("etcd"); }
+    Path dataFolder(int id) { return deployment.folder(config.nodeName(id)).resolve("etcd"); }
 
     private String clientUrl(int id) { return config.tls().scheme() + "://" + clients.at(id); }
 
@@ -128,5 +131,5 @@ abstract class EtcdProcesses extends HttpDriver {
     /** By which the other nodes know it. */
     String peerUrl(int id) { return peerUrls.get(id); }
 
-    @Override public Link feed(int leader, int follower) { return addresses.link("peer", follower, leader); }
+    @Override public Link feed(int leader, int follower) { return links().named(addresses.name("peer", follower, leader)); }
 }

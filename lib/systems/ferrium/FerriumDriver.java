@@ -1,8 +1,10 @@
 package systems.ferrium;
 
-import cluster.Node;
 import com.fasterxml.jackson.databind.JsonNode;
 import deploy.Addresses.Ports;
+import deploy.Deployment;
+import deploy.Launch;
+import deploy.NodeGroup;
 import http.Http;
 import http.Reply;
 import java.io.IOException;
@@ -48,8 +50,8 @@ public final class FerriumDriver extends HttpDriver {
     private final Map<Integer, ConfigWriter.Peer> peers = new TreeMap<>();
     private final Map<Integer, FerriumGrpc> grpcs = new HashMap<>();
 
-    public FerriumDriver(Case c, KvConfig config) {
-        super(c, config, config.links() || config.recorded());
+    public FerriumDriver(Case c, Deployment deployment, KvConfig config) {
+        super(c, deployment, config, config.links() || config.recorded());
         reference = FerriumProgram.binary(c).isEmpty();
         Ports http = addresses.forClients(c.options().baseHttpPort());
         Ports grpc = addresses.forClients(c.options().kv().baseGrpcPort());
@@ -62,8 +64,9 @@ public final class FerriumDriver extends HttpDriver {
             .map(link -> reference ? link : link.leadingTo(http.at(Integer.parseInt(link.to())))).toList();
         if (config.links()) openLinks(between);
         if (config.recorded()) between.forEach(this::recordPeers);
+        deployment.add(NodeGroup.numbered(config.name(), config.all()),
+            node -> prepare(program, node.id(), environment(node.id(), between)));
         for (int id : config.all()) {
-            nodes.put(id, prepare(program, id, environment(id, between)));
             connect(id);
             grpcs.put(id, c.closeAtEnd(grpc(id, reached(id, Api.GRPC), config.client())));
         }
@@ -73,7 +76,7 @@ public final class FerriumDriver extends HttpDriver {
         recordings().ofNodes().add(c.closeAtEnd(new ByteRecorder(link.name(), link.listen(), link.upstream())));
     }
 
-    private Node prepare(List<String> program, int id, Map<String, String> environment) {
+    private Launch prepare(List<String> program, int id, Map<String, String> environment) {
         String name = config.nodeName(id);
         var file = new ConfigWriter(peers.get(id), List.copyOf(peers.values()), dataFolder(id));
         config.certificates().ifPresent(certificates -> file.secure(certificates.files(id), config.tls()));
@@ -81,7 +84,7 @@ public final class FerriumDriver extends HttpDriver {
         List<String> line = new ArrayList<>(program);
         if (reference) line.add(1, "-Djdk.net.hosts.file=" + addresses.writeHosts(id, shown(name + ".hosts")));
         line.addAll(List.of("--config", file.write(shown(name + ".toml")).toString()));
-        return new Node(c, name, addresses.boundBy(id), line, environment);
+        return Launch.of(line).onPorts(addresses.boundBy(id)).withEnvironment(environment);
     }
 
     /** Leads a real one over the links or recorders, if there are any. */
@@ -93,7 +96,7 @@ public final class FerriumDriver extends HttpDriver {
         return ForwardProxy.environment(Optional.of(proxy));
     }
 
-    private Path dataFolder(int id) { return c.workspace().newDataFolder(config.nodeName(id)).resolve("data"); }
+    private Path dataFolder(int id) { return deployment.folder(config.nodeName(id)).resolve("data"); }
 
     private FerriumGrpc grpc(int id, String address, ClientTls tls) { return FerriumGrpc.of(config.nodeName(id), address, tls, c.trail(), config.tls().scheme()); }
 
@@ -194,5 +197,5 @@ public final class FerriumDriver extends HttpDriver {
     @Override public RawWrite rawWrite() { return new RawWrite("/write", (key, value) -> FerriumHttp.write("Set", key, value), tree -> (com.fasterxml.jackson.databind.node.ObjectNode) tree.get("Set")); }
 
     /** Leaders open the streams to their followers. */
-    @Override public Link feed(int leader, int follower) { return addresses.link("raft", leader, follower); }
+    @Override public Link feed(int leader, int follower) { return links().named(addresses.name("raft", leader, follower)); }
 }

@@ -1,14 +1,14 @@
 package systems.ferrium;
 
-import cluster.Node;
 import cluster.Port;
 import compile.BoundedRun;
+import deploy.Deployment;
+import deploy.Launch;
 import http.Http;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -155,7 +155,7 @@ public final class FerriumProgram {
         public void free() { ports.forEach(Port::release); }
 
         /** Starts it for as long as the case runs. */
-        public void start(String... more) { c.closeAtEnd(new Node(c, name, ports, line(more), Map.of())).start(); }
+        public void start(String... more) { Deployment.local(c).add(name, _ -> Launch.of(line(more)).onPorts(ports)).start(); }
     }
 
     /** The id of the node that serves at this address now; -1 when none does. */

@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import kit.ByHand;
-import kit.FaultType;
 import kit.KvOptions;
 import kit.NumberRange;
 import kit.Options;
@@ -128,15 +127,15 @@ public final class ThisSystem implements TestedSystem {
     }
 
     @Override
-    public Map<FaultType, String> faults() {
+    public Map<String, String> faults() {
         return Map.of(
-                FaultType.KILL, "206",
-                FaultType.STOP, "210",
-                FaultType.PAUSE, "231",
-                FaultType.PARTITION, "211",
-                FaultType.POWER_LOSS, "234",
-                FaultType.FULL_DISK, "235",
-                FaultType.CLOCK_SKEW, "237",
-                FaultType.UPGRADE, "236");
+                "kill", "206",
+                "stop", "210",
+                "pause", "231",
+                "partition", "211",
+                "power loss", "234",
+                "full disk", "235",
+                "clock skew", "237",
+                "upgrade", "236");
     }
 }

@@ -1,7 +1,8 @@
 package systems.fetchbox;
 
-import cluster.Node;
 import cluster.Port;
+import deploy.Deployment;
+import deploy.Launch;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,8 +40,9 @@ enum Attempt {
         try (var port = Port.free(); var metrics = Port.free()) {
             Files.createDirectories(file.getParent());
             Files.writeString(file, config.set("telemetry", "metrics_addr", metrics.address()).toml());
-            var node = new Node(c, name, List.of(port, metrics), List.of("true"), environment);
             List<String> line = pipeline.line("server", file, port.address(), this == BY_COMMAND_LINE);
+            var node = Deployment.local(c)
+                .add(name, _ -> Launch.of(line).onPorts(List.of(port, metrics)).withEnvironment(environment));
             var serves = new AtomicBoolean();
             String outcome = node.hear(line, folder, LIMIT, () -> {
                 serves.set(Part.answers(port.address(), "/health"));

@@ -3,6 +3,7 @@ package systems.fetchbox;
 import cluster.Cluster;
 import cluster.Wait;
 import cluster.Wait.Seen;
+import deploy.Deployment;
 import http.Http;
 import http.Listener;
 import http.Reply;
@@ -50,8 +51,11 @@ public final class Pipeline extends JudgedCluster {
     }
 
     /** Starts one, whose workers share the tasks already. A case asks {@link systems.FetchBox} for it. */
-    public static Pipeline start(Case c, PipelineConfig config, Wanted wanted) {
-        var pipeline = c.closeAtEnd(new Pipeline(c, new Processes(c, config, wanted)));
+    public static Pipeline start(Case c, PipelineConfig config, Wanted wanted) { return start(c, config, wanted, Set.of()); }
+
+    /** As above, prepared for more faults. */
+    public static Pipeline start(Case c, PipelineConfig config, Wanted wanted, Set<Equipment> equipment) {
+        var pipeline = c.closeAtEnd(new Pipeline(c, new Processes(c, config, wanted, equipment)));
         boolean mayLackJobs = !ThisSystem.startsReference(c.options()) && wanted.workers() > 0;
         if (mayLackJobs && pipeline.submit(Manifest.empty()).status() == NOT_FOUND)
             throw new Skipped("not implemented: POST /jobs is answered 404");
@@ -110,6 +114,14 @@ public final class Pipeline extends JudgedCluster {
 
     /** Each of them, once where one process plays two. */
     public List<Part> parts() { return own.parts(); }
+
+    /** Its nodes are the {@link #parts}, in their order. Broker and store serve no later case once this is called. */
+    @Override public Deployment deployment() {
+        own.parts.forEach(part -> deployment.manage(part == api() ? "api" : "worker", part));
+        own.broker.part().ifPresent(part -> deployment.manage("log", part));
+        own.store.part().ifPresent(part -> deployment.manage("store", part));
+        return deployment;
+    }
 
     /** Plain requests to the API. */
     public Http http() { return http; }

@@ -9,12 +9,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import kit.Case;
 import kit.Secrets;
+import kit.Skipped;
 import kit.Together;
 import kit.Unchecked;
+import kit.UsageError;
 import systems.ReferenceServer;
 import systems.s3.WatchedBucket;
 import systems.service.Service;
@@ -28,6 +31,7 @@ final class Processes implements AutoCloseable {
     static final String METRICS = "metrics";
     private final Case c;
     private final Wanted wanted;
+    private final Set<Equipment> equipment;
     final Broker broker;
     final Store store;
     final Optional<WatchedBucket> watched;
@@ -39,9 +43,10 @@ final class Processes implements AutoCloseable {
     final List<Part> parts;
 
     /** Starts broker and store side by side, then the pipeline. @param given the configuration without addresses */
-    Processes(Case c, PipelineConfig given, Wanted wanted) {
+    Processes(Case c, PipelineConfig given, Wanted wanted, Set<Equipment> equipment) {
         this.c = c;
         this.wanted = wanted;
+        this.equipment = equipment;
         var storing = CompletableFuture.supplyAsync(() -> Store.start(c));
         try {
             broker = Broker.start(c);
@@ -62,15 +67,25 @@ final class Processes implements AutoCloseable {
 
     private ServiceCluster service(String name, String role, int count) {
         boolean worker = role.equals("worker");
-        return Service.of(c, name).nodes(count)
+        Service service = Service.of(c, name).nodes(count);
+        if (equipment.contains(Equipment.LOSSY_DISK) && !worker) service.onLossyDisks();
+        if (equipment.contains(Equipment.OLDER_RELEASE)) service.upgradable();
+        return service
             .command(n -> {
                 if (!worker) atHome(n);
-                Path file = n.file("fetchbox.toml", config.toml()); // credentials do not stay with the run
+                Path file = n.file("fetchbox.toml", configOf(n).toml()); // credentials do not stay with the run
                 return Interruptible.command(line(role, file, worker ? apiAddress() : n.address(), true));
             })
             .environment(this::environment)
             .ready(n -> worker ? Part.answers(n.at(METRICS), "/metrics") : Part.answers(n.address(), "/health"))
             .startsWithin(Part.START_LIMIT).stopsWithin(Part.STOP_LIMIT).launch();
+    }
+
+    private PipelineConfig configOf(ServicePlace node) {
+        if (!equipment.contains(Equipment.LINKS)) return config;
+        if (watched.isPresent()) throw new UsageError("a pipeline has links() or watchStore(), not both");
+        Part server = store.part().orElseThrow(() -> new Skipped("no link leads to the store of --s3-endpoint"));
+        return config.copy().storedIn(store.bucket.by("http://" + node.to(server)));
     }
 
     /** @param named whether the line names the configuration; a given command does wherever it has a place for it */

@@ -1,51 +1,72 @@
 package systems.fetchbox;
 
-import java.time.Duration;
+import deploy.Deployment;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SplittableRandom;
-import java.util.concurrent.locks.LockSupport;
+import java.util.function.BiConsumer;
+import java.util.function.Supplier;
 import kit.Case;
-import kit.Digests;
+import nemesis.ScheduleRunner;
+import search.FaultSchedule;
+import search.ScheduleStep;
+import search.Search;
+import search.Trial;
 
-/** Kills of the parts of a pipeline, one after the other, at moments that the seed decides; each part has its turn before one has it again. */
+/** Kills the parts of a pipeline at moments that the seed decides. Each part has its turn before any has a second. */
 public final class RandomKills {
     private static final int LATEST_MS = 1500;
     private static final int LONGEST_MS = 1000;
-    private final Case c;
-    private final List<Strike> strikes = new ArrayList<>();
 
-    /** @param afterMs from its turn on; @param awayMs until it is started again */
-    private record Strike(Part part, int afterMs, int awayMs) {
-        @Override public String toString() { return "%s after %d ms, for %d ms".formatted(part, afterMs, awayMs); }
+    private final ScheduleRunner runner;
+
+    private RandomKills(Case c, Pipeline box, int count, Trial trial) {
+        Deployment deployment = box.deployment();
+        FaultSchedule schedule = trial.scheduleOrDraw(() -> draw(c, deployment, count));
+        runner = new ScheduleRunner(c, deployment, trial);
+        c.note(count() + " kills, hash " + schedule.hash());
     }
 
-    private RandomKills(Case c) { this.c = c; }
-
-    /** So many, of API, workers, log and store. */
+    /** So many kills of API, workers, log and store. */
     public static RandomKills drawn(Case c, Pipeline box, int count) {
-        var kills = new RandomKills(c);
+        return new RandomKills(c, box, count, new Trial("run", c.seed(), Optional.empty()));
+    }
+
+    /** As {@link #drawn}, with replay and shrinking: the body gets a fresh pipeline, and draws its kills. */
+    public static void search(
+            Case c, Supplier<Pipeline> start, int count, BiConsumer<Pipeline, Supplier<RandomKills>> body) {
+        var first = new Trial("run", c.seed(), FaultSchedule.replayed(c));
+        new Search(c, ScheduleRunner.RULES).run("random kills, seed " + first.seed(), first, trial -> {
+            try (Pipeline box = start.get()) {
+                body.accept(box, () -> new RandomKills(c, box, count, trial));
+            }
+        });
+    }
+
+    private static FaultSchedule draw(Case c, Deployment deployment, int count) {
         SplittableRandom random = c.random().split();
-        List<Part> turns = new ArrayList<>();
-        while (kills.strikes.size() < count) {
-            if (turns.isEmpty()) turns.addAll(box.parts());
-            kills.strikes.add(new Strike(turns.remove(random.nextInt(turns.size())), random.nextInt(LATEST_MS), random.nextInt(LONGEST_MS)));
+        List<ScheduleStep> steps = new ArrayList<>();
+        List<Integer> turns = new ArrayList<>();
+        for (int i = 0; i < count; i++) {
+            if (turns.isEmpty()) turns.addAll(deployment.ids());
+            int part = turns.remove(random.nextInt(turns.size()));
+            steps.add(ScheduleStep.waiting(random.nextInt(LATEST_MS)));
+            steps.add(ScheduleStep.of("kill", part));
+            steps.add(ScheduleStep.waiting(random.nextInt(LONGEST_MS)));
+            steps.add(ScheduleStep.of("restart", part));
         }
-        c.note(count + " kills, hash " + Digests.sha256(kills.strikes.toString().getBytes()).substring(0, 12));
-        return kills;
+        return ScheduleRunner.RULES.withoutIdleSteps(
+                new FaultSchedule(c.seed(), deployment.ids().size(), steps));
     }
 
-    public int count() { return strikes.size(); }
+    /** The kills that are left. */
+    public int count() {
+        return runner.remainingFaults();
+    }
 
-    /** Kills the next one at its moment, and returns when it serves again. */
+    /** Kills the next part at its moment, and returns when it serves again. */
     public void next() {
-        Strike strike = strikes.removeFirst();
-        c.trail().note("kill of " + strike);
-        pause(strike.afterMs);
-        strike.part.kill();
-        pause(strike.awayMs);
-        strike.part.start();
+        runner.runNextFault();
     }
-
-    private static void pause(int ms) { LockSupport.parkNanos(Duration.ofMillis(ms).toNanos()); }
 }

@@ -8,7 +8,6 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import kit.ByHand;
 import kit.Case;
-import kit.FaultType;
 import kit.NumberRange;
 import kit.Options;
 import kit.Repository;
@@ -46,7 +45,9 @@ public final class ThisSystem implements TestedSystem {
                 "--s3-access-key",
                 "--s3-secret-key",
                 "--integration",
-                "--runs");
+                "--runs",
+                "--schedule",
+                "--shrink-minutes");
     }
 
     @Override
@@ -124,10 +125,10 @@ public final class ThisSystem implements TestedSystem {
     }
 
     @Override
-    public Map<FaultType, String> faults() {
+    public Map<String, String> faults() {
         return Map.of(
-                FaultType.KILL, "315",
-                FaultType.STOP, "320",
-                FaultType.PAUSE, "314");
+                "kill", "315",
+                "stop", "320",
+                "pause", "314");
     }
 }

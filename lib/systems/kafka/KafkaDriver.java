@@ -2,6 +2,8 @@ package systems.kafka;
 
 import cluster.OlderRelease;
 import deploy.Addresses;
+import deploy.Deployment;
+import deploy.NodeGroup;
 import history.Entry;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -49,21 +51,23 @@ public class KafkaDriver extends DeployedDriver implements Driver {
     private static final short DESCRIBE_VERSION = 1;
     private static final TopicPartition QUORUM = new TopicPartition("__cluster_metadata", 0);
     protected final ClusterConfig config;
+    private final Addresses addresses;
     private final KafkaProperties files;
 
     /** Prepares addresses, folders and command lines of all nodes; nothing is started. */
-    public KafkaDriver(Case c, ClusterConfig config) { this(c, config, ThisSystem.version(c.options())); }
+    public KafkaDriver(Case c, Deployment deployment, ClusterConfig config) { this(c, deployment, config, ThisSystem.version(c.options())); }
 
     /** As above, of a release such as 3.6.2, whatever the command line names. */
-    public KafkaDriver(Case c, ClusterConfig config, String release) {
+    public KafkaDriver(Case c, Deployment deployment, ClusterConfig config, String release) {
         var server = new KafkaServer(c, release);
-        super(c, new Addresses(config.ids(), config.links(), config.name()));
+        super(c, deployment);
+        addresses = c.closeAtEnd(new Addresses(config.ids(), config.links(), config.name()));
         this.config = config;
         var asked = c.options().log();
         files = new KafkaProperties(server, addresses, asked.baseKafkaPort(), asked.baseRaftPort());
         if (c.options().baseHttpPort() != 0) c.note("--base-http-port: not mapped, Kafka serves no HTTP");
-        for (int id : config.ids())
-            nodes.put(id, files.process(id, config.nodeName(id), folder(id), properties(), shown(""), c.trail()));
+        deployment.add(NodeGroup.numbered(config.name(), config.ids()),
+            node -> files.launch(node.id(), node.name(), folder(node.id()), properties(), shown("")));
         if (config.links()) openLinks(addresses.between());
     }
 
@@ -84,7 +88,12 @@ public class KafkaDriver extends DeployedDriver implements Driver {
         return wanted;
     }
 
-    private Path folder(int id) { return c.workspace().dataFolder().resolve(config.nodeName(id)).resolve("log"); }
+    private Path folder(int id) { return deployment.folder(config.nodeName(id)).resolve("log"); }
+
+    @Override public void ended() {
+        super.ended();
+        addresses.close();
+    }
 
     @Override public String target() { return "Apache Kafka " + files.server().version(); }
 
@@ -129,9 +138,9 @@ public class KafkaDriver extends DeployedDriver implements Driver {
 
     @Override public String pinnedClient() { return KafkaProperties.CLIENT; }
 
-    @Override public Link raftLink(int from, int to) { return addresses.link("ctl", from, to); }
+    @Override public Link raftLink(int from, int to) { return links().named(addresses.name("ctl", from, to)); }
 
-    @Override public Link replicationLink(int from, int to) { return addresses.link("repl", from, to); }
+    @Override public Link replicationLink(int from, int to) { return links().named(addresses.name("repl", from, to)); }
 
     @Override public List<Entry> replicaContent(int id, String topic, int partition) {
         return ReplicaFiles.of(files(id, topic, partition), Payload::entries);

@@ -1,8 +1,8 @@
 package systems.kafka;
 
-import cluster.Node;
 import deploy.Addresses;
 import deploy.Addresses.Ports;
+import deploy.Launch;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -11,7 +11,6 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import kit.SetupError;
 import kit.TextFile;
-import kit.Trail;
 import kit.Unchecked;
 import links.Question;
 import org.apache.kafka.common.Uuid;
@@ -52,13 +51,13 @@ record KafkaProperties(KafkaServer server, String clusterId, Addresses addresses
             all.forPeers("ctl", Question.KAFKA, baseController), all.forPeers("repl", Question.KAFKA, 0));
     }
 
-    /** Called once for each node, before links are opened. @param wanted settings that win; @param shown for its log */
-    Node process(int id, String name, Path folder, Map<String, String> wanted, Path shown, Trail trail) {
+    /** Called once for each node, before links are opened. @param wanted settings that win; @param shown for its files */
+    Launch launch(int id, String name, Path folder, Map<String, String> wanted, Path shown) {
         Path hosts = addresses.writeHosts(id, shown.resolve(name + ".hosts"));
         Path properties = shown.resolve(name + ".properties");
         Unchecked.run(() -> Files.writeString(properties, text(id, folder, wanted)));
         var line = server.line("-Djdk.net.hosts.file=" + hosts, clusterId, properties.toString());
-        return new Node(name, addresses.boundBy(id), line, Map.of(), shown.resolve(name + ".log"), trail);
+        return Launch.of(line).onPorts(addresses.boundBy(id));
     }
 
     /** What is given twice counts as it is given last. */

@@ -5,6 +5,8 @@ import cluster.Port;
 import cluster.SharedNode;
 import cluster.Wait;
 import deploy.Addresses;
+import deploy.Launch;
+import deploy.LocalSite;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -23,8 +25,9 @@ public final class OneBroker implements AutoCloseable, Running {
 
     /** @param shown where its log and its settings are; @param data where its own folder is */
     private OneBroker(KafkaServer server, String name, Path shown, Path data, Trail trail) {
-        process = new KafkaProperties(server, addresses, 0, 0)
-            .process(1, name, data.resolve("log"), Map.of("message.max.bytes", "" + (8 << 20)), shown, trail);
+        Launch launch = new KafkaProperties(server, addresses, 0, 0)
+            .launch(1, name, data.resolve("log"), Map.of("message.max.bytes", "" + (8 << 20)), shown);
+        process = LocalSite.detached(name, launch, shown.resolve(name + ".log"), trail);
     }
 
     /** Starts it and waits until it serves. */

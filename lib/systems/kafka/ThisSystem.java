@@ -9,7 +9,6 @@ import java.util.Optional;
 import java.util.Set;
 import kit.ByHand;
 import kit.Case;
-import kit.FaultType;
 import kit.LogOptions;
 import kit.NumberRange;
 import kit.Options;
@@ -131,14 +130,14 @@ public final class ThisSystem implements TestedSystem {
     }
 
     @Override
-    public Map<FaultType, String> faults() {
+    public Map<String, String> faults() {
         return Map.of(
-                FaultType.KILL, "102",
-                FaultType.STOP, "129",
-                FaultType.PARTITION, "115",
-                FaultType.SLOW_NETWORK, "122",
-                FaultType.POWER_LOSS, "138",
-                FaultType.CLOCK_SKEW, "142",
-                FaultType.UPGRADE, "139");
+                "kill", "102",
+                "stop", "129",
+                "partition", "115",
+                "slow network", "122",
+                "power loss", "138",
+                "clock skew", "142",
+                "upgrade", "139");
     }
 }

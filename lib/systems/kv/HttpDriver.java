@@ -1,6 +1,7 @@
 package systems.kv;
 
 import deploy.Addresses;
+import deploy.Deployment;
 import http.ConnectionReuse;
 import http.Http;
 import http.Listener;
@@ -20,13 +21,15 @@ import tls.ClientTls;
 public abstract class HttpDriver extends DeployedDriver implements Driver {
     protected static final Duration LOOK_LIMIT = Duration.ofMillis(1500);
     protected final KvConfig config;
+    protected final Addresses addresses;
     private final Recordings recordings = new Recordings();
     private final Map<Integer, Http> clients = new HashMap<>();
     private final Map<Integer, Http> looks = new HashMap<>();
 
     /** @param linked whether links or recorders stand between the nodes */
-    protected HttpDriver(Case c, KvConfig config, boolean linked) {
-        super(c, new Addresses(config.all(), linked, config.name()));
+    protected HttpDriver(Case c, Deployment deployment, KvConfig config, boolean linked) {
+        super(c, deployment);
+        addresses = c.closeAtEnd(new Addresses(config.all(), linked, config.name()));
         this.config = config;
     }
 

@@ -13,6 +13,7 @@ import kit.Case;
 import kit.SetupError;
 import kit.Together;
 import systems.log.LinkFaults;
+import systems.quorum.DeployedDriver;
 import systems.quorum.ElectingCluster;
 
 /** A cluster of key-value servers (docs/contracts/key-value.md). A wait that is missed is a failed check, and stops the case. At its end, all that its clients saw is judged. */
@@ -32,12 +33,13 @@ public final class KvCluster extends ElectingCluster<KvNode> {
     public KvCluster(Case c, Driver driver, KvConfig config) {
         this.driver = driver;
         this.config = config;
-        super(c, config.name(), config.all(), driver::view);
+        super(c, DeployedDriver.deploymentOf(c, driver), config.name(), config.all(), driver::view);
         random = c.random().split();
         keys = new KeyNames(c);
         history = new KvHistory(c.workspace().file(config.name() + "history.jsonl"), c.trail().failedRequests());
         readiness = new Readiness(this, driver);
         network = new LinkFaults(c, driver::links, readiness::idleLinks, waiting, config.bounds().quorumBack());
+        deployment.useNetwork(network);
         members = new Members(c, driver, this, readiness, waiting);
     }
 
@@ -180,10 +182,6 @@ public final class KvCluster extends ElectingCluster<KvNode> {
         for (int id : ids) node(id).launch();
         Together.each(Stream.of(ids).map(this::node).toList(), KvNode::awaitAnswer);
     }
-
-    @Override public void pause(int id) { node(id).pause(); }
-
-    @Override public void resume(int id) { node(id).resume(); }
 
     @Override public void remove(int id) { members.remove(id); }
 

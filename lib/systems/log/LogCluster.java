@@ -1,6 +1,5 @@
 package systems.log;
 
-import static org.hamcrest.Matchers.empty;
 import static org.hamcrest.Matchers.hasSize;
 
 import cluster.Wait.Seen;
@@ -23,6 +22,7 @@ import kit.Case;
 import kit.SetupError;
 import kit.Together;
 import links.Link;
+import systems.quorum.DeployedDriver;
 import systems.quorum.ElectingCluster;
 
 /**
@@ -41,10 +41,11 @@ public class LogCluster extends ElectingCluster<LogNode> {
     public LogCluster(Case c, Driver driver, ClusterConfig config) {
         this.driver = driver;
         this.config = config;
-        super(c, config.name(), config.ids(), driver::view);
+        super(c, DeployedDriver.deploymentOf(c, driver), config.name(), config.ids(), driver::view);
         topics = new Topics("t" + c.header().id() + "-", driver, config, waiting);
         clients = new Clients(driver, config, appends);
         network = new LinkFaults(c, driver::links, this::idle, waiting, bounds().healInSync());
+        deployment.useNetwork(network);
     }
 
     @Override protected LogNode newNode(int id) { return new LogNode(c, driver, bounds(), id); }

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import kit.Case;
 import kit.RequestOutcome;
 import kit.SetupError;
@@ -43,7 +44,7 @@ public final class Side implements AutoCloseable {
     }
 
     private Runnable hide(LinkFaults network, Set<Integer> rest) {
-        var cut = network.links().oneWay(Set.of(driver.pinnedClient()), LinkFaults.names(rest));
+        var cut = network.links().oneWay(Set.of(driver.pinnedClient()), rest.stream().map(String::valueOf).collect(Collectors.toSet()));
         return network.begin(new Cut(network.links(), cut, CutMode.REFUSE))::undo;
     }
 

@@ -1,9 +1,11 @@
 package systems.mariadb;
 
 import cluster.NewFiles;
-import cluster.Node;
+import cluster.OlderRelease;
 import cluster.Port;
 import cluster.Program;
+import deploy.Deployment;
+import deploy.Launch;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +19,7 @@ import kit.Case;
 import kit.ChildProcess;
 import kit.Digests;
 import kit.OperatingSystem;
+import kit.Options;
 import kit.Secrets;
 import kit.Skipped;
 import kit.Surroundings;
@@ -44,6 +47,7 @@ public final class MariaDbDriver implements Driver {
 
     private static final String USER = "casebook";
     private final Case c;
+    private final Deployment deployment;
     private final Map<String, String> settings;
     private final Path program;
     private final String version;
@@ -53,8 +57,9 @@ public final class MariaDbDriver implements Driver {
     private final String password = UUID.randomUUID().toString().replace("-", "");
 
     /** @param settings of the server, in its own words */
-    public MariaDbDriver(Case c, Map<String, String> settings) {
+    public MariaDbDriver(Case c, Deployment deployment, Map<String, String> settings) {
         this.c = c;
+        this.deployment = deployment;
         this.settings = settings;
         boolean mysql = c.options().targetGiven().equals(Optional.of("mysql"));
         String name = c.options().binary().map(Path::toString).orElse(mysql ? "mysqld" : "mariadbd");
@@ -100,6 +105,13 @@ public final class MariaDbDriver implements Driver {
         ChildProcess.output(line);
     }
 
+    @Override
+    public OlderRelease older(Options options) {
+        return options.olderBinary()
+                .map(older -> OlderRelease.ofPrograms(older, program))
+                .orElseGet(() -> Driver.super.older(options));
+    }
+
     private Path installation() {
         return program.getParent().getParent();
     }
@@ -139,7 +151,8 @@ public final class MariaDbDriver implements Driver {
                 "--skip-name-resolve",
                 "--init-file=" + first));
         settings.forEach((name, value) -> line.add("--" + name + "=" + value));
-        var node = new Node(c, folder.getFileName().toString(), List.of(port), line, Map.of());
+        var node = deployment.add(
+                folder.getFileName().toString(), _ -> Launch.of(line).onPorts(List.of(port)));
         // without TLS, MySQL's caching_sha2_password needs the server's key, which the connector fetches only if let
         String url = "jdbc:mariadb://" + port.address() + "/?allowPublicKeyRetrieval=true";
         return new Server(new Address(url, USER, password), Optional.of(node));

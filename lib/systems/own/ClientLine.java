@@ -38,7 +38,8 @@ final class ClientLine implements AutoCloseable {
         var failed = new IOException("no node takes the connection");
         for (int id : cut ? List.<Integer>of() : preferred) {
             try {
-                var server = new Socket("127.0.0.1", nodes.place(id).portOf(nodes.clientPort())) {
+                Place place = nodes.place(id);
+                var server = new Socket(place.hostOf(nodes.clientPort()), place.portOf(nodes.clientPort())) {
                     /** Silence hides the client's goodbye, too: the server must notice by itself. */
                     @Override
                     public void close() throws IOException {
@@ -56,7 +57,7 @@ final class ClientLine implements AutoCloseable {
 
     /** The place of the client's node, with this wire as its first port. */
     Place place() {
-        return ((OwnPlace) nodes.place(node)).by(nodes.clientPort(), wire.address());
+        return new RedirectedPlace(nodes.place(node), nodes.clientPort(), wire.address());
     }
 
     Fault cut() {

@@ -4,6 +4,8 @@ import cluster.Cluster;
 import cluster.LossyDisks;
 import cluster.OlderRelease;
 import cluster.Wait.Seen;
+import deploy.NodeGroup;
+import deploy.remote.RemoteSite;
 import driver.AnyClient;
 import driver.SessionServer;
 import java.time.Duration;
@@ -32,7 +34,9 @@ public abstract class DrivenCluster<T extends SessionServer, S extends Session<?
     public enum Need {
         LINKS,
         LOSSY_DISKS,
-        TWO_RELEASES
+        TWO_RELEASES,
+        /** Links and lossy disks as far as the server and the machine allow, for a nemesis. */
+        AVAILABLE_FAULTS
     }
 
     protected final T server;
@@ -50,8 +54,7 @@ public abstract class DrivenCluster<T extends SessionServer, S extends Session<?
     private long progressSinceNanos = began;
 
     protected DrivenCluster(Case c, DrivenSystem<T> system, List<Enum<?>> needs) {
-        super(c);
-        if (c.options().on().isPresent()) throw new UsageError("--on is for key-value stores and logs");
+        super(c, RemoteSite.deployment(c));
         defects = Planted.chosen(c, system.planted());
         driver = c.settingUp(() -> system.load(c, c.options().targetVersion()));
         server = driver.server();
@@ -60,17 +63,25 @@ public abstract class DrivenCluster<T extends SessionServer, S extends Session<?
                 .boxed()
                 .toList();
         if (ids.isEmpty()) throw new UsageError("a cluster needs a node: --nodes or the driver's nodes() gives none");
-        var shape = new Shape("", ids, needs.contains(Need.LINKS), ids.size());
-        if (shape.links() && (ids.size() == 1 || server.peerPorts().isEmpty()))
+        boolean hasPeers = ids.size() > 1 && !server.peerPorts().isEmpty();
+        if (needs.contains(Need.LINKS) && !hasPeers)
             throw new Skipped(driver.name() + " has no links between nodes that could be cut");
         Optional<OlderRelease> older = Optional.of(system)
                 .filter(_ -> needs.contains(Need.TWO_RELEASES))
                 .map(this::olderRelease);
-        if (needs.contains(Need.LOSSY_DISKS))
-            LossyDisks.under(c, ids.stream().map(shape::name).toList());
-        own = new OwnNodes(c, shape, driver);
-        nodes = ids.stream().map(id -> new DrivenNode(this, id)).toList();
-        older.ifPresent(release -> nodes.forEach(node -> node.begin(release)));
+        boolean all = needs.contains(Need.AVAILABLE_FAULTS);
+        deployment
+                .withLinks(needs.contains(Need.LINKS) || (all && hasPeers))
+                .onLossyDisks(needs.contains(Need.LOSSY_DISKS)
+                        || (all
+                                && syncsBeforeAcknowledging()
+                                && LossyDisks.unavailable(c).isEmpty()));
+        own = new OwnNodes(c, deployment, NodeGroup.numbered("", ids), driver);
+        if (deployment.hasLinks()) deployment.network().requireTraffic();
+        nodes = ids.stream()
+                .map(id -> deployment.manage(NodeGroup.NODE, new DrivenNode(this, id)))
+                .toList();
+        older.ifPresent(deployment::beginAs);
         consistsOf(new Cluster(ids.stream().map(own::process).toList()));
     }
 
@@ -97,6 +108,11 @@ public abstract class DrivenCluster<T extends SessionServer, S extends Session<?
         requireWholeDriver();
         LossyDisks.settle(c);
         served = true;
+    }
+
+    /** Whether the server promises to keep what it has acknowledged through a power loss. */
+    protected boolean syncsBeforeAcknowledging() {
+        return false;
     }
 
     /** Connects a client at this node, counted round and round. */
@@ -178,12 +194,17 @@ public abstract class DrivenCluster<T extends SessionServer, S extends Session<?
     public void restart() {
         List<DrivenNode> down = nodes.stream().filter(node -> !node.runs()).toList();
         processes.requireAlive();
-        down.forEach(node -> node.process().start());
+        deployment.launch(down.stream().map(DrivenNode::id).toList());
         c.setUp(() -> down.forEach(DrivenNode::awaitAnswer));
     }
 
     public List<DrivenNode> nodes() {
         return nodes;
+    }
+
+    @Override
+    public DrivenNode node(int id) {
+        return (DrivenNode) deployment.node(id);
     }
 
     public boolean has(Enum<?> feature) {
@@ -220,6 +241,6 @@ public abstract class DrivenCluster<T extends SessionServer, S extends Session<?
     @Override
     protected void end() {
         nodes.forEach(node -> node.process().discard());
-        processes.close();
+        deployment.close();
     }
 }

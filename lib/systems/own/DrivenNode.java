@@ -1,8 +1,5 @@
 package systems.own;
 
-import static org.hamcrest.Matchers.greaterThan;
-
-import fault.Cut;
 import fault.CutMode;
 import fault.Injected;
 import java.nio.file.Files;
@@ -11,8 +8,8 @@ import java.util.List;
 import java.util.Set;
 import kit.Leftovers;
 import kit.SetupError;
+import kit.Skipped;
 import kit.Unchecked;
-import links.Links;
 import systems.quorum.Machine;
 
 /** One node of a {@link DrivenCluster}. */
@@ -48,6 +45,7 @@ public final class DrivenNode extends Machine {
 
     /** Kills it and deletes all that it wrote, as when a container without a volume is replaced. */
     public void loseData() {
+        if (!cluster.deployment().site().isLocal()) throw new Skipped("only a local node can lose its data");
         kill();
         List<Path> data =
                 files().stream().filter(file -> !configuration.contains(file)).toList();
@@ -60,14 +58,10 @@ public final class DrivenNode extends Machine {
         return Leftovers.tree(cluster.own.place(id()).folder()).toList();
     }
 
-    /** Cuts it off from the other nodes until the end of the block. Its clients still reach it. */
+    /** @deprecated use {@code network().isolate(mode, node.id())} */
+    @Deprecated
     public Injected cut(CutMode mode) {
-        Links links = cluster.own.links();
-        c.witness(
-                "connections between nodes by the addresses of peer()",
-                links.all().stream().mapToInt(links::connections).sum(),
-                greaterThan(0));
-        return Cut.isolating(links, mode, Set.of("" + id())).in(cluster.c);
+        return cluster.network().isolate(mode, id());
     }
 
     @Override

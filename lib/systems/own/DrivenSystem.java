@@ -65,7 +65,7 @@ public abstract class DrivenSystem<T extends SessionServer> implements TestedSys
 
     @Override
     public Set<String> flags() {
-        return Set.of("--nodes", "--time-scale", "--toxiproxy-bin");
+        return Set.of("--nodes", "--time-scale", "--toxiproxy-bin", "--runs", "--schedule", "--shrink-minutes");
     }
 
     @Override

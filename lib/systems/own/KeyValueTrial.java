@@ -1,5 +1,6 @@
 package systems.own;
 
+import deploy.remote.RemoteSite;
 import driver.KeyValueServer;
 import java.time.Duration;
 import java.util.List;
@@ -29,7 +30,8 @@ record KeyValueTrial(OwnKeyValue driver, Duration request) implements Trial {
                 Optional.empty(),
                 Map.of(),
                 new Bounds(c.options().timeScale()));
-        return new KeyValueTrial(new OwnKeyValue(c, config, own, true, ids.size()), own.request(c));
+        return new KeyValueTrial(
+                new OwnKeyValue(c, RemoteSite.deployment(c), config, own, true, ids.size()), own.request(c));
     }
 
     @Override

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import cluster.Wait;
 import cluster.Wait.Seen;
+import deploy.remote.RemoteSite;
 import driver.LogServer;
 import driver.LogServer.Client;
 import driver.LogServer.Feature;
@@ -31,7 +32,7 @@ record LogTrial(OwnLog driver, LogServer server, Duration request) implements Tr
                 0,
                 Map.of(),
                 new Bounds(c.options().timeScale()));
-        return new LogTrial(new OwnLog(c, config, own, true), own.server(), own.request(c));
+        return new LogTrial(new OwnLog(c, RemoteSite.deployment(c), config, own, true), own.server(), own.request(c));
     }
 
     @Override

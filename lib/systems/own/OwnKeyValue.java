@@ -1,5 +1,7 @@
 package systems.own;
 
+import deploy.Deployment;
+import deploy.NodeGroup;
 import deploy.remote.RemoteSite;
 import driver.KeyValueServer;
 import driver.KeyValueServer.Client;
@@ -45,31 +47,42 @@ public final class OwnKeyValue extends OwnNodes implements Driver {
     private final boolean cuttable;
 
     /** By the file of {@code --driver}, once it has been checked. @param wanted how many nodes the case counts on */
-    public static OwnKeyValue of(Case c, KvConfig config, int wanted) {
+    public static OwnKeyValue of(Case c, Deployment deployment, KvConfig config, int wanted) {
         OwnServer<KeyValueServer> own =
                 OwnServer.of(c.options().driver().orElseThrow(), KeyValueServer.class, c.repository());
         var cuttable = DriverCheck.once(c, own, config.links(), (ids, links) -> KeyValueTrial.of(c, own, ids, links));
-        return new OwnKeyValue(c, config, own, cuttable, wanted);
+        return new OwnKeyValue(c, deployment, config, own, cuttable, wanted);
     }
 
     /** By a driver that needs no check. */
-    public static OwnKeyValue of(Case c, KvConfig config, ShelfDriver shelf, int wanted) {
+    public static OwnKeyValue of(Case c, Deployment deployment, KvConfig config, ShelfDriver shelf, int wanted) {
         return new OwnKeyValue(
-                c, config, OwnServer.of(shelf.file(c), KeyValueServer.class, c.repository()), true, wanted);
+                c, deployment, config, OwnServer.of(shelf.file(c), KeyValueServer.class, c.repository()), true, wanted);
     }
 
     /** Prepares addresses, folders and command lines of all nodes; nothing is started. */
-    OwnKeyValue(Case c, KvConfig config, OwnServer<KeyValueServer> own, boolean cuttable, int wanted) {
+    OwnKeyValue(
+            Case c,
+            Deployment deployment,
+            KvConfig config,
+            OwnServer<KeyValueServer> own,
+            boolean cuttable,
+            int wanted) {
         String lacks = own.name() + ": the driver has no ";
         if (config.tls().on()) throw new Skipped(lacks + "certificates");
         if (config.recorded()) throw new Skipped(lacks + "recorder of what nodes say to each other");
         if (!config.later().isEmpty()) throw new Skipped(lacks + "members that come later");
-        super(c, new Shape(config.name(), config.all(), config.links() && cuttable, wanted), own);
+        super(
+                c,
+                deployment.withLinks(config.links() && cuttable),
+                NodeGroup.numbered(config.name(), config.all()).expecting(wanted),
+                own);
         this.cuttable = cuttable;
         server = own.server();
         for (int id : config.all())
             clients.put(id, c.closeAtEnd(new Clients<>(c.trail(), () -> server.connect(place(id)), process(id))));
-        keys = c.closeAtEnd(Keys.of(c, RemoteSite.of(c).filter(RemoteSite::isJoined).isEmpty() ? List.of() : clients.values()));
+        keys = c.closeAtEnd(
+                Keys.of(c, RemoteSite.of(c).filter(RemoteSite::isJoined).isEmpty() ? List.of() : clients.values()));
     }
 
     @Override

@@ -1,5 +1,7 @@
 package systems.own;
 
+import deploy.Deployment;
+import deploy.NodeGroup;
 import driver.LogServer;
 import driver.LogServer.Client;
 import driver.LogServer.Feature;
@@ -16,6 +18,7 @@ import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.stream.IntStream;
 import kit.Case;
@@ -40,20 +43,24 @@ public final class OwnLog extends OwnNodes implements Driver {
     private final Map<String, Integer> topics = new ConcurrentSkipListMap<>();
 
     /** By the file of {@code --driver}, once it has been checked. */
-    public static OwnLog of(Case c, ClusterConfig config) {
+    public static OwnLog of(Case c, Deployment deployment, ClusterConfig config) {
         OwnServer<LogServer> own = OwnServer.of(c.options().driver().orElseThrow(), LogServer.class, c.repository());
         boolean cuttable = DriverCheck.once(c, own, config.links(), (ids, links) -> LogTrial.of(c, own, ids, links));
-        return new OwnLog(c, config, own, cuttable);
+        return new OwnLog(c, deployment, config, own, cuttable);
     }
 
     /** By a driver that needs no check. */
-    public static OwnLog of(Case c, ClusterConfig config, ShelfDriver shelf) {
-        return new OwnLog(c, config, OwnServer.of(shelf.file(c), LogServer.class, c.repository()), true);
+    public static OwnLog of(Case c, Deployment deployment, ClusterConfig config, ShelfDriver shelf) {
+        return new OwnLog(c, deployment, config, OwnServer.of(shelf.file(c), LogServer.class, c.repository()), true);
     }
 
     /** Prepares addresses, folders and command lines of all nodes; nothing is started. */
-    OwnLog(Case c, ClusterConfig config, OwnServer<LogServer> own, boolean cuttable) {
-        super(c, new Shape(config.name(), config.ids(), config.links() && cuttable, config.nodeCount()), own);
+    OwnLog(Case c, Deployment deployment, ClusterConfig config, OwnServer<LogServer> own, boolean cuttable) {
+        super(
+                c,
+                deployment.withLinks(config.links() && cuttable),
+                NodeGroup.numbered(config.name(), config.ids()),
+                own);
         this.cuttable = cuttable;
         server = own.server();
         for (int id : config.ids())
@@ -61,7 +68,7 @@ public final class OwnLog extends OwnNodes implements Driver {
     }
 
     Set<Integer> ids() {
-        return nodes.keySet();
+        return new TreeSet<>(deployment.ids());
     }
 
     <A> A ask(int id, Clients.Question<Client, A> question, Duration limit) throws NotTaken, IOException {

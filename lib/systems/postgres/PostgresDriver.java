@@ -4,8 +4,11 @@ import cluster.Interruptible;
 import cluster.KeptFolder;
 import cluster.NewFiles;
 import cluster.Node;
+import cluster.OlderRelease;
 import cluster.Port;
 import cluster.Script;
+import deploy.Deployment;
+import deploy.Launch;
 import deploy.UnprivilegedUser;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,9 +24,11 @@ import kit.Case;
 import kit.ChildProcess;
 import kit.Leftovers;
 import kit.OperatingSystem;
+import kit.Options;
 import kit.Secrets;
 import kit.SetupError;
 import kit.Skipped;
+import kit.Sockets;
 import kit.Surroundings;
 import kit.TextFile;
 import kit.Unchecked;
@@ -47,6 +52,7 @@ public final class PostgresDriver implements Driver {
             "listen_addresses", "127.0.0.1", "unix_socket_directories", "", "dynamic_shared_memory_type", "mmap");
 
     private final Case c;
+    private final Deployment deployment;
     private final Map<String, String> settings;
     private final UnprivilegedUser account;
     private final Path programs;
@@ -55,10 +61,15 @@ public final class PostgresDriver implements Driver {
     private final int major;
 
     /** @param release else the one that the command line names; @param settings of the servers, in the words of PostgreSQL */
-    public PostgresDriver(Case c, Optional<String> release, Map<String, String> settings) {
+    public PostgresDriver(Case c, Deployment deployment, Optional<String> release, Map<String, String> settings) {
         this.c = c;
+        this.deployment = deployment;
         this.settings = new TreeMap<>(SETTINGS);
         this.settings.putAll(settings);
+        if (System.getProperty("user.name").equals("?"))
+            throw new Skipped(
+                    "PostgreSQL does not start for a user without a name: add one to /etc/passwd, or run this as"
+                            + " another user");
         Path work = c.workspace().dataFolder();
         account = new UnprivilegedUser(work);
         account.letThrough(work);
@@ -140,7 +151,26 @@ public final class PostgresDriver implements Driver {
     /** It begins with the same files as the primary did, and gets from there all that came after. */
     @Override
     public Server replica(Server primary, Path folder) {
-        return server(folder, Map.of("primary_conninfo", primary.connection()));
+        Node node = primary.process().orElseThrow();
+        String link = deployment.link(folder.getFileName().toString(), node.id(), "wal", node.address());
+        String connection = primary.connection()
+                .replace(
+                        "port=" + primary.port(),
+                        "port=" + Sockets.address(link).getPort());
+        return server(folder, Map.of("primary_conninfo", connection));
+    }
+
+    @Override
+    public OlderRelease older(Options options) {
+        Optional<Path> installation = options.olderVersion()
+                .map(this::released)
+                .or(() -> options.olderBinary().map(PostgresDriver::installed));
+        if (installation.isEmpty()) return Driver.super.older(options);
+        Path older = account.reachable(installation.get(), c.workspace().freshDataFolder("older"))
+                .resolve(PROGRAM);
+        if (major(ChildProcess.output(List.of(older.toString(), "--version"))) != major)
+            throw new Skipped("PostgreSQL " + major + " does not start on the files of another major version");
+        return OlderRelease.ofPrograms(older, programs.resolve(PROGRAM));
     }
 
     /** The publication, the subscription and its slot are all called feed. */
@@ -224,10 +254,11 @@ public final class PostgresDriver implements Driver {
 
     /** Prepares a server on the data that the folder has. */
     private Server server(Path folder) {
-        account.own(folder);
         Port port = Port.free();
         List<String> line = command(folder.resolve("data"), port);
-        var node = new Node(c, folder.getFileName().toString(), List.of(port), line, Map.of());
+        var node = deployment.add(
+                folder.getFileName().toString(),
+                _ -> Launch.of(line).onPorts(List.of(port)).refusingRoot(true));
         var address = new Address("jdbc:postgresql://" + port.address() + "/postgres", USER, password);
         return new Server(address, Optional.of(node));
     }
@@ -236,6 +267,6 @@ public final class PostgresDriver implements Driver {
         List<String> line = new ArrayList<>(List.of(
                 programs.resolve(PROGRAM).toString(), "-D", data.toString(), "-p", String.valueOf(port.number())));
         settings.forEach((name, value) -> line.addAll(List.of("-c", name + "=" + value)));
-        return Interruptible.command(account.command(line));
+        return Interruptible.command(line);
     }
 }

@@ -40,6 +40,11 @@ public final class Queues extends DrivenCluster<QueueServer, QueueClient> {
         return new QueueClient(this, node, server, history);
     }
 
+    @Override
+    protected boolean syncsBeforeAcknowledging() {
+        return has(QueueServer.Feature.SYNCS);
+    }
+
     /** The time in which a message that is due must reach a consumer. */
     public Duration deliveryBound() {
         return seconds(30);

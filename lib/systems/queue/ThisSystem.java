@@ -3,7 +3,6 @@ package systems.queue;
 import driver.QueueServer;
 import java.util.List;
 import java.util.Map;
-import kit.FaultType;
 import kit.NumberRange;
 import systems.own.DrivenSystem;
 import systems.own.Planted;
@@ -30,13 +29,23 @@ public final class ThisSystem extends DrivenSystem<QueueServer> {
     }
 
     @Override
-    public Map<FaultType, String> faults() {
+    public Map<String, String> faults() {
         return Map.of(
-                FaultType.KILL, "704",
-                FaultType.STOP, "705",
-                FaultType.PAUSE, "706",
-                FaultType.PARTITION, "707",
-                FaultType.POWER_LOSS, "708",
-                FaultType.UPGRADE, "709");
+                "kill",
+                "704",
+                "stop",
+                "705",
+                "pause",
+                "706",
+                "partition",
+                "707",
+                "power loss",
+                "708",
+                "slow network",
+                "717",
+                "slow disk",
+                "717",
+                "upgrade",
+                "709");
     }
 }

@@ -1,28 +1,36 @@
 package systems.quorum;
 
 import cluster.Node;
-import deploy.Addresses;
+import deploy.Deployment;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import kit.Case;
+import kit.NoWitness;
 import links.Link;
 import links.Links;
 
-/** The addresses and processes of a cluster. The constructor of its driver prepares them, and starts nothing. */
+/** The driver of a product whose nodes elect a leader. Its constructor adds them to a deployment, and starts nothing. */
 public abstract class DeployedDriver implements Processes {
     protected final Case c;
-    protected final Addresses addresses;
-    protected final Map<Integer, Node> nodes = new TreeMap<>();
+    protected final Deployment deployment;
+    private Links links;
 
-    protected DeployedDriver(Case c, Addresses addresses) {
+    protected DeployedDriver(Case c, Deployment deployment) {
         this.c = c;
-        this.addresses = c.closeAtEnd(addresses);
+        this.deployment = deployment;
+    }
+
+    /** The deployment of a driver; a new one for a driver that makes its processes by itself. */
+    public static Deployment deploymentOf(Case c, Processes driver) {
+        return driver instanceof DeployedDriver deployed ? deployed.deployment : Deployment.local(c);
     }
 
     protected final void openLinks(List<Link> wanted) {
-        addresses.carriedBy(Links.open(c, wanted));
+        useLinks(Links.open(c, wanted));
+    }
+
+    protected final void useLinks(Links opened) {
+        links = opened;
     }
 
     /** A file that stays beside the logs of the nodes. */
@@ -32,15 +40,16 @@ public abstract class DeployedDriver implements Processes {
 
     @Override
     public Node process(int id) {
-        return nodes.get(id);
+        return deployment.node(id).process();
     }
 
     public Links links() {
-        return addresses.links();
+        if (links != null) return links;
+        throw new NoWitness("the cluster has no links that could be broken; a case asks for them by links()");
     }
 
-    /** Gives back links and ports. */
+    /** Closes the links. */
     public void ended() {
-        addresses.close();
+        if (links != null) links.close();
     }
 }

@@ -3,6 +3,8 @@ package systems.quorum;
 import cluster.Cluster;
 import cluster.OlderRelease;
 import cluster.Wait.Seen;
+import deploy.Deployment;
+import deploy.NodeGroup;
 import history.LeaderSample;
 import java.time.Duration;
 import java.util.Collection;
@@ -18,6 +20,7 @@ import kit.Case;
 import kit.SetupError;
 import kit.Together;
 import systems.log.Breakable;
+import systems.log.LinkFaults;
 import systems.log.NodeView;
 
 /**
@@ -33,9 +36,14 @@ public abstract class ElectingCluster<N extends Machine> extends JudgedCluster i
 
     /** @param name begins the names of its files; @param view asks one node for its leader */
     protected ElectingCluster(Case c, String name, Set<Integer> all, IntFunction<NodeView> view) {
-        super(c);
+        this(c, Deployment.local(c), name, all, view);
+    }
+
+    protected ElectingCluster(
+            Case c, Deployment deployment, String name, Set<Integer> all, IntFunction<NodeView> view) {
+        super(c, deployment);
         this.view = view;
-        all.forEach(id -> nodes.put(id, newNode(id)));
+        all.forEach(id -> nodes.put(id, deployment.manage(id, NodeGroup.NODE, newNode(id))));
         consistsOf(new Cluster(nodes().stream().map(Machine::process).toList()));
         sampler = new LeaderSampler(all, view, c.workspace().file(name + "leaders.txt"));
     }
@@ -62,14 +70,18 @@ public abstract class ElectingCluster<N extends Machine> extends JudgedCluster i
     protected final void launch(Collection<Integer> ids) {
         sampler.start();
         c.closeAtEnd(this);
-        ids.forEach(id -> node(id).process().start());
+        deployment.launch(ids);
     }
 
     /** Before the launch: all nodes begin as this release. */
     public void begin(OlderRelease older) {
-        nodes().forEach(node -> node.begin(older));
+        deployment.beginAs(older);
     }
 
+    @Override
+    public abstract LinkFaults network();
+
+    @Override
     public N node(int id) {
         if (!nodes.containsKey(id)) throw new SetupError("no node " + id + " among " + nodes.keySet());
         return nodes.get(id);
@@ -131,6 +143,16 @@ public abstract class ElectingCluster<N extends Machine> extends JudgedCluster i
         Together.each(List.of(ids), id -> node(id).kill());
     }
 
+    @Override
+    public void pause(int id) {
+        node(id).pause();
+    }
+
+    @Override
+    public void resume(int id) {
+        node(id).resume();
+    }
+
     /** These lose power, all at the same time. */
     public void losePower(Collection<Integer> ids) {
         Together.each(ids, id -> node(id).losePower());
@@ -141,5 +163,6 @@ public abstract class ElectingCluster<N extends Machine> extends JudgedCluster i
         sampler.close();
         Together.each(nodes(), n -> n.process().discard()); // an orderly end takes seconds, and nothing is needed
         processes.close();
+        deployment.close();
     }
 }

@@ -5,21 +5,34 @@ import static org.hamcrest.Matchers.empty;
 
 import cluster.Cluster;
 import cluster.Leaks;
+import deploy.Deployed;
+import deploy.Deployment;
 import java.time.Duration;
 import java.util.List;
 import kit.Case;
 import kit.Running;
 
 /** The processes of a server under test. Closing judges them once, and ends them unless the case keeps them. */
-public abstract class JudgedCluster implements AutoCloseable, Running {
+public abstract class JudgedCluster implements Deployed, AutoCloseable, Running {
     public final Case c;
+    protected final Deployment deployment;
     protected Cluster processes;
     protected Waiting waiting;
     protected boolean judged;
     protected boolean closed;
 
     protected JudgedCluster(Case c) {
+        this(c, Deployment.local(c));
+    }
+
+    protected JudgedCluster(Case c, Deployment deployment) {
         this.c = c;
+        this.deployment = deployment;
+    }
+
+    @Override
+    public Deployment deployment() {
+        return deployment;
     }
 
     /** Called by the constructor, once it has prepared the nodes. */

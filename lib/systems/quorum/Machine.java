@@ -22,7 +22,7 @@ public abstract class Machine extends BreakableNode {
     @Override
     protected abstract boolean answers();
 
-    /** In which it ends in good order. */
+    @Override
     public Duration stopLimit() {
         return stopLimit;
     }
@@ -35,15 +35,9 @@ public abstract class Machine extends BreakableNode {
         return id;
     }
 
-    /** Starts the process again as {@link #relaunch} does, and waits until it answers. */
-    public void restart() {
-        launch();
+    @Override
+    public void awaitReady() {
         awaitAnswer();
-    }
-
-    /** As {@link #restart}, without the wait: for nodes that need each other. */
-    public void launch() {
-        relaunch();
     }
 
     @Override
@@ -51,15 +45,8 @@ public abstract class Machine extends BreakableNode {
         return "node " + id;
     }
 
-    /** Ends it in good order, starts it again as the release that is judged, with the same data, and waits until it answers. Of a cluster {@code upgradable()}. */
-    public void upgrade() {
-        upgrade(stopLimit, () -> driver.runs(id));
-        awaitAnswer();
-    }
-
-    /** As {@link #upgrade}, back to the release before. */
-    public void downgrade() {
-        downgrade(stopLimit, () -> driver.runs(id));
-        awaitAnswer();
+    @Override
+    protected String version() {
+        return driver.runs(id);
     }
 }

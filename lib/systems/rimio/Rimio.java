@@ -1,13 +1,16 @@
 package systems.rimio;
 
-import cluster.Cluster;
 import cluster.LossyDisks;
 import cluster.Node;
 import cluster.OlderRelease;
 import cluster.Port;
 import cluster.Program;
+import deploy.Deployment;
+import deploy.Launch;
+import deploy.NodeGroup;
 import http.Relay;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -21,6 +24,7 @@ import kit.Case;
 import kit.Options;
 import kit.Secrets;
 import kit.Skipped;
+import kit.Unchecked;
 import systems.ReferenceServer;
 import systems.etcd.Etcd;
 import systems.redis.OwnRedis;
@@ -52,6 +56,7 @@ public final class Rimio {
     private boolean lossyDisks;
     private boolean upgradable;
     private boolean relayed;
+    private boolean links;
     private String namespace;
     private final Map<String, Relay> relays = new HashMap<>();
 
@@ -130,6 +135,12 @@ public final class Rimio {
         return this;
     }
 
+    /** With links between the nodes that can be broken. */
+    public Rimio links() {
+        links = true;
+        return this;
+    }
+
     /** Each node has a disk of its own that can lose power, run full and be slow. The case is skipped where the machine has no FUSE. */
     public Rimio onLossyDisks() {
         lossyDisks = true;
@@ -170,27 +181,30 @@ public final class Rimio {
         else if (ownRedis == null && !embedded) c.closeAtEnd(redis.owning(profile.keyPrefix() + ":" + namespace + "*"));
         List<Port> ports = IntStream.range(0, nodes).mapToObj(i -> options.basePort() == 0 ? Port.free() : Port.fixed(options.basePort() + i)).toList();
         List<String> ids = IntStream.rangeClosed(1, nodes).mapToObj(i -> "n" + i + "-" + run).toList();
-        if (lossyDisks) LossyDisks.under(c, ids);
-        List<RimioConfig.Member> members = IntStream.range(0, nodes).mapToObj(i -> member(ids.get(i), ports.get(i))).toList();
+        var deployment = Deployment.local(c).withLinks(links).onLossyDisks(lossyDisks);
+        deployment.createFolders(ids);
+        List<RimioConfig.Member> members = IntStream.range(0, nodes).mapToObj(i -> member(deployment, ids, i, ports.get(i))).toList();
         Optional<RedisArchive> archive = archivePrefix.map(prefix -> new RedisArchive(c, redis, prefix));
         var plain = new RimioConfig(namespace, registryUrl(redis, ports), members, minWriteReplicas, totalSlots);
         Optional<RimioConfig.Archive> block = archive.map(RedisArchive::config).or(() -> archiveBucket.map(RimioConfig.S3Block::new));
         var config = block.map(plain::withArchive).orElse(plain);
-        List<RimioNode> made = IntStream.range(0, nodes).mapToObj(i -> node(program, embedded && i == 0 ? config.withSeeds() : config, members.get(i), ports.get(i))).toList();
-        if (upgradable) {
-            OlderRelease older = OlderRelease.ofProgram(options);
-            made.forEach(node -> node.begin(older));
-        }
-        var cluster = new RimioCluster(c, profile, redis, archive, config, made, new Cluster(made.stream().map(RimioNode::process).toList()));
+        List<RimioNode> made = IntStream.range(0, nodes).mapToObj(i -> node(deployment, program, embedded && i == 0 ? config.withSeeds() : config, members.get(i), ports.get(i))).toList();
+        if (upgradable) deployment.beginAs(OlderRelease.ofProgram(options));
+        var cluster = new RimioCluster(c, profile, redis, archive, config, made, deployment);
         return c.closeAtEnd(cluster);
     }
 
-    private RimioConfig.Member member(String id, Port port) {
-        Path disk = c.workspace().newDataFolder(id + "/disk0");
-        if (!relayed) return new RimioConfig.Member(id, port.address(), disk);
+    private RimioConfig.Member member(Deployment deployment, List<String> ids, int index, Port port) {
+        String id = ids.get(index);
+        Path disk = Unchecked.get(() -> Files.createDirectories(deployment.folder(id).resolve("disk0")));
+        String served = relayed ? relay(id, port) : port.address();
+        return new RimioConfig.Member(id, port.address(), deployment.advertise(id, served, ids), disk);
+    }
+
+    private String relay(String id, Port port) {
         var relay = c.closeAtEnd(new Relay("http://" + port.address()));
         relays.put(id, relay);
-        return new RimioConfig.Member(id, port.address(), URI.create(relay.url()).getAuthority(), disk);
+        return URI.create(relay.url()).getAuthority();
     }
 
     private String registryUrl(RedisStore redis, List<Port> ports) {
@@ -198,17 +212,18 @@ public final class Rimio {
         return etcd != null ? etcd.url() : redis.url();
     }
 
-    private RimioNode node(Program program, RimioConfig config, RimioConfig.Member member, Port port) {
+    private RimioNode node(Deployment deployment, Program program, RimioConfig config, RimioConfig.Member member, Port port) {
         Path shown = c.workspace().file("nodes").resolve(member.id() + ".yaml");
         String yaml = config.yaml(member.id());
         boolean secret = archiveBucket.isPresent() || !Secrets.mask(yaml).equals(yaml);
         Path file = secret ? member.disk().resolveSibling("node.yaml") : shown; // credentials do not stay with the run
         UnaryOperator<List<String>> line = words -> program.with(withFlags(words));
         var start = line.apply(profile.arguments(file.toString(), member.id(), false));
-        var process = new Node(c, member.id(), List.of(port), start, environment(member, yaml));
+        var process = deployment.add(member.id(),
+            _ -> Launch.of(start).onPorts(List.of(port)).withEnvironment(environment(member, yaml)));
         var node = new RimioNode(c, profile, process, member, file, shown, line, Optional.ofNullable(relays.get(member.id())));
         node.configure(config);
-        return node;
+        return deployment.manage(NodeGroup.NODE, node);
     }
 
     /** The reference server alone knows defects and, for the older profiles, its generation by flag. */

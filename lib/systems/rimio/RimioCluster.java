@@ -7,6 +7,7 @@ import cluster.Wait;
 import cluster.Wait.Seen;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import deploy.Deployment;
 import http.Reply;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -44,17 +45,21 @@ public final class RimioCluster extends JudgedCluster implements Breakable {
     private final Optional<RedisArchive> archive;
     private final RimioConfig config;
     private final List<RimioNode> nodes;
+    private final LinkFaults network;
     private final Names names;
     private final Names buckets;
 
-    RimioCluster(Case c, Profile profile, RedisStore redis, Optional<RedisArchive> archive, RimioConfig config, List<RimioNode> nodes, Cluster processes) {
-        super(c);
+    RimioCluster(Case c, Profile profile, RedisStore redis, Optional<RedisArchive> archive, RimioConfig config, List<RimioNode> nodes, Deployment deployment) {
+        super(c, deployment);
         this.profile = profile;
         this.redis = redis;
         this.archive = archive;
         this.config = config;
         this.nodes = nodes;
-        consistsOf(processes);
+        consistsOf(new Cluster(nodes.stream().map(RimioNode::process).toList()));
+        // nodes connect on demand, so no link has to hold a connection; each fault watches for traffic
+        network = deployment.useNetwork(
+            new LinkFaults(c, deployment.network()::links, id -> node(id).id(), () -> "", waiting, READY_LIMIT));
         names = config.archive().isEmpty() ? Names.of(c, NAMES) : Names.of(c, NAMES, ARCHIVED_NAMES, NAMES_IN_S3);
         buckets = Names.buckets(c, NAMES);
     }
@@ -66,7 +71,7 @@ public final class RimioCluster extends JudgedCluster implements Breakable {
     public String bucket(String plain) { return buckets.of(plain); }
 
     /** Node by its number, counted from 1. */
-    public RimioNode node(int number) { return nodes.get(number - 1); }
+    @Override public RimioNode node(int number) { return nodes.get(number - 1); }
 
     public List<RimioNode> nodes() { return nodes; }
 
@@ -170,7 +175,7 @@ public final class RimioCluster extends JudgedCluster implements Breakable {
     }
 
     void startAll() {
-        processes.startAll();
+        deployment.launch(deployment.ids());
         try {
             awaitReady();
         } catch (SetupError e) {
@@ -212,12 +217,16 @@ public final class RimioCluster extends JudgedCluster implements Breakable {
         awaitReady();
     }
 
-    @Override public LinkFaults network() { throw new UnsupportedOperationException("the nodes of an object store have no links"); }
+    @Override public void pause(int id) { node(id).pause(); }
+
+    @Override public void resume(int id) { node(id).resume(); }
+
+    @Override public LinkFaults network() { return network; }
 
     @Override public List<String> whereabouts() { return nodes.stream().flatMap(n -> n.whereabouts().stream()).toList(); }
 
     @Override protected void end() {
         nodes.forEach(RimioNode::close);
-        processes.close();
+        deployment.close();
     }
 }

@@ -150,7 +150,8 @@ public final class RimioNode extends BreakableNode {
     private Path folder() { return member.disk().getParent(); }
 
     /** Starts the process and does not wait: for nodes that need each other to become ready. */
-    public void launch() {
+    @Override public void launch() {
+        if (runs()) kill();
         connect();
         process.start();
     }
@@ -177,10 +178,10 @@ public final class RimioNode extends BreakableNode {
     public void stop() { stopWithin(Node.STOP_LIMIT); }
 
     /** Ends it in good order, and starts it again as the release that is judged, with the same data; it may not answer yet. Of a cluster {@link Rimio#upgradable}. */
-    public void upgrade() { upgrade(Node.STOP_LIMIT, () -> OlderRelease.programOf(process)); }
+    @Override public void upgrade() { upgrade(Node.STOP_LIMIT, () -> OlderRelease.programOf(process)); }
 
     /** As {@link #upgrade}, back to the release before. */
-    public void downgrade() { downgrade(Node.STOP_LIMIT, () -> OlderRelease.programOf(process)); }
+    @Override public void downgrade() { downgrade(Node.STOP_LIMIT, () -> OlderRelease.programOf(process)); }
 
     /** The relay by which the other nodes reach this one. */
     public Relay relay() { return relay.orElseThrow(() -> new SetupError("only Rimio.relayed() gives nodes a relay")); }

@@ -8,7 +8,6 @@ import java.util.Set;
 import java.util.stream.Stream;
 import kit.ByHand;
 import kit.Case;
-import kit.FaultType;
 import kit.NumberRange;
 import kit.Options;
 import kit.Repository;
@@ -141,14 +140,14 @@ public final class ThisSystem implements TestedSystem {
     }
 
     @Override
-    public Map<FaultType, String> faults() {
+    public Map<String, String> faults() {
         return Map.of(
-                FaultType.KILL, "032",
-                FaultType.STOP, "005",
-                FaultType.PAUSE, "034",
-                FaultType.POWER_LOSS, "057",
-                FaultType.FULL_DISK, "067",
-                FaultType.CLOCK_SKEW, "068",
-                FaultType.UPGRADE, "058");
+                "kill", "032",
+                "stop", "005",
+                "pause", "034",
+                "power loss", "057",
+                "full disk", "067",
+                "clock skew", "068",
+                "upgrade", "058");
     }
 }

@@ -2,7 +2,9 @@ package systems.s3;
 
 import cluster.LossyDisks;
 import cluster.Node;
-import fault.PowerLoss;
+import deploy.Deployed;
+import deploy.Deployment;
+import fault.BreakableNode;
 import http.Http;
 import http.Reply;
 import java.net.URI;
@@ -36,7 +38,7 @@ import systems.rimio.S3Xml;
  * A bucket of one case on the S3 server that is judged, and the words by which the case asks it: by the AWS SDK with its default settings, and by signed
  * requests for what an SDK would not send. Under {@code --s3-bucket} it is a corner of that bucket, so that keys are named by {@link #key}.
  */
-public final class JudgedBucket {
+public final class JudgedBucket implements Deployed {
     /** Begins the name of whatever a case makes. */
     static final String OURS = "casebook-";
 
@@ -94,6 +96,17 @@ public final class JudgedBucket {
         JudgedBucket made = made(c, JudgedServer.alone(c, S3Start.Wish.LOSSY_DISK));
         LossyDisks.settle(c);
         return made;
+    }
+
+    /** As {@link #alone}; the server begins as the program of {@code --old-binary}, until {@code node(1).upgrade()}. */
+    public static JudgedBucket upgradable(Case c) {
+        return made(c, JudgedServer.alone(c, S3Start.Wish.OLDER_RELEASE));
+    }
+
+    /** It has a node if the case has the server {@link #alone}, and a network if there is a {@link LinkedBucket}. */
+    @Override
+    public Deployment deployment() {
+        return server.deployment();
     }
 
     static JudgedBucket made(Case c, JudgedServer server) {
@@ -171,13 +184,14 @@ public final class JudgedBucket {
 
     /** The machine of {@link #process} loses power: it is gone, and with it what it did not fsync. Of a bucket {@link #onLossyDisk}. */
     public void losePower() {
-        new PowerLoss(process(), LossyDisks.of(c, process().id()), this::answers).in(c);
+        node(1).losePower();
     }
 
     /** After it was ended: starts it, and waits until it serves. */
     public void startAgain() {
         process().start();
         S3Start.awaitServing(server.served().orElseThrow());
+        deployment().nodes().stream().findFirst().ifPresent(BreakableNode::isBack);
     }
 
     /** The client that users have. */

@@ -2,6 +2,7 @@ package systems.s3;
 
 import cluster.Leaks;
 import cluster.Node;
+import deploy.Deployment;
 import http.Listener;
 import http.NoAnswer;
 import http.NoHandshake;
@@ -29,8 +30,9 @@ import systems.s3.products.S3Products;
  *
  * @param reached how, with the name of a bucket that is there or an empty one
  * @param served  its process, where Casebook started it
+ * @param deployment has no nodes unless the case has the server for itself
  */
-record JudgedServer(S3Bucket reached, Optional<ServedS3> served) {
+record JudgedServer(S3Bucket reached, Optional<ServedS3> served, Deployment deployment) {
     /** Settings that act on each new object, by Amazon's GetObjectLockConfiguration and GetBucket… operations. */
     private static final Map<String, String> LASTING = Map.of(
             "object-lock",
@@ -42,10 +44,12 @@ record JudgedServer(S3Bucket reached, Optional<ServedS3> served) {
 
     /** One that other cases of this JVM use, too. */
     static JudgedServer of(Case c) {
-        if (!c.options().at().isEmpty()) return new JudgedServer(standing(c.options()), Optional.empty());
+        if (!c.options().at().isEmpty())
+            return new JudgedServer(standing(c.options()), Optional.empty(), Deployment.local(c));
         var start = new S3Start(c, product(c.options()), c.options().binary());
         return judged(
                 c,
+                Deployment.local(c),
                 c.settingUp(() -> start.shared(start.hasDefects() ? "with defects" : "judged"))
                         .served());
     }
@@ -54,13 +58,15 @@ record JudgedServer(S3Bucket reached, Optional<ServedS3> served) {
     static JudgedServer alone(Case c, S3Start.Wish... wishes) {
         if (!c.options().at().isEmpty())
             throw new Skipped("it ends the server and starts it again, and that of --at was started by others");
+        var deployment = Deployment.local(c);
         ServedS3 own = c.settingUp(
-                () -> new S3Start(c, product(c.options()), c.options().binary()).ofCase(S3Bucket.drawn(), wishes));
-        return judged(c, own);
+                () -> new S3Start(c, product(c.options()), c.options().binary())
+                        .ofCase(deployment, S3Bucket.drawn(), wishes));
+        return judged(c, deployment, own);
     }
 
     /** By way of what {@code --defect} plants, if anything. */
-    private static JudgedServer judged(Case c, ServedS3 served) {
+    private static JudgedServer judged(Case c, Deployment deployment, ServedS3 served) {
         List<Node> node = List.of(served.node().judged());
         c.closeAtEnd(() -> Leaks.atEnd(c, node));
         List<String> planted = c.options().defects();
@@ -69,7 +75,7 @@ record JudgedServer(S3Bucket reached, Optional<ServedS3> served) {
                 : served.bucket()
                         .by(c.closeAtEnd(Defect.in(new Relay(served.bucket().endpoint()), planted))
                                 .url());
-        return new JudgedServer(reached, Optional.of(served));
+        return new JudgedServer(reached, Optional.of(served), deployment);
     }
 
     /** Below which it may find buckets: the name by which it is known, if it has one. */

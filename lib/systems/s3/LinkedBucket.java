@@ -1,6 +1,9 @@
 package systems.s3;
 
 import cluster.Port;
+import deploy.Deployed;
+import deploy.Deployment;
+import deploy.Network;
 import fault.Cut;
 import fault.CutMode;
 import fault.Injected;
@@ -12,7 +15,7 @@ import links.Links;
 import links.Question;
 
 /** A bucket as clients see it whose way to the server can be cut. */
-public record LinkedBucket(Case c, JudgedBucket bucket, Links links) {
+public record LinkedBucket(Case c, JudgedBucket bucket, Links links) implements Deployed {
     /** @param near the same bucket, reached without a link */
     public static LinkedBucket of(Case c, JudgedBucket near) {
         Port front = c.closeAtEnd(Port.free());
@@ -27,10 +30,17 @@ public record LinkedBucket(Case c, JudgedBucket bucket, Links links) {
                         front.address(),
                         URI.create(near.endpoint()).getAuthority(),
                         Question.HTTP)));
+        near.deployment().useNetwork(new Network(c, () -> links, _ -> "s3"));
         return new LinkedBucket(c, near.by("http://" + front.address()), links);
     }
 
-    /** No byte passes; what was sent before may have arrived. */
+    @Override
+    public Deployment deployment() {
+        return bucket.deployment();
+    }
+
+    /** @deprecated use {@code network().isolate(CutMode.BLACKHOLE, 1)} */
+    @Deprecated
     public Injected cut() {
         return new Cut(links, links.all(), CutMode.BLACKHOLE).in(c);
     }

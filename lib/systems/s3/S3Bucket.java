@@ -1,5 +1,6 @@
 package systems.s3;
 
+import deploy.Deployment;
 import http.Http;
 import http.Listener;
 import http.Reply;
@@ -48,7 +49,7 @@ public record S3Bucket(String endpoint, String name, String region, String acces
     }
 
     /** A fresh bucket of an S3Proxy of this case alone, whatever the command line names. */
-    public static S3Bucket embedded(Case c) { return c.settingUp(() -> new S3Start(c, new S3Proxy(), Optional.empty()).ofCase(drawn()).bucket()); }
+    public static S3Bucket embedded(Case c) { return c.settingUp(() -> new S3Start(c, new S3Proxy(), Optional.empty()).ofCase(Deployment.local(c), drawn()).bucket()); }
 
     /** A bucket that nobody serves yet, with a secret of its own. */
     static S3Bucket drawn() {

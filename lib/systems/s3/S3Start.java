@@ -1,13 +1,18 @@
 package systems.s3;
 
-import cluster.LossyDisks;
 import cluster.Node;
+import cluster.OlderRelease;
 import cluster.Port;
 import cluster.Program;
 import cluster.Script;
 import cluster.SharedNode;
 import cluster.Wait;
 import cluster.Wait.Seen;
+import deploy.Deployment;
+import deploy.Launch;
+import deploy.LocalSite;
+import deploy.NodeGroup;
+import fault.BreakableNode;
 import http.Listener;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -35,26 +40,29 @@ record S3Start(Case c, S3Product product, Optional<Path> binary) {
     private static final Map<String, Shared> SHARED = new ConcurrentHashMap<>();
     private static final int USES_BEFORE_CACHE = 4;
     private static final Duration START_LIMIT = Duration.ofSeconds(100);
+    private static final Duration PROBE_LIMIT = Duration.ofSeconds(2);
 
     /** What a case asks of a server of its own. */
     enum Wish {
         /** Its folder is a disk that can lose power. */
         LOSSY_DISK,
+        /** It begins as the program of {@code --old-binary}. */
+        OLDER_RELEASE,
         /** Other nodes will come, which keep copies. */
         COPIES
     }
 
     /** For one case, which it ends with. It has this bucket. */
-    ServedS3 ofCase(S3Bucket bucket, Wish... wishes) {
+    ServedS3 ofCase(Deployment deployment, S3Bucket bucket, Wish... wishes) {
         Set<Wish> wished = Set.of(wishes);
         Path folder = c.workspace().freshDataFolder(product.name());
-        if (wished.contains(Wish.LOSSY_DISK))
-            LossyDisks.under(c, List.of(folder.getFileName().toString()));
+        deployment.onLossyDisks(wished.contains(Wish.LOSSY_DISK)).useFolders(List.of(folder));
         S3Place place = place(folder, bucket, wished.contains(Wish.COPIES));
-        Path log = c.workspace().file("nodes").resolve(folder.getFileName() + ".log");
-        ServedS3 served = c.closeAtEnd(
-                server(folder.getFileName().toString(), place, log, program(), bucket)); // also when it never serves
-        served.node().start();
+        Node node = deployment.add(folder.getFileName().toString(), _ -> launch(place, program()));
+        ServedS3 served = c.closeAtEnd(served(node, place, bucket)); // also when it never serves
+        deployment.manage(NodeGroup.NODE, new BreakableNode(c, node, () -> answers(served.bucket())));
+        if (wished.contains(Wish.OLDER_RELEASE)) deployment.beginAs(OlderRelease.ofProgram(c.options()));
+        deployment.launch(deployment.ids());
         awaitServing(served);
         S3Objects.made(served.bucket());
         return served;
@@ -73,7 +81,9 @@ record S3Start(Case c, S3Product product, Optional<Path> binary) {
     private Shared shared(S3Bucket keys) {
         Program program = program();
         Path folder = Lifeline.get().newFolder("casebook-s3-");
-        ServedS3 served = server(product.name(), place(folder, keys, false), folder.resolve("log"), program, keys);
+        S3Place place = place(folder, keys, false);
+        Node node = LocalSite.detached(product.name(), launch(place, program), folder.resolve("log"), c.trail());
+        ServedS3 served = served(node, place, keys);
         return new Shared(SharedNode.start(served.node(), folder, served::close, () -> awaitServing(served)), served);
     }
 
@@ -104,22 +114,35 @@ record S3Start(Case c, S3Product product, Optional<Path> binary) {
         return new S3Place(folder, ports, keys.accessKeyId(), keys.secretAccessKey(), copies, hasDefects());
     }
 
-    private ServedS3 server(String id, S3Place place, Path log, Program program, S3Bucket keys) {
+    private ServedS3 served(Node node, S3Place place, S3Bucket keys) {
+        return new ServedS3(node, place, new Strays(product.strays(place)), keys.by("http://" + node.address()));
+    }
+
+    private static boolean answers(S3Bucket bucket) {
+        try (var http = bucket.client(PROBE_LIMIT, Listener.NONE)) {
+            return new SignedRequest(http, bucket, "GET", "/")
+                    .request()
+                    .attempt()
+                    .filter(reply -> reply.status() == 200)
+                    .isPresent();
+        }
+    }
+
+    private Launch launch(S3Place place, Program program) {
         return Unchecked.get("cannot prepare " + product.name(), () -> {
             List<String> arguments = new ArrayList<>(product.arguments(place));
             arguments.addAll(product.newerOptions(program));
-            Node node = node(id, place, log, program.with(arguments));
-            return new ServedS3(node, place, new Strays(product.strays(place)), keys.by("http://" + node.address()));
+            return launch(place, program.with(arguments));
         });
     }
 
     /** A process of the product. What it leaves in its temporary folder goes with it. */
-    Node node(String id, S3Place place, Path log, List<String> line) throws IOException {
+    Launch launch(S3Place place, List<String> line) throws IOException {
         Map<String, String> environment = new TreeMap<>(product.environment(place));
         environment.put(
                 "TMPDIR",
                 Files.createDirectories(place.folder().resolve("temporary")).toString());
-        return new Node(id, place.ports(), line, environment, log, c.trail());
+        return Launch.of(line).onPorts(place.ports()).withEnvironment(environment);
     }
 
     static void awaitServing(ServedS3 served) {

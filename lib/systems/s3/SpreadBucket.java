@@ -6,8 +6,9 @@ import cluster.Port;
 import cluster.Wait;
 import cluster.Wait.Seen;
 import deploy.Addresses;
+import deploy.Deployed;
+import deploy.Deployment;
 import fault.BreakableNode;
-import fault.Cut;
 import fault.CutMode;
 import fault.Injected;
 import http.Http;
@@ -17,7 +18,6 @@ import java.util.ArrayList;
 import java.util.List;
 import kit.Case;
 import kit.Skipped;
-import kit.Unchecked;
 import links.Link;
 import links.Links;
 import links.Question;
@@ -25,7 +25,7 @@ import systems.s3.products.S3Cluster;
 import systems.s3.products.S3Place;
 
 /** A bucket on three nodes, two of which keep each object. Node 1 serves S3; the others can be broken, and are reached over links. */
-public final class SpreadBucket {
+public final class SpreadBucket implements Deployed {
     private static final List<Integer> OTHERS = List.of(2, 3);
     private static final Duration START_LIMIT = Duration.ofSeconds(60);
     private static final Duration LOOK_LIMIT = Duration.ofSeconds(2);
@@ -35,7 +35,7 @@ public final class SpreadBucket {
     private final ServedS3 first;
     private final List<Link> wanted = new ArrayList<>();
     private final List<Node> nodes;
-    private final Links links;
+    private final Deployment deployment;
     private final JudgedBucket bucket;
 
     private SpreadBucket(Case c, S3Cluster product) {
@@ -43,9 +43,11 @@ public final class SpreadBucket {
         this.product = product;
         start = new S3Start(c, product, c.options().binary());
         JudgedServer server = JudgedServer.alone(c, S3Start.Wish.COPIES);
+        deployment = server.deployment();
         first = server.served().orElseThrow();
         nodes = OTHERS.stream().map(this::prepare).toList();
-        links = Links.open(c, wanted);
+        Links links = Links.open(c, wanted);
+        deployment.connectBy(() -> links);
         c.setUp(this::join);
         bucket = JudgedBucket.made(c, server);
     }
@@ -65,22 +67,20 @@ public final class SpreadBucket {
         List<Port> ports = pair.boundBy(id);
         String known = Addresses.host(true, 1, id);
         String name = product.name() + "-" + id;
-        Path folder = c.workspace().freshDataFolder(name);
+        Path folder = deployment.folder(name);
         S3Place own = new S3Place(
                 folder, ports, first.place().accessKeyId(), first.place().secretAccessKey(), true, false);
         c.closeAtEnd(new Strays(product.straysOfOther(own)));
-        return Unchecked.get(
-                "cannot prepare " + name,
-                () -> start.node(
-                        name,
-                        own,
-                        c.workspace().file("nodes").resolve(name + ".log"),
-                        start.program().with(product.joining(first.place(), own, known))));
+        Node node = deployment.add(
+                name, _ -> start.launch(own, start.program().with(product.joining(first.place(), own, known))));
+        return deployment
+                .manage("storage", new BreakableNode(c, node, () -> answers(node)))
+                .process();
     }
 
     private void join() {
-        var others = c.closeAtEnd(new Cluster(nodes));
-        others.startAll();
+        c.closeAtEnd(new Cluster(nodes));
+        deployment.launch(OTHERS);
         for (Node node : nodes)
             Wait.until(
                     node.id() + " serves",
@@ -111,18 +111,20 @@ public final class SpreadBucket {
         return bucket;
     }
 
-    /** Node 2 or 3. */
-    public BreakableNode other(int id) {
-        Node node = nodes.get(OTHERS.indexOf(id));
-        return new BreakableNode(c, node, () -> answers(node));
+    @Override
+    public Deployment deployment() {
+        return deployment;
     }
 
-    /** Nobody reaches node 2 or 3 any more, though it still reaches the first. */
+    /** @deprecated use {@link #node} */
+    @Deprecated
+    public BreakableNode other(int id) {
+        return node(id);
+    }
+
+    /** @deprecated use {@code network().isolate(CutMode.BLACKHOLE, id)}; the node still reaches the first one */
+    @Deprecated
     public Injected hide(int id) {
-        return new Cut(
-                        links,
-                        links.all().stream().filter(l -> l.to().equals("" + id)).toList(),
-                        CutMode.BLACKHOLE)
-                .in(c);
+        return network().isolate(CutMode.BLACKHOLE, id);
     }
 }

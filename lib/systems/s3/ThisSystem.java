@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import kit.FaultType;
 import kit.NumberRange;
 import kit.Options;
 import kit.Repository;
@@ -120,11 +119,11 @@ public final class ThisSystem implements TestedSystem {
     }
 
     @Override
-    public Map<FaultType, String> faults() {
+    public Map<String, String> faults() {
         return Map.of(
-                FaultType.KILL, "428",
-                FaultType.PAUSE, "429",
-                FaultType.POWER_LOSS, "431",
-                FaultType.CLOCK_SKEW, "435");
+                "kill", "428",
+                "pause", "429",
+                "power loss", "431",
+                "clock skew", "435");
     }
 }

@@ -80,7 +80,7 @@ public sealed interface Step {
     record Latency(int node, int millis) implements Step {
         @Override public Set<Integer> nodes() { return Set.of(node); }
 
-        @Override public void on(Breakable cluster) { cluster.network().addLatency(node, millis); }
+        @Override public void on(Breakable cluster) { cluster.network().delay(Duration.ofMillis(millis), node); }
 
         @Override public String toString() { return "latency " + node + " " + millis; }
     }

@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import kit.Case;
@@ -14,7 +15,7 @@ import kit.Unchecked;
  * Resolves the words of a command line that name a file beside the case. Programs are used in place. Any other file
  * may be written to, so a node never gets the user's own: it gets a copy, or none if the name is that of a data file.
  */
-record CaseFiles(Case c, Path beside, Path nodeFolder) {
+record CaseFiles(Case c, Path beside, Path nodeFolder, Function<Path, String> shipped) {
     private static final Pattern CODE = Pattern.compile(
             "(?i).*\\.(py[cz]?|[cm]?[jt]sx?|rb|ru|pl|php|phar|lua|sh|bash"
                 + "|[jw]ar|java|kts?|scala|groovy|clj|go|exs?|escript|dll|so|wasm|tcl|r|jl|dart|swift|hs|csproj)|Cargo\\.toml");
@@ -34,7 +35,7 @@ record CaseFiles(Case c, Path beside, Path nodeFolder) {
         if (plainWord || word.startsWith("-") || word.startsWith("/")) return word;
         Path file = beside.resolve(word).normalize();
         if (!Files.isRegularFile(file)) return word;
-        if (isProgram || isCode(file)) return file.toString();
+        if (isProgram || isCode(file)) return shipped.apply(file);
         String remedy = "; n.beside(\"" + word + "\") passes the file itself";
         if (DATA.matcher(word).matches()) {
             c.note(word + " beside the case is not used: each node has its own" + remedy);

@@ -1,6 +1,8 @@
 package systems.service;
 
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -17,6 +19,10 @@ public final class Service {
     final Case c;
     final String name;
     int count = 1;
+    final Map<String, Integer> roles = new LinkedHashMap<>();
+    final List<PerNode<List<String>>> sidecars = new ArrayList<>();
+    PerNode<List<String>> restartCommand = n -> List.of();
+    boolean refusesRoot;
     PerNode<List<String>> command = n -> List.of();
     PerNode<Map<String, String>> environment = n -> Map.of();
     Ready ready = n -> n.accepts();
@@ -59,6 +65,12 @@ public final class Service {
         return this;
     }
 
+    /** Adds so many nodes with this {@link ServicePlace#role}, in place of {@link #nodes(int)}. Ids count on. */
+    public Service nodes(String role, int number) {
+        roles.merge(role, number, Integer::sum);
+        return this;
+    }
+
     /**
      * The command line of each node. It runs in the node's own folder. Words with a dot or a slash that name a program
      * beside the case, such as {@code locks.py} or {@code target/debug/locks}, are passed as whole paths. A node gets
@@ -66,6 +78,24 @@ public final class Service {
      */
     public Service command(PerNode<List<String>> line) {
         command = line;
+        return this;
+    }
+
+    /** The command line of every start but the first, such as one without a bootstrap flag. */
+    public Service restartCommand(PerNode<List<String>> line) {
+        restartCommand = line;
+        return this;
+    }
+
+    /** A further process of each node, or none for an empty line. It starts with the node, and meets the same faults. */
+    public Service sidecar(PerNode<List<String>> line) {
+        sidecars.add(line);
+        return this;
+    }
+
+    /** The server refuses to run as root. If the case does, the user nobody runs it and owns its folder. */
+    public Service refusesRoot() {
+        refusesRoot = true;
         return this;
     }
 

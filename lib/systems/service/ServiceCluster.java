@@ -2,26 +2,24 @@ package systems.service;
 
 import cluster.Cluster;
 import cluster.LossyDisks;
-import cluster.Node;
 import cluster.OlderRelease;
-import deploy.CaseLinks;
-import fault.Cut;
+import deploy.Deployment;
+import deploy.NodeGroup;
+import deploy.NodeGroup.Member;
+import deploy.remote.RemoteSite;
 import fault.CutMode;
 import fault.Injected;
-import fault.Latency;
 import history.linear.Model;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
+import kit.Case;
 import kit.SetupError;
 import kit.Unchecked;
-import links.Link;
 import links.Links;
 import systems.quorum.JudgedCluster;
 
@@ -29,27 +27,30 @@ import systems.quorum.JudgedCluster;
 public final class ServiceCluster extends JudgedCluster {
     private final Service described;
     private final ServiceTraffic traffic;
-    private final List<ServiceNode> nodes = new ArrayList<>();
+    private final List<ServiceNode> nodes = new CopyOnWriteArrayList<>();
     private final List<ServiceClients> clients = new ArrayList<>();
     /** Whether an end that nobody asked for is a finding from now on. */
     private boolean served;
 
     /** Prepares addresses, folders and command lines; nothing is started. */
     ServiceCluster(Service described) {
-        super(described.c);
+        super(described.c, deploymentOf(described));
         this.described = described;
         traffic = new ServiceTraffic(c);
         requireNameOfItsOwn();
-        List<ServicePlace> places = places();
-        places.forEach(c::closeAtEnd);
-        if (described.onLossyDisks)
-            LossyDisks.under(c, places.stream().map(ServicePlace::name).toList());
-        // all are told before the first node is made: each may ask for ports of the others
-        var lines = places.stream().map(place -> place.line(described.command)).toList();
-        var variables = places.stream().map(this::environment).toList();
-        for (int i = 0; i < places.size(); i++) nodes.add(node(places.get(i), lines.get(i), variables.get(i)));
-        consistsOf(new Cluster(nodes.stream().map(ServiceNode::process).toList(), described.judged));
-        if (described.upgradable) nodes.forEach(n -> n.begin(OlderRelease.ofProgram(c.options())));
+        add(founders());
+        if (described.upgradable) deployment.beginAs(OlderRelease.ofProgram(c.options()));
+    }
+
+    /** {@code --on} moves the service that a case is about, and none beside a server of another kind. */
+    private static Deployment deploymentOf(Service described) {
+        Case c = described.c;
+        boolean moves = described.judged
+                && c.options().on().isPresent()
+                && c.options().driver().isEmpty();
+        return (moves ? RemoteSite.deployment(c) : Deployment.local(c))
+                .withLinks(true)
+                .onLossyDisks(described.onLossyDisks);
     }
 
     /** Logs, cuts and reports know nodes by their names. */
@@ -61,28 +62,54 @@ public final class ServiceCluster extends JudgedCluster {
                     + "\" runs already: give this one another name, " + "as in Service.of(c, \"second\")");
     }
 
-    private List<ServicePlace> places() {
-        List<ServicePlace> all = new ArrayList<>();
-        boolean single = described.count == 1;
-        IntStream.rangeClosed(1, described.count)
-                .forEach(id -> all.add(new ServicePlace(c, id, described.name + (single ? "" : id), all)));
-        return all;
+    private List<Member> founders() {
+        if (described.roles.isEmpty() && described.count == 1)
+            return List.of(new Member(1, described.name, described.name));
+        List<Member> members = new ArrayList<>();
+        (described.roles.isEmpty() ? Map.of(described.name, described.count) : described.roles)
+                .forEach((role, count) -> {
+                    for (int i = 0; i < count; i++) members.add(member(members.size() + 1, role));
+                });
+        return members;
     }
 
-    /** Temporary files go with the case, and what Python prints is in the log at once, also before a kill. */
-    private Map<String, String> environment(ServicePlace place) {
-        String temporary = c.workspace().freshDataFolder(place.name() + "-tmp").toString();
-        Map<String, String> environment = new HashMap<>(Map.of("TMPDIR", temporary, "PYTHONUNBUFFERED", "1"));
-        environment.putAll(told(place, "environment", described.environment));
-        return environment;
+    private Member member(int id, String role) {
+        return new Member(id, described.name + id, role);
     }
 
-    private ServiceNode node(ServicePlace place, List<String> line, Map<String, String> environment) {
-        Node server = new Node(c, place.name(), place.ports(), line, environment);
-        server.worksIn(place.folder());
-        CaseLinks.of(c).register(server);
-        return new ServiceNode(
-                c, place.id(), server, place::at, described.ready, described.startLimit, described.stopLimit, traffic);
+    private void add(List<Member> members) {
+        List<String> roles = Stream.concat(
+                        deployment.ids().stream().map(deployment::role),
+                        members.stream().map(Member::role))
+                .toList();
+        deployment.add(new NodeGroup(members), node -> new ServicePlace(c, deployment, node, roles).launch(described));
+        for (Member member : members) {
+            int id = member.id();
+            var node = new ServiceNode(
+                    c,
+                    id,
+                    deployment.node(id).process(),
+                    deployment.context(id)::at,
+                    described.ready,
+                    described.startLimit,
+                    described.stopLimit,
+                    traffic);
+            nodes.add(deployment.manage(member.role(), node));
+        }
+        consistsOf(new Cluster(nodes.stream().map(ServiceNode::process).toList(), described.judged));
+    }
+
+    /** Starts one more node with the next id, and waits until it is ready. Its peers are all nodes before it. */
+    public ServiceNode addNode() {
+        return addNode(deployment.role(nodes.size()));
+    }
+
+    /** As {@link #addNode()}, with another role than that of the last node. */
+    public ServiceNode addNode(String role) {
+        add(List.of(member(deployment.nextId(), role)));
+        c.closeAtEnd(this); // again, so that the node ends before its disk
+        nodes.getLast().start();
+        return nodes.getLast();
     }
 
     static <T> T told(ServicePlace place, String word, Service.PerNode<T> what) {
@@ -91,9 +118,8 @@ public final class ServiceCluster extends JudgedCluster {
     }
 
     ServiceCluster launch() {
-        CaseLinks.of(c).open();
         c.closeAtEnd(this);
-        processes.startAll();
+        deployment.launch(deployment.ids());
         return this;
     }
 
@@ -108,12 +134,17 @@ public final class ServiceCluster extends JudgedCluster {
     }
 
     /** By its number, from 1. */
+    @Override
     public ServiceNode node(int id) {
         return nodes.get(id - 1);
     }
 
     public List<ServiceNode> nodes() {
         return List.copyOf(nodes);
+    }
+
+    public List<ServiceNode> nodes(String role) {
+        return deployment.ids(role).stream().map(this::node).toList();
     }
 
     /** An object that clients share, such as a lock: this model judges what they ask of it and are told. */
@@ -139,29 +170,31 @@ public final class ServiceCluster extends JudgedCluster {
         all.forEach(ServiceClients::requireAnswers);
     }
 
-    /** Cuts these nodes off from all others until the end of the block: links refuse, and close open connections. */
+    /** @deprecated use {@code network().isolate(ids)}: on other clusters, {@code cut(1, 2)} is the link between two */
+    @Deprecated
     public Injected cut(int... ids) {
-        return cut(CutMode.REFUSE, ids);
+        return network().isolate(boxed(ids));
     }
 
-    /** As {@link #cut(int...)}, by refusal or by silence. */
+    /** @deprecated use {@code network().isolate(mode, ids)} */
+    @Deprecated
     public Injected cut(CutMode mode, int... ids) {
-        return new Cut(links(), around(ids), mode).in(c);
+        return network().isolate(mode, boxed(ids));
     }
 
-    /** Delays whatever these nodes and all others send each other, until the end of the block. */
+    /** @deprecated use {@code network().delay(latency, ids)} */
+    @Deprecated
     public Injected delay(Duration latency, int... ids) {
-        return new Latency(links(), around(ids), (int) latency.toMillis(), 0).in(c);
+        return network().delay(latency, boxed(ids));
     }
 
     /** The links of all services of the case, for other faults: {@code new Bandwidth(cluster.links(), …).in(c)}. */
     public Links links() {
-        return CaseLinks.of(c).links();
+        return network().links();
     }
 
-    private List<Link> around(int... ids) {
-        Set<String> names = Arrays.stream(ids).mapToObj(id -> node(id).name()).collect(Collectors.toSet());
-        return links().around(names);
+    private static Integer[] boxed(int... ids) {
+        return Arrays.stream(ids).boxed().toArray(Integer[]::new);
     }
 
     @Override
@@ -180,8 +213,9 @@ public final class ServiceCluster extends JudgedCluster {
 
     @Override
     protected void end() {
-        if (!described.judged) nodes.forEach(n -> n.process().discard());
-        processes.close();
-        CaseLinks.of(c).end(nodes.stream().map(ServiceNode::name).collect(Collectors.toSet()));
+        // discarding a remote node fetches its log
+        if (!described.judged || !deployment.site().isLocal())
+            nodes.forEach(n -> n.process().discard());
+        deployment.close();
     }
 }

@@ -56,6 +56,7 @@ public class ServiceNode extends Machine {
     /** The same process by another name of its type. */
     protected ServiceNode(ServiceNode it) {
         this(it.c, it.id(), it.process, it.ports, it.ready, it.startLimit, it.stopLimit(), it.traffic);
+        takeReleasesOf(it);
     }
 
     @Override

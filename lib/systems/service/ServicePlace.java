@@ -1,54 +1,56 @@
 package systems.service;
 
-import cluster.Port;
-import deploy.CaseLinks;
+import deploy.Deployment;
+import deploy.Launch;
+import deploy.NodeContext;
+import deploy.remote.HostedNode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
+import java.util.stream.IntStream;
 import kit.Case;
-import kit.ChildProcess;
-import kit.ClassPath;
 import kit.OperatingSystem;
 import kit.SetupError;
+import kit.Skipped;
 import kit.Unchecked;
 
 /** Where a node is: its addresses, those of other nodes as it finds them, and its folder. */
 public final class ServicePlace implements AutoCloseable {
-    private static final String FIRST = "client";
+    private static final String FIRST = NodeContext.CLIENT_PORT;
     private final Case c;
-    private final int id;
-    private final String name;
-    private final List<ServicePlace> all;
-    private final Path folder;
-    private final Map<String, Port> ports = new LinkedHashMap<>();
+    private final Deployment deployment;
+    private final NodeContext node;
+    private final List<String> roles;
 
-    /** @param all places of the service, this one among them */
-    ServicePlace(Case c, int id, String name, List<ServicePlace> all) {
+    /** @param roles of all nodes of the service so far, in the order of their ids */
+    ServicePlace(Case c, Deployment deployment, NodeContext node, List<String> roles) {
         this.c = c;
-        this.id = id;
-        this.name = name;
-        this.all = all;
-        folder = c.workspace().freshDataFolder(name);
-        at(FIRST);
+        this.deployment = deployment;
+        this.node = node;
+        this.roles = roles;
+    }
+
+    /** As {@link Service#nodes(String, int)} named it; without roles, the name of the service. */
+    public String role() {
+        return roles.get(id() - 1);
     }
 
     /** 1, 2, 3 and so on. */
     public int id() {
-        return id;
+        return node.id();
     }
 
     /** As logs and reports call it, such as {@code node1}. */
     public String name() {
-        return name;
+        return node.name();
     }
 
     /** The folder in which the process runs: empty at first, and gone after the case. */
     public Path folder() {
-        return folder;
+        return node.folder();
     }
 
     /** {@code host:port} where the node serves. */
@@ -62,12 +64,11 @@ public final class ServicePlace implements AutoCloseable {
 
     /** {@code host:port} of a further port, by a name of the case's choice, such as {@code admin}. */
     public String at(String port) {
-        return ports.computeIfAbsent(port, p -> Port.free()).address();
+        return node.at(port);
     }
 
     public int port(String name) {
-        at(name);
-        return ports.get(name).number();
+        return node.portOf(name);
     }
 
     /**
@@ -80,26 +81,39 @@ public final class ServicePlace implements AutoCloseable {
 
     /** As {@link #peer(int)}, for a port of {@link #at}. */
     public String peer(int other, String port) {
-        if (other < 1 || other > all.size())
-            throw new IllegalArgumentException("peer(" + other + "): there are nodes 1 to " + all.size());
-        ServicePlace it = all.get(other - 1);
-        return it == this ? at(port) : CaseLinks.of(c).between(name, it.name, port, it.at(port));
+        if (other < 1 || other > roles.size())
+            throw new IllegalArgumentException("peer(" + other + "): there are nodes 1 to " + roles.size());
+        return node.reach(other, port);
     }
 
     /** All the others, as {@link #peer(int)} has them. */
     public List<String> peers() {
-        return all.stream().filter(p -> p != this).map(p -> peer(p.id)).toList();
+        return others().mapToObj(this::peer).toList();
+    }
+
+    /** The others that have this role. */
+    public List<String> peers(String role) {
+        return others().filter(other -> roles.get(other - 1).equals(role))
+                .mapToObj(this::peer)
+                .toList();
+    }
+
+    private IntStream others() {
+        return IntStream.rangeClosed(1, roles.size()).filter(other -> other != id());
     }
 
     /** {@code host:port} where this node finds one of another service of the case, over a link as well. */
     public String to(ServiceNode other) {
-        return CaseLinks.of(c).between(name, other.name(), FIRST, other.address());
+        if (!deployment.site().isLocal() || other.process() instanceof HostedNode)
+            throw new Skipped(
+                    "n.to(" + other + ") links local processes only: with --on, make both roles of one service");
+        return deployment.link(name(), other.name(), FIRST, other.address());
     }
 
     /** Writes a file into the node's folder, such as its configuration. */
     public Path file(String path, String text) {
         return Unchecked.get(() -> {
-            Path file = folder.resolve(path);
+            Path file = folder().resolve(path);
             Files.createDirectories(file.getParent());
             return Files.writeString(file, text);
         });
@@ -107,35 +121,58 @@ public final class ServicePlace implements AutoCloseable {
 
     /** The program of {@code --binary}, else this one. */
     public String program(String usual) {
-        return c.options()
-                .binary()
-                .map(file -> file.toAbsolutePath().toString())
-                .orElse(usual);
+        return c.options().binary().map(node::shipped).orElse(usual);
     }
 
     /** A command line for a class on the class path of the case, by the JVM that runs it. */
     public List<String> java(String mainClass, String... arguments) {
-        var line = List.of(ChildProcess.OWN_JAVA, "-XX:TieredStopAtLevel=1", "-cp", ClassPath.OWN, mainClass);
-        return Stream.concat(line.stream(), Stream.of(arguments)).toList();
+        List<String> line = new ArrayList<>(node.java());
+        line.add(1, "-XX:TieredStopAtLevel=1");
+        line.add(mainClass);
+        line.addAll(List.of(arguments));
+        return line;
     }
 
     /** The absolute path of a file or folder beside the case. All nodes that get it share it, and may change it. */
     public String beside(String path) {
-        return caseFolder().resolve(path).normalize().toString();
+        return node.shipped(caseFolder().resolve(path).normalize());
     }
 
     private Path caseFolder() {
         return c.header().file().toAbsolutePath().normalize().getParent();
     }
 
-    /** The command line of the node, with {@link CaseFiles} resolved: the process runs in its own folder. */
-    List<String> line(Service.PerNode<List<String>> command) {
-        Path beside = caseFolder();
-        List<String> said = ServiceCluster.told(this, "command", command);
-        if (said.isEmpty())
-            throw new SetupError(name + " has no command line: command(n -> List.of(\"./server\", n.address()))");
-        List<String> line = new CaseFiles(c, beside, folder).resolve(said);
-        requireProgram(line.getFirst(), beside);
+    Launch launch(Service service) {
+        List<String> command = line("command", service.command);
+        if (command.isEmpty())
+            throw new SetupError(name() + " has no command line: command(n -> List.of(\"./server\", n.address()))");
+        var sidecars = service.sidecars.stream()
+                .map(sidecar -> line("sidecar", sidecar))
+                .filter(line -> !line.isEmpty());
+        return Launch.of(command)
+                .restartingBy(line("restartCommand", service.restartCommand))
+                .withSidecars(sidecars.toList())
+                .withEnvironment(environment(service))
+                .refusingRoot(service.refusesRoot)
+                .inNodeFolder();
+    }
+
+    /** Temporary files go with the case, and what Python prints is in the log at once, also before a kill. */
+    private Map<String, String> environment(Service service) {
+        Path temporary = deployment.site().isLocal()
+                ? c.workspace().freshDataFolder(name() + "-tmp")
+                : Unchecked.get(() -> Files.createDirectories(folder().resolveSibling("tmp")));
+        Map<String, String> environment =
+                new HashMap<>(Map.of("TMPDIR", temporary.toString(), "PYTHONUNBUFFERED", "1"));
+        environment.putAll(ServiceCluster.told(this, "environment", service.environment));
+        return environment;
+    }
+
+    /** A command line with {@link CaseFiles} resolved: the process runs in its own folder. */
+    private List<String> line(String method, Service.PerNode<List<String>> command) {
+        List<String> line = new CaseFiles(c, caseFolder(), folder(), node::shipped)
+                .resolve(ServiceCluster.told(this, method, command));
+        if (!line.isEmpty() && deployment.site().isLocal()) requireProgram(line.getFirst(), caseFolder());
         return line;
     }
 
@@ -147,15 +184,10 @@ public final class ServicePlace implements AutoCloseable {
         String reason = isFile
                 ? program + " is not executable: chmod +x, or name its interpreter first"
                 : "there is no program " + program + ", neither on the PATH nor beside the case in " + beside;
-        throw new SetupError("cannot start " + name + ": " + reason);
+        throw new SetupError("cannot start " + name() + ": " + reason);
     }
 
-    List<Port> ports() {
-        return new ArrayList<>(ports.values());
-    }
-
+    /** Does nothing: the deployment releases the ports. */
     @Override
-    public void close() {
-        ports.values().forEach(Port::close);
-    }
+    public void close() {}
 }

@@ -2,7 +2,7 @@ package systems.service;
 
 import java.util.List;
 import java.util.Map;
-import kit.FaultType;
+import java.util.Set;
 import kit.NumberRange;
 import kit.Options;
 import kit.Repository;
@@ -36,6 +36,16 @@ public final class ThisSystem implements TestedSystem {
     }
 
     @Override
+    public Set<String> flags() {
+        return Set.of("--runs", "--schedule", "--shrink-minutes", "--minutes", "--moment");
+    }
+
+    @Override
+    public boolean describesOwnNodes() {
+        return true;
+    }
+
+    @Override
     public boolean numbersOwnCases() {
         return false;
     }
@@ -59,7 +69,7 @@ public final class ThisSystem implements TestedSystem {
                 held.ask(node, new Lock.Release(lock, me), () -> node.delete(path).either(200, 409));
             });
             c.step("node 2 is cut off from the others", () -> {
-                try (var cut = locks.cut(2)) { locks.pass(Duration.ofSeconds(2)); }
+                try (var cut = locks.network().isolate(2)) { locks.pass(Duration.ofSeconds(2)); }
             });
             c.step("node 3 is killed and comes back", () -> {
                 locks.node(3).kill();
@@ -70,17 +80,17 @@ public final class ThisSystem implements TestedSystem {
     }
 
     @Override
-    public Map<FaultType, String> faults() {
+    public Map<String, String> faults() {
         return Map.of(
-                FaultType.KILL, "node.kill()",
-                FaultType.STOP, "node.stop()",
-                FaultType.PAUSE, "node.pause()",
-                FaultType.PARTITION, "cluster.cut()",
-                FaultType.SLOW_NETWORK, "cluster.delay()",
-                FaultType.POWER_LOSS, "node.losePower()",
-                FaultType.FULL_DISK, "node.fillDisk()",
-                FaultType.SLOW_DISK, "node.slowDisk()",
-                FaultType.CLOCK_SKEW, "node.clock()",
-                FaultType.UPGRADE, "node.upgrade()");
+                "kill", "node.kill()",
+                "stop", "node.stop()",
+                "pause", "node.pause()",
+                "partition", "network().isolate()",
+                "slow network", "network().delay()",
+                "power loss", "node.losePower()",
+                "full disk", "node.fillDisk()",
+                "slow disk", "node.slowDisk()",
+                "clock skew", "node.clock()",
+                "upgrade", "node.upgrade()");
     }
 }

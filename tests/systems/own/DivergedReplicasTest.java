@@ -4,6 +4,7 @@ import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.hasItem;
 import static org.hamcrest.Matchers.is;
 
+import deploy.remote.RemoteSite;
 import driver.KeyValueServer;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -32,7 +33,8 @@ class DivergedReplicasTest {
         var config =
                 new KvConfig("", List.of(1, 2), List.of(), false, false, Optional.empty(), Map.of(), new Bounds(0.2));
         Result result = TestCase.run(temp, List.of(), 8, c -> {
-            try (var cluster = new KvCluster(c, new OwnKeyValue(c, config, own, true, 2), config)) {
+            try (var cluster =
+                    new KvCluster(c, new OwnKeyValue(c, RemoteSite.deployment(c), config, own, true, 2), config)) {
                 cluster.launch();
                 cluster.waitForLeader(Duration.ofMinutes(1));
                 c.requireWithin(

@@ -3,6 +3,7 @@ package systems.own;
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.contains;
 
+import deploy.remote.RemoteSite;
 import driver.KeyValueServer;
 import java.nio.file.Path;
 import java.util.List;
@@ -27,7 +28,8 @@ class LaggingReadsTest {
         var own = new OwnServer<KeyValueServer>(new TinyDriver("reads-lag"), "Tiny", "lags", "");
         var config = new KvConfig("", List.of(1), List.of(), false, false, Optional.empty(), Map.of(), new Bounds(0.2));
         Result result = TestCase.run(temp, c -> {
-            try (var cluster = new KvCluster(c, new OwnKeyValue(c, config, own, true, 1), config)) {
+            try (var cluster =
+                    new KvCluster(c, new OwnKeyValue(c, RemoteSite.deployment(c), config, own, true, 1), config)) {
                 cluster.launch();
                 cluster.waitForReady(cluster.ids());
             }

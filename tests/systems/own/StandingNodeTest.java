@@ -4,6 +4,7 @@ import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.*;
 
 import cluster.Port;
+import deploy.remote.RemoteSite;
 import driver.KeyValueServer;
 import driver.Order;
 import driver.Place;
@@ -119,7 +120,8 @@ class StandingNodeTest {
                 c -> {
                     var config = new KvConfig(
                             "", List.of(1, 2, 3), List.of(), false, false, Optional.empty(), Map.of(), new Bounds(1));
-                    var store = new OwnKeyValue(c, config, new OwnServer<>(driver, "Tiny", "tiny", ""), false, 3);
+                    var store = new OwnKeyValue(
+                            c, RemoteSite.deployment(c), config, new OwnServer<>(driver, "Tiny", "tiny", ""), false, 3);
                     for (int id : config.ids()) c.closeAtEnd(store.process(id)).start();
                     work.with(c, store);
                     c.check("it.went-on", true, is(true));

@@ -14,6 +14,7 @@ import kit.TestCase;
 import kit.Verdict;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import search.FaultSchedule;
 
 /** Runs whose judge is planted: no cluster is started. */
 class RandomRunsTest {
@@ -50,13 +51,13 @@ class RandomRunsTest {
         Result result = runs(50, "--seed", "1");
         assertThat(result.verdict(), is(Verdict.FAIL));
         Path file = folder.resolve("999_test/schedule.json");
-        assertThat(Schedule.read(file).steps(), contains(Step.Change.KILL.of(2)));
-        assertThat(Schedule.read(file).nodes(), is(3));
+        assertThat(Schedule.of(FaultSchedule.read(file)).steps(), contains(Step.Change.KILL.of(2)));
+        assertThat(Schedule.of(FaultSchedule.read(file)).nodes(), is(3));
         assertThat(result.notes(), hasItem(startsWith("the smallest that fails, of ")));
         assertThat(result.notes().getLast(), is("again: ./jbang cases/999_test.java --schedule " + file));
         followed.clear();
         assertThat(runs(50, "--schedule", file.toString()).verdict(), is(Verdict.FAIL));
-        assertThat("once, and not shrunk again", followed, contains(Schedule.read(file)));
+        assertThat("once, and not shrunk again", followed, contains(Schedule.of(FaultSchedule.read(file))));
     }
 
     @Test void theSeedsProfileOnlyKills() {

@@ -18,6 +18,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import search.FaultSchedule;
 
 class ScheduleTest {
     @TempDir Path folder;
@@ -56,7 +57,7 @@ class ScheduleTest {
     @Test void theOneOfTheDocumentIsTaken() throws Exception {
         var shown = Pattern.compile("`(\\{\"nodes\".*})`").matcher(Files.readString(Repository.find().root().resolve("docs/testing.md")));
         assertThat(shown.find(), is(true));
-        assertThat(Schedule.read(Files.writeString(folder.resolve("s.json"), shown.group(1))).steps(), hasSize(greaterThan(5)));
+        assertThat(Schedule.of(FaultSchedule.read(Files.writeString(folder.resolve("s.json"), shown.group(1)))).steps(), hasSize(greaterThan(5)));
     }
 
     @Test void aStepThatDoesNothingIsNamed() {
@@ -76,8 +77,8 @@ class ScheduleTest {
         Path file = Files.createTempFile("schedule", ".json");
         try {
             Schedule s = Schedule.drawn(seed, Alphabet.NODES_CUTS_AND_MEMBERS, 7);
-            s.write(file, List.of(0L, 10L));
-            assertThat(Schedule.read(file), is(s));
+            s.stored().write(file, List.of(0L, 10L));
+            assertThat(Schedule.of(FaultSchedule.read(file)), is(s));
         } finally {
             Files.delete(file);
         }
@@ -89,22 +90,22 @@ class ScheduleTest {
             "{\"nodes\": 3, \"steps\": []}", "line 1: steps has no steps", "{\"nodes\": 3}", "has no steps", "{\"nodes\": \"three\", \"steps\": [\"kill 2\"]}", "line 1: nodes is 'three' where a whole number belongs");
         for (var entry : wrong.entrySet()) {
             Path file = Files.writeString(folder.resolve("s.json"), entry.getKey());
-            assertThat(assertThrows(UsageError.class, () -> Schedule.read(file)).getMessage(), containsString(entry.getValue()));
+            assertThat(assertThrows(UsageError.class, () -> Schedule.of(FaultSchedule.read(file))).getMessage(), containsString(entry.getValue()));
         }
     }
 
     /** A run may fail in which nothing happens; its file says so by the hash of that. */
     @Test void aFileOfARunWithoutStepsOpens() throws Exception {
         Path file = Files.writeString(folder.resolve("s.json"), "{\"seed\": 3, \"nodes\": 6, \"hash\": \"f4ce465a1324\"}");
-        assertThat(Schedule.read(file), is(Schedule.drawn(3, Alphabet.SEED, 7)));
+        assertThat(Schedule.of(FaultSchedule.read(file)), is(Schedule.drawn(3, Alphabet.SEED, 7)));
     }
 
     @Test void aFileThatIsNoneIsRefused() throws Exception {
         Path file = folder.resolve("s.json");
-        assertThrows(UsageError.class, () -> Schedule.read(file));
+        assertThrows(UsageError.class, () -> Schedule.of(FaultSchedule.read(file)));
         for (String text : List.of("no json", "{}", "{\"nodes\": 3, \"steps\": [\"destroy 1\"]}", "{\"nodes\": 3, \"steps\": [\"kill x\"]}", "{\"nodes\": 3, \"steps\": [\"cut\"]}", "{\"nodes\": 3, \"steps\": [\"cut 1 1\"]}")) {
             Files.writeString(file, text);
-            assertThrows(UsageError.class, () -> Schedule.read(file), text);
+            assertThrows(UsageError.class, () -> Schedule.of(FaultSchedule.read(file)), text);
         }
     }
 }

@@ -166,7 +166,7 @@ class VacuousPassTest {
                 "",
                 c -> c.check(
                         "line.is-resolved",
-                        new CaseFiles(c, beside, node).resolve(line),
+                        new CaseFiles(c, beside, node, Path::toString).resolve(line),
                         is(List.of(beside + "/server.py", "orders.db", node + "/app.conf"))));
         assertThat(Set.of(node.toFile().list()), is(Set.of("app.conf", "more.conf")));
     }

@@ -1,5 +1,6 @@
 package systems.kafka.planted;
 
+import deploy.Deployment;
 import history.Entry;
 import java.io.IOException;
 import java.time.Duration;
@@ -33,12 +34,16 @@ public final class FalseDriver extends KafkaDriver {
     private final FalseViews views;
 
     /** With what the command line asks for. */
-    public FalseDriver(Case c, ClusterConfig config) {
-        this(c, config, Set.copyOf(SeededDefect.named(Defect.class, c.options().defects())));
+    public FalseDriver(Case c, Deployment deployment, ClusterConfig config) {
+        this(
+                c,
+                deployment,
+                config,
+                Set.copyOf(SeededDefect.named(Defect.class, c.options().defects())));
     }
 
-    private FalseDriver(Case c, ClusterConfig config, Set<Defect> planted) {
-        super(c, spoilt(config, planted));
+    private FalseDriver(Case c, Deployment deployment, ClusterConfig config, Set<Defect> planted) {
+        super(c, deployment, spoilt(config, planted));
         this.planted = planted;
         last = config.nodeCount();
         views = new FalseViews(planted, last);

@@ -1,4 +1,4 @@
-package search;
+package systems.schedule;
 
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.*;
@@ -9,14 +9,16 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import systems.schedule.Alphabet;
-import systems.schedule.Schedule;
-import systems.schedule.Step;
+import search.FaultSchedule;
+import search.Shrinker;
 
 class ShrinkerTest {
     private static Schedule of(int nodes, String... steps) { return new Schedule(9, nodes, Stream.of(steps).map(Step::parse).toList()); }
 
-    private static Schedule shrunk(Schedule failing, Predicate<Schedule> fails) { return new Shrinker(fails, () -> false).shrink(failing); }
+    private static Schedule shrunk(Schedule failing, Predicate<Schedule> fails) {
+        var shrinker = new Shrinker(Schedule.RULES, it -> fails.test(Schedule.of(it)), () -> false);
+        return Schedule.of(shrinker.shrink(failing.stored()));
+    }
 
     /** A planted judge: what fails is a kill of node 2 after a cut, with a wait of 300 ms or more somewhere. */
     private static boolean fails(Schedule s) {
@@ -49,9 +51,9 @@ class ShrinkerTest {
     @Test void nodesThatStepsNameStay() { assertThat(shrunk(of(5, "kill 4"), s -> s.toString().contains("kill 4")).nodes(), is(4)); }
 
     @Test void whenTheTimeIsOverTheBestSoFarIsKept() {
-        List<Schedule> tried = new ArrayList<>();
+        List<FaultSchedule> tried = new ArrayList<>();
         Schedule failing = of(3, "kill 1", "wait 200", "restart 1", "kill 3");
-        assertThat(new Shrinker(tried::add, () -> true).shrink(failing), is(failing));
+        assertThat(new Shrinker(Schedule.RULES, tried::add, () -> true).shrink(failing.stored()), is(failing.stored()));
         assertThat(tried, is(empty()));
     }
 }

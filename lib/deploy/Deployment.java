@@ -1,0 +1,243 @@
+package deploy;
+
+import cluster.Cluster;
+import cluster.Node;
+import cluster.OlderRelease;
+import deploy.NodeGroup.Member;
+import fault.BreakableNode;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Supplier;
+import kit.Case;
+import kit.SetupError;
+import kit.Skipped;
+import kit.Together;
+import kit.UsageError;
+import links.Links;
+
+/**
+ * The nodes of one server under test, with their network, disks, clocks and releases (docs/faults.md).
+ *
+ * <pre>
+ * var deployment = Deployment.local(c).onLossyDisks(true);
+ * deployment.add("store", node -> Launch.of(List.of("store", node.address())).inNodeFolder());
+ * deployment.start();
+ * deployment.node(1).losePower();
+ * </pre>
+ */
+public final class Deployment implements Deployed, AutoCloseable {
+    private final Case c;
+    private final Site site;
+    private final NodeFolders folders;
+    private final CaseLinks caseLinks;
+    private final NavigableMap<Integer, BreakableNode> nodes = new ConcurrentSkipListMap<>();
+    private final Map<Integer, String> roles = new ConcurrentHashMap<>();
+    /** The nodes that it has prepared, and so has to end. */
+    private final Map<Integer, Site.Placed> placed = new ConcurrentSkipListMap<>();
+
+    private boolean linked;
+    private Network network;
+    private boolean closed;
+
+    public Deployment(Case c, Site site) {
+        this.c = c;
+        this.site = site;
+        folders = new NodeFolders(c);
+        caseLinks = CaseLinks.of(c);
+        network = new Network(c, caseLinks::links, id -> node(id).process().id());
+        c.closeAtEnd(this);
+    }
+
+    /** An empty deployment on this machine. */
+    public static Deployment local(Case c) {
+        return new Deployment(c, new LocalSite());
+    }
+
+    /** Whether nodes that are added from now on get links that faults can act on. */
+    public Deployment withLinks(boolean wanted) {
+        linked = wanted;
+        return this;
+    }
+
+    /** Whether the folders of nodes that are added from now on are disks that can lose power, run full and be slow. */
+    public Deployment onLossyDisks(boolean wanted) {
+        folders.makeLossy(wanted);
+        return this;
+    }
+
+    public boolean hasLinks() {
+        return linked;
+    }
+
+    public Site site() {
+        return site;
+    }
+
+    /** Creates the empty folders of nodes with these names, for a server that fills them before it adds its nodes. */
+    public void createFolders(List<String> names) {
+        folders.create(names);
+    }
+
+    /** Takes folders of the case for the nodes that will be named after them. */
+    public void useFolders(List<Path> empty) {
+        folders.use(empty);
+    }
+
+    /** The data folder of a local node. No other node of the case has had it. */
+    public Path folder(String name) {
+        return folders.of(name);
+    }
+
+    /** Prepares further nodes, also while others run. None is started. */
+    public List<Node> add(NodeGroup group, ServerSpec server) {
+        if (group.members().isEmpty()) throw new UsageError("a cluster needs at least one node");
+        if (!Collections.disjoint(group.ids(), ids()))
+            throw new SetupError("the ids " + group.ids() + " overlap those of the nodes " + ids());
+        folders.mountIfLossy(group.members().stream().map(Member::name).toList());
+        var plan = new Site.Plan(c, this, group, server);
+        site.place(plan).forEach(node -> placed.put(node.context().id(), node));
+        for (Member member : group.members()) {
+            Site.Placed node = placed.get(member.id());
+            manage(member.id(), member.role(), new BreakableNode(c, node.process(), () -> plan.serves(node.context())));
+        }
+        return group.ids().stream().map(id -> node(id).process()).toList();
+    }
+
+    /** Prepares one further node, with the next id. */
+    public Node add(String name, ServerSpec server) {
+        return add(new NodeGroup(List.of(new Member(nextId(), name, NodeGroup.NODE))), server)
+                .getFirst();
+    }
+
+    public int nextId() {
+        return nodes.isEmpty() ? 1 : nodes.lastKey() + 1;
+    }
+
+    /** Lets all faults of a node go through this object, by which a kind of server knows it. */
+    public <N extends BreakableNode> N manage(int id, String role, N node) {
+        nodes.put(id, node);
+        roles.put(id, role);
+        caseLinks.register(node.process());
+        return node;
+    }
+
+    /** As above, for the node of that process; an unknown one gets the next id. */
+    public <N extends BreakableNode> N manage(String role, N node) {
+        int id = ids().stream()
+                .filter(it -> node(it).process() == node.process())
+                .findFirst()
+                .orElseGet(this::nextId);
+        return manage(id, role, node);
+    }
+
+    /** Lets all nodes begin as this release, so that they can be upgraded. */
+    public void beginAs(OlderRelease release) {
+        nodes().forEach(node -> node.begin(release));
+    }
+
+    /** Spawns these nodes in this order, and waits for nothing. */
+    public void launch(Collection<Integer> ids) {
+        ids.forEach(id -> node(id).process().start());
+    }
+
+    /** Starts all nodes that are down, and waits until they serve. */
+    public Deployment start() {
+        c.closeAtEnd(this); // again, so that nodes end before their links and disks
+        List<BreakableNode> down = nodes().stream().filter(node -> !node.runs()).toList();
+        down.forEach(node -> node.process().judged());
+        down.forEach(BreakableNode::launch);
+        down.forEach(BreakableNode::awaitReady);
+        c.served();
+        return this;
+    }
+
+    /** All running nodes lose power at the same time. */
+    public void losePower() {
+        Together.each(nodes().stream().filter(BreakableNode::runs).toList(), BreakableNode::losePower);
+    }
+
+    @Override
+    public Deployment deployment() {
+        return this;
+    }
+
+    public List<Integer> ids() {
+        return List.copyOf(nodes.keySet());
+    }
+
+    public List<Integer> ids(String role) {
+        return ids().stream().filter(id -> role(id).equals(role)).toList();
+    }
+
+    public String role(int id) {
+        return roles.get(id);
+    }
+
+    public List<BreakableNode> nodes() {
+        return List.copyOf(nodes.values());
+    }
+
+    @Override
+    public BreakableNode node(int id) {
+        if (nodes.isEmpty()) throw new Skipped("it breaks the server, which this case did not start for itself");
+        if (!nodes.containsKey(id)) throw new SetupError("no node " + id + " among " + nodes.keySet());
+        return nodes.get(id);
+    }
+
+    public NodeContext context(int id) {
+        return placed.get(id).context();
+    }
+
+    @Override
+    public Network network() {
+        return network;
+    }
+
+    public <N extends Network> N useNetwork(N own) {
+        network = own;
+        return own;
+    }
+
+    /** Takes links whose ends are named by the ids of nodes. */
+    public void connectBy(Supplier<Links> links) {
+        useNetwork(new Network(c, links, String::valueOf));
+    }
+
+    /** The address by which one local node or client reaches a port of another: that of a link, if links are wanted. */
+    public String link(String from, String to, String port, String upstream) {
+        return linked ? caseLinks.between(from, to, port, upstream) : upstream;
+    }
+
+    /** The address by which clients reach a node that has no peers, so that network faults act on their connections. */
+    public String linkFromClients(Node node) {
+        String address = link("clients", node.id(), NodeContext.CLIENT_PORT, node.address());
+        caseLinks.open();
+        return address;
+    }
+
+    /** An address that a node can advertise to all these peers, each of which is led over a link of its own. */
+    public String advertise(String name, String upstream, List<String> peers) {
+        if (!linked) return upstream;
+        Map<String, String> links = new HashMap<>();
+        for (String peer : peers) if (!peer.equals(name)) links.put(peer, link(peer, name, "peer", upstream));
+        return c.closeAtEnd(new SourceRouter(this::nodes, links, upstream).listen(name))
+                .address();
+    }
+
+    /** Ends its nodes and their links, so that further nodes can have the same names. */
+    @Override
+    public void close() {
+        if (closed) return;
+        closed = true;
+        List<Node> own = placed.values().stream().map(Site.Placed::process).toList();
+        new Cluster(own, false).close();
+        caseLinks.end(own);
+    }
+}

@@ -1,0 +1,110 @@
+package deploy;
+
+import cluster.Node;
+import cluster.Port;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import kit.Case;
+import kit.Trail;
+import links.Link;
+import links.Links;
+import links.Question;
+import wire.Wire;
+
+/** Runs the nodes of one deployment as child processes, on loopback addresses. */
+public final class LocalSite implements Site {
+    private final Map<Integer, LocalContext> contexts = new TreeMap<>();
+
+    @Override
+    public boolean isLocal() {
+        return true;
+    }
+
+    @Override
+    public boolean isJoined() {
+        return false;
+    }
+
+    /** Prepares a node that belongs to no deployment, since several cases may use it in turn. */
+    public static Node detached(String name, Launch launch, Path log, Trail trail) {
+        return new Node(name, launch.ports(), launch.firstCommand(), launch.environment(), log, trail);
+    }
+
+    @Override
+    public List<Placed> place(Plan plan) {
+        boolean linked =
+                plan.deployment().hasLinks() && !plan.server().peerPorts().isEmpty();
+        var addresses = plan.c()
+                .closeAtEnd(new Addresses(plan.ids(), linked, plan.group().prefix()));
+        Map<String, Addresses.Ports> ports = new LinkedHashMap<>();
+        Map<String, Addresses.Ports> peerPorts = new LinkedHashMap<>();
+        plan.server().ports().forEach(port -> ports.put(port, addresses.forClients(0)));
+        plan.server().peerPorts().forEach(port -> peerPorts.put(port, addresses.forPeers(port, Question.HTTP, 0)));
+        if (linked) openLinks(plan, addresses.between());
+        for (int id : plan.ids())
+            contexts.put(id, plan.c().closeAtEnd(new LocalContext(plan, id, addresses, ports, peerPorts, contexts)));
+        // a node's ports are known only when all others have asked for them
+        Map<Integer, Launch> launches = new HashMap<>();
+        plan.ids().forEach(id -> launches.put(id, plan.launch(contexts.get(id))));
+        List<Placed> placed = plan.ids().stream()
+                .map(id -> prepare(plan.c(), contexts.get(id), launches.get(id)))
+                .toList();
+        CaseLinks.of(plan.c()).open();
+        return placed;
+    }
+
+    private static Placed prepare(Case c, LocalContext context, Launch launch) {
+        UnaryOperator<List<String>> asUser = UnaryOperator.identity();
+        if (launch.refusesRoot()) asUser = handOver(c, context, launch)::command;
+        List<Port> ports = launch.ports().isEmpty() ? context.ports() : launch.ports();
+        var node = new Node(c, context.name(), ports, asUser.apply(launch.firstCommand()), launch.environment());
+        node.restartsBy(asUser.apply(launch.restartCommand()));
+        if (launch.runsInNodeFolder()) node.worksIn(context.folder());
+        context.servesAt(node.address());
+        return new Placed(context, node);
+    }
+
+    private static UnprivilegedUser handOver(Case c, LocalContext context, Launch launch) {
+        Path data = c.workspace().dataFolder();
+        var user = new UnprivilegedUser(data);
+        user.letThrough(data);
+        user.own(context.folder());
+        Optional.ofNullable(launch.environment().get("TMPDIR"))
+                .map(folder -> Path.of(folder).normalize())
+                .filter(folder -> folder.startsWith(data))
+                .ifPresent(user::own);
+        return user;
+    }
+
+    /**
+     * A server may open its port a moment after others dial it. A link has taken the connection by then and would end
+     * it, where without a link it is refused and dialled again: some servers need ten seconds to elect after that.
+     */
+    private static void openLinks(Plan plan, List<Link> between) {
+        Function<String, Node> process = id -> id.matches("\\d+")
+                ? plan.deployment().node(Integer.parseInt(id)).process()
+                : null;
+        Map<String, String> relays = new TreeMap<>();
+        for (Link link : between)
+            relays.computeIfAbsent(link.upstream(), at -> {
+                Wire.Dial dial = Wire.toLate(at, () -> process.apply(link.to()).isAlive());
+                return plan.c()
+                        .closeAtEnd(new Wire("relay-" + at, "127.0.0.1:0", dial))
+                        .address();
+            });
+        Links links = Links.open(
+                plan.c(),
+                between.stream()
+                        .map(link -> link.leadingTo(relays.get(link.upstream())))
+                        .toList());
+        links.connecting(process);
+        plan.deployment().connectBy(() -> links);
+    }
+}

@@ -1,0 +1,74 @@
+package nemesis;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import kit.UsageError;
+import nemesis.kinds.FaultKind;
+import nemesis.kinds.FaultKind.Scope;
+import nemesis.kinds.FaultKinds;
+import search.ScheduleStep;
+
+/** A model of the faults that last as a schedule goes by. It decides which steps do something. */
+final class ActiveFaults {
+    private final Collection<Integer> nodes;
+    private final List<ScheduleStep> taken = new ArrayList<>();
+    private final List<ScheduleStep> active = new ArrayList<>();
+
+    ActiveFaults(Collection<Integer> nodes) {
+        this.nodes = nodes;
+    }
+
+    /** @throws UsageError for an unknown step */
+    boolean allows(ScheduleStep step) {
+        if (step.isWait()) return step.number(0) > 0;
+        if (isUndo(step)) return undoSteps().contains(step);
+        FaultKind kind = kindOf(step);
+        if (!kind.accepts(step.numbers()))
+            throw new UsageError("'" + step + "' is no step of a schedule: write " + kind.syntax());
+        if (!nodes.containsAll(kind.nodes(step)) || (kind.isRepeatable() ? active : taken).contains(step)) return false;
+        return kind.scope() == Scope.NETWORK || !occupies(step.number(0));
+    }
+
+    /** Takes the step unless it does nothing here. Returns the faults that it undoes, the latest first. */
+    List<ScheduleStep> take(ScheduleStep step) {
+        if (!allows(step)) return List.of();
+        taken.add(step);
+        List<ScheduleStep> undone = active.reversed().stream()
+                .filter(fault -> kindOf(fault).undoOf(fault).equals(step))
+                .toList();
+        active.removeAll(undone);
+        if (isFault(step)) active.add(step);
+        return undone;
+    }
+
+    private boolean occupies(int node) {
+        return active.stream().anyMatch(fault -> kindOf(fault).scope() == Scope.NODE && fault.number(0) == node);
+    }
+
+    /** The steps that undo all active faults: those of the network, then the latest first. */
+    List<ScheduleStep> undoSteps() {
+        return active.reversed().stream()
+                .sorted(Comparator.comparing(fault -> kindOf(fault).scope()))
+                .map(fault -> kindOf(fault).undoOf(fault))
+                .distinct()
+                .toList();
+    }
+
+    List<ScheduleStep> taken() {
+        return List.copyOf(taken);
+    }
+
+    static boolean isFault(ScheduleStep step) {
+        return FaultKinds.find(step.name()).isPresent();
+    }
+
+    private static boolean isUndo(ScheduleStep step) {
+        return FaultKinds.ALL.stream().anyMatch(kind -> kind.undoneBy().equals(step.name()));
+    }
+
+    static FaultKind kindOf(ScheduleStep fault) {
+        return FaultKinds.named(fault.name());
+    }
+}

@@ -1,0 +1,185 @@
+package nemesis;
+
+import deploy.Deployed;
+import deploy.Deployment;
+import fault.MissedFaults;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import kit.Case;
+import kit.SetupError;
+import kit.Skipped;
+import kit.UsageError;
+import nemesis.kinds.FaultKind;
+import nemesis.kinds.FaultKinds;
+import search.FaultSchedule;
+import search.Search;
+import search.Trial;
+
+/**
+ * Random faults for any kind of server (docs/faults.md#random-faults). Each run starts a fresh cluster. The first that
+ * fails is the last one: its schedule is shrunk, and stored for {@code --schedule}.
+ *
+ * <pre>
+ * Nemesis.of(c).each(run -> {
+ *     var queues = Queues.start(c, Need.AVAILABLE_FAULTS);
+ *     queues.work();
+ *     run.applyTo(queues);
+ *     queues.judge();
+ * });
+ * </pre>
+ */
+public final class Nemesis {
+    private static final int MIN_FAULTS = 4;
+
+    private final Case c;
+    private final Set<String> notes = new HashSet<>();
+    /** For the label of each fault that was scheduled, whether one of them hit the server. */
+    private final Map<String, Boolean> hits = new TreeMap<>();
+
+    private String lastMiss = "";
+    private List<FaultKind> chosen = List.of();
+    private Optional<String> role = Optional.empty();
+    private int runs = 1;
+
+    /** Starts a cluster and its workload, calls {@link Run#applyTo}, and checks the outcome. */
+    @FunctionalInterface
+    public interface Body {
+        void run(Run run) throws Exception;
+    }
+
+    private Nemesis(Case c) {
+        this.c = c;
+    }
+
+    public static Nemesis of(Case c) {
+        return new Nemesis(c);
+    }
+
+    /** Only these kinds, such as {@code power-loss}. The case is skipped if the cluster cannot have one of them. */
+    public Nemesis faults(String... names) {
+        chosen = Stream.of(names).distinct().map(FaultKinds::named).toList();
+        return this;
+    }
+
+    /** Aims all faults at the nodes that have this role. */
+    public Nemesis targeting(String nodeRole) {
+        role = Optional.of(nodeRole);
+        return this;
+    }
+
+    /** The number of runs, unless {@code --runs} gives another; one by default. */
+    public Nemesis runs(int count) {
+        runs = count;
+        return this;
+    }
+
+    public void each(Body body) {
+        Optional<FaultSchedule> replayed = FaultSchedule.replayed(c);
+        var search = new Search(c, ScheduleRunner.RULES);
+        int count = c.options().log().runs().orElse(replayed.isPresent() ? 1 : runs);
+        if (c.keepsServers() && (replayed.isEmpty() || count > 1))
+            throw new UsageError("--keep-running keeps the cluster of one run: name its schedule by --schedule");
+        for (int number = 1; number <= count; number++) {
+            var trial = new Trial("run" + number, c.seed() + number - 1, replayed);
+            if (!search.run("run " + number + ", seed " + trial.seed(), trial, it -> runOnce(it, body))) return;
+        }
+        requireHits(!chosen.isEmpty() || replayed.isPresent());
+    }
+
+    private void runOnce(Trial trial, Body body) throws Exception {
+        var run = new Run(trial);
+        if (c.keepsServers()) body.run(run);
+        else c.scoped(() -> body.run(run));
+        if (!run.applied) throw new SetupError("the nemesis broke nothing: call run.applyTo(cluster)");
+    }
+
+    /** A default kind may not concern this server, such as a slow disk one that never syncs. */
+    private void requireHits(boolean ofEachKind) {
+        List<String> missed =
+                hits.keySet().stream().filter(label -> !hits.get(label)).toList();
+        if (missed.isEmpty()) return;
+        String message = "no " + String.join(", no ", missed) + " hit the server; the last miss: " + lastMiss;
+        if (ofEachKind || missed.size() == hits.size()) c.untested(message);
+        else c.note(message);
+    }
+
+    private FaultSchedule draw(Deployment deployment, long seed) {
+        if (deployment.ids().isEmpty())
+            throw new Skipped("a nemesis needs a server that the case has started for itself");
+        List<Integer> targets = role.map(deployment::ids).orElse(deployment.ids()).stream()
+                .filter(id -> deployment.node(id).runs())
+                .toList();
+        if (targets.isEmpty())
+            throw new UsageError(
+                    "no node" + role.map(it -> " of the role '" + it + "'").orElse("") + " runs");
+        var generator = new ScheduleGenerator(deployment, targets);
+        List<FaultKind> kinds = available(generator);
+        FaultSchedule schedule = generator.draw(seed, kinds, Math.max(MIN_FAULTS, kinds.size()));
+        c.note(schedule.toString());
+        return schedule;
+    }
+
+    private List<FaultKind> available(ScheduleGenerator generator) {
+        List<FaultKind> kinds = new ArrayList<>();
+        Map<String, String> namesByReason = new LinkedHashMap<>();
+        for (FaultKind kind : chosen.isEmpty()
+                ? FaultKinds.ALL.stream().filter(FaultKind::isDefault).toList()
+                : chosen)
+            generator
+                    .unavailable(kind)
+                    .ifPresentOrElse(
+                            reason -> namesByReason.merge(reason, kind.name(), (a, b) -> a + ", " + b),
+                            () -> kinds.add(kind));
+        namesByReason.forEach((reason, names) -> {
+            String message = "no " + names + ": " + reason;
+            if (!chosen.isEmpty()) throw new Skipped(message);
+            if (notes.add(message)) c.note(message);
+        });
+        return kinds;
+    }
+
+    /** One run. All that the case opens during it is closed at its end. */
+    public final class Run {
+        private final Trial trial;
+        private boolean applied;
+
+        private Run(Trial trial) {
+            this.trial = trial;
+        }
+
+        /** Differs from run to run, for {@code named()} of a cluster. */
+        public String name() {
+            return trial.name();
+        }
+
+        /** The seed of its schedule. A workload that draws from it is replayed with the schedule. */
+        public long seed() {
+            return trial.seed();
+        }
+
+        /** Applies the schedule. Returns when all faults are undone and the nodes answer again. */
+        public void applyTo(Deployed cluster) {
+            if (applied) throw new SetupError("a run has one schedule: call applyTo() once");
+            applied = true;
+            Deployment deployment = cluster.deployment();
+            FaultSchedule schedule = trial.scheduleOrDraw(() -> draw(deployment, seed()));
+            int before = c.faults().size();
+            try (var _ = new MissedFaults(c, reason -> c.trail().note(lastMiss = reason))) {
+                new ScheduleRunner(c, deployment, trial).runToEnd();
+            }
+            ScheduleRunner.faultsOf(schedule)
+                    .forEach(step -> hits.putIfAbsent(ActiveFaults.kindOf(step).label(), false));
+            c.faults().stream()
+                    .skip(before)
+                    .filter(fault -> fault.witness() != null)
+                    .forEach(fault -> hits.replace(FaultKinds.labelOf(fault.name()), true));
+        }
+    }
+}

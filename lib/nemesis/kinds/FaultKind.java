@@ -1,0 +1,80 @@
+package nemesis.kinds;
+
+import deploy.Deployment;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import kit.Case;
+import search.Dice;
+import search.ScheduleStep;
+
+/** One kind of fault, for any deployment. A new one is a file in this package and an entry in {@link FaultKinds}. */
+public interface FaultKind {
+    /** What a fault occupies while it lasts. A node has one fault at a time; those of the network add up. */
+    enum Scope {
+        NETWORK,
+        NODE
+    }
+
+    /** How its step is written: its name and its arguments, such as {@code latency NODE MS}. */
+    String syntax();
+
+    default String name() {
+        return syntax().split(" ")[0];
+    }
+
+    /** What the summary of a run calls it. Several kinds may share that. */
+    default String label() {
+        return name().replace('-', ' ');
+    }
+
+    /** The {@link fault.Fault#name names} of the faults that count as this kind in a result. */
+    default Set<String> faultNames() {
+        return Set.of(label());
+    }
+
+    default Scope scope() {
+        return Scope.NODE;
+    }
+
+    /** Whether a nemesis draws it without being asked to. */
+    default boolean isDefault() {
+        return true;
+    }
+
+    /** Whether a schedule may have the same step more than once. */
+    default boolean isRepeatable() {
+        return true;
+    }
+
+    /** Whether the arguments fit the syntax. */
+    default boolean accepts(List<Integer> arguments) {
+        return arguments.size() == syntax().split(" ").length - 1
+                && arguments.stream().allMatch(it -> it > 0);
+    }
+
+    /** The nodes that a step names. */
+    default List<Integer> nodes(ScheduleStep step) {
+        return List.of(step.number(0));
+    }
+
+    /** The reason for which this deployment cannot have the step, with the remedy. */
+    default Optional<String> unavailable(Deployment deployment, ScheduleStep step) {
+        return Optional.empty();
+    }
+
+    /** Draws a step for one of the targets, or several steps that follow each other without a wait. */
+    default List<ScheduleStep> draw(Dice dice, Deployment deployment, List<Integer> targets) {
+        return List.of(ScheduleStep.of(name(), dice.oneOf(targets)));
+    }
+
+    /** Injects the fault and proves it. Returns how to undo it, without waiting for a node to serve. */
+    Runnable apply(Case c, Deployment deployment, ScheduleStep step);
+
+    /** The name of the step that undoes it. That step names the node, or nothing for the network. */
+    String undoneBy();
+
+    default ScheduleStep undoOf(ScheduleStep step) {
+        return scope() == Scope.NODE ? ScheduleStep.of(undoneBy(), step.number(0)) : ScheduleStep.of(undoneBy());
+    }
+}

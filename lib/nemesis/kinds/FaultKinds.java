@@ -1,0 +1,47 @@
+package nemesis.kinds;
+
+import java.util.List;
+import java.util.Optional;
+import kit.UsageError;
+
+/** The list of all kinds of fault. */
+public final class FaultKinds {
+    public static final List<FaultKind> ALL = List.of(
+            new KillKind(),
+            new StopKind(),
+            new PauseKind(),
+            new PartitionKind(),
+            new OneWayCutKind(),
+            new LatencyKind(),
+            new PowerLossKind(),
+            new FullDiskKind(),
+            new SlowDiskKind(),
+            new ClockSkewKind(),
+            new UpgradeKind());
+
+    private FaultKinds() {}
+
+    public static Optional<FaultKind> find(String name) {
+        return ALL.stream().filter(kind -> kind.name().equals(name)).findFirst();
+    }
+
+    /** @throws UsageError that lists the names */
+    public static FaultKind named(String name) {
+        return find(name)
+                .orElseThrow(() -> new UsageError("no kind of fault is called '" + name + "'; there are "
+                        + ALL.stream().map(FaultKind::name).toList()));
+    }
+
+    public static List<String> labels() {
+        return ALL.stream().map(FaultKind::label).distinct().toList();
+    }
+
+    /** The label for a fault of a result. Any other fault, such as one of the user's, is a kind of its own. */
+    public static String labelOf(String faultName) {
+        return ALL.stream()
+                .filter(kind -> kind.faultNames().contains(faultName))
+                .findFirst()
+                .map(FaultKind::label)
+                .orElse(faultName);
+    }
+}

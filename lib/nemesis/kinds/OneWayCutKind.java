@@ -1,0 +1,49 @@
+package nemesis.kinds;
+
+import deploy.Deployment;
+import deploy.Network;
+import java.util.List;
+import java.util.Set;
+import kit.Case;
+import links.Link;
+import search.Dice;
+import search.ScheduleStep;
+
+/** Connections that one node opens to another are refused. */
+final class OneWayCutKind implements NetworkKind {
+
+    @Override
+    public String syntax() {
+        return "cut-one-way FROM TO";
+    }
+
+    @Override
+    public String label() {
+        return "partition";
+    }
+
+    @Override
+    public Set<String> faultNames() {
+        return Set.of("one-way cut");
+    }
+
+    @Override
+    public List<Integer> nodes(ScheduleStep step) {
+        return step.numbers();
+    }
+
+    @Override
+    public List<Link> links(Network network, ScheduleStep step) {
+        return network.linksFrom(step.number(0), step.number(1));
+    }
+
+    @Override
+    public List<ScheduleStep> draw(Dice dice, Deployment deployment, List<Integer> targets) {
+        return List.of(ScheduleStep.of(name(), dice.oneOf(targets), dice.oneOf(deployment.ids())));
+    }
+
+    @Override
+    public Runnable apply(Case c, Deployment deployment, ScheduleStep step) {
+        return deployment.network().cutOneWay(step.number(0), step.number(1))::undo;
+    }
+}

@@ -1,0 +1,52 @@
+package nemesis.kinds;
+
+import deploy.Deployment;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import kit.Case;
+import search.Dice;
+import search.ScheduleStep;
+
+/** A group of nodes is cut off from all others. */
+final class PartitionKind implements NetworkKind {
+
+    @Override
+    public String syntax() {
+        return "cut NODE...";
+    }
+
+    @Override
+    public String label() {
+        return "partition";
+    }
+
+    @Override
+    public Set<String> faultNames() {
+        return Set.of("cut", "flapping", "reset");
+    }
+
+    @Override
+    public boolean accepts(List<Integer> arguments) {
+        return !arguments.isEmpty();
+    }
+
+    @Override
+    public List<Integer> nodes(ScheduleStep step) {
+        return step.numbers();
+    }
+
+    @Override
+    public List<ScheduleStep> draw(Dice dice, Deployment deployment, List<Integer> targets) {
+        Set<Integer> group = new TreeSet<>();
+        int size = dice.between(1, Math.max(1, targets.size() / 2));
+        while (group.size() < size) group.add(dice.oneOf(targets));
+        return List.of(
+                new ScheduleStep(name(), group.stream().map(String::valueOf).toList()));
+    }
+
+    @Override
+    public Runnable apply(Case c, Deployment deployment, ScheduleStep step) {
+        return deployment.network().isolate(nodes(step).toArray(Integer[]::new))::undo;
+    }
+}

@@ -1,0 +1,52 @@
+package nemesis.kinds;
+
+import deploy.Deployment;
+import fault.BreakableNode;
+import java.util.List;
+import kit.Case;
+import kit.Skipped;
+import search.Dice;
+import search.ScheduleStep;
+
+/** A node loses power, and with it all that it has not fsynced. */
+final class PowerLossKind implements DiskKind {
+
+    @Override
+    public String syntax() {
+        return "power-loss NODE";
+    }
+
+    private static boolean isSharedStorage(Deployment deployment, int owner) {
+        return deployment
+                .node(owner)
+                .findLossyDisk()
+                .filter(disk -> deployment.ids().stream()
+                        .filter(id -> id != owner)
+                        .flatMap(id -> deployment.node(id).process().filesOpenForWriting().stream())
+                        .anyMatch(disk::holds))
+                .isPresent();
+    }
+
+    @Override
+    public List<ScheduleStep> draw(Dice dice, Deployment deployment, List<Integer> targets) {
+        int node = dice.oneOf(targets);
+        // replicas hide a missing fsync unless all lose power
+        boolean all = dice.between(0, 1) == 0 || isSharedStorage(deployment, node);
+        return (all ? targets.reversed() : List.of(node))
+                .stream().map(id -> ScheduleStep.of(name(), id)).toList();
+    }
+
+    @Override
+    public Runnable apply(Case c, Deployment deployment, ScheduleStep step) {
+        BreakableNode node = deployment.node(step.number(0));
+        if (isSharedStorage(deployment, step.number(0)))
+            throw new Skipped("'" + step + "': other nodes use this disk, and have to go down first");
+        node.losePower();
+        return node::launch;
+    }
+
+    @Override
+    public String undoneBy() {
+        return "restart";
+    }
+}

@@ -1,0 +1,2 @@
+/** Draws faults for any deployment from one list, and applies them. Cases may use it. */
+package nemesis;

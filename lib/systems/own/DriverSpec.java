@@ -1,0 +1,84 @@
+package systems.own;
+
+import deploy.Launch;
+import deploy.NodeContext;
+import deploy.NodeGroup;
+import deploy.ServerSpec;
+import driver.Certificate;
+import driver.Order;
+import driver.Place;
+import driver.Server;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.IntPredicate;
+import kit.Case;
+import kit.SetupError;
+import kit.Unchecked;
+import systems.kv.Certificates;
+import systems.kv.TlsMode;
+import tls.KeyKind;
+
+/** A driver file as the {@link ServerSpec} of a deployment. */
+final class DriverSpec implements ServerSpec {
+    private final Case c;
+    private final OwnServer<? extends Server> driver;
+    private final Server server;
+    private final NodeGroup group;
+    private final IntPredicate answers;
+    private Certificates certificates;
+
+    DriverSpec(Case c, OwnServer<? extends Server> driver, NodeGroup group, IntPredicate answers) {
+        this.c = c;
+        this.driver = driver;
+        this.group = group;
+        this.answers = answers;
+        server = driver.server();
+    }
+
+    @Override
+    public Launch launch(NodeContext node) throws Exception {
+        List<String> command = Unchecked.orThrow(
+                () -> server.command(node, group.ids()),
+                e -> new SetupError(driver.name() + ".command(node " + node.id() + ") failed: " + e, e));
+        return Launch.of(command)
+                .restartingBy(server.restartCommand(node, group.ids()))
+                .withSidecars(server.sidecars(node, group.ids()))
+                .withEnvironment(server.environment(node))
+                .refusingRoot(server.refusesRoot());
+    }
+
+    @Override
+    public boolean ready(NodeContext node) {
+        return answers.test(node.id());
+    }
+
+    @Override
+    public List<String> ports() {
+        return server.ports();
+    }
+
+    @Override
+    public List<String> peerPorts() {
+        return server.peerPorts();
+    }
+
+    @Override
+    public String classPath() {
+        return driver.libraries();
+    }
+
+    @Override
+    public List<String> order(Order order, Place node) throws Exception {
+        return server.order(order, node);
+    }
+
+    @Override
+    public synchronized Certificate certificate(int id) {
+        if (certificates == null) {
+            Path folder = c.workspace().freshDataFolder(group.prefix() + "certificates");
+            certificates = Certificates.of(TlsMode.MTLS, folder, KeyKind.EC_P256, group.ids());
+        }
+        Certificates.Files files = certificates.files(id);
+        return new Certificate(files.authorities(), files.certificate(), files.key());
+    }
+}
