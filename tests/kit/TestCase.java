@@ -36,9 +36,19 @@ public final class TestCase {
     /** As above, on a machine where other programs slow servers down so many times. */
     public static Result run(Path folder, List<String> flags, double slowdown, Case.Body body) { return run(folder, "none", flags, slowdown, body); }
 
+    /** As a case of this system. */
+    public static Result runOn(String system, Path folder, List<String> flags, Case.Body body) {
+        return run(folder, system, "none", flags, 1, body);
+    }
+
     static Result run(Path folder, String tags, List<String> flags, double slowdown, Case.Body body) {
+        return run(folder, "none", tags, flags, slowdown, body);
+    }
+
+    private static Result run(Path folder, String system, String tags, List<String> flags, double slowdown,
+        Case.Body body) {
         var header = Header.parse(Path.of("cases/999_test.java"),
-            List.of("//DESCRIPTION d", "//MAIN X", "//DEPS ../lib/Casebook.java", "//SYSTEM none", "//TAGS " + tags));
+            List.of("//DESCRIPTION d", "//MAIN X", "//DEPS ../lib/Casebook.java", "//SYSTEM " + system, "//TAGS " + tags));
         var options = new Options();
         new CommandLine(CommandLine.Model.CommandSpec.forAnnotatedObject(options)).parseArgs(Stream.concat(Stream.of("--run-folder", folder.toString()), flags.stream()).toArray(String[]::new));
         return new CaseRun(Repository.find(), header, options, Optional.of(new Silent()), () -> slowdown).run(body);

@@ -26,6 +26,9 @@ record Wanted(List<String> names) {
     private static final String PLANTED = ".*\\$Planted.*";
 
     private static final TestTag LONG = TestTag.create("long");
+    /** Tests that take many minutes, and run only when they are named. */
+    private static final TestTag NIGHTLY = TestTag.create("nightly");
+
     static final Path SAMPLES = Path.of(".cache/jqwik");
 
     /** Each once, also one with tests of both engines; those that take long first, so that no lane ends with one of them alone. */
@@ -51,6 +54,7 @@ record Wanted(List<String> names) {
 
     private LauncherDiscoveryRequestBuilder request(List<? extends DiscoverySelector> where, String samples) {
         PostDiscoveryFilter named = test -> {
+            if (names.isEmpty() && test.getTags().contains(NIGHTLY)) return FilterResult.excluded("not named");
             if (names.isEmpty() || !test.isTest() && !test.mayRegisterTests())
                 return FilterResult.included("a container, or all are wanted");
             String className = test.getSource().map(Wanted::className).orElse("");

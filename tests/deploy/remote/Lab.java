@@ -24,7 +24,7 @@ import runner.SyntheticRepository;
 /** Three hosts by lab.sh, and runs of the case in faults.txt beside them. All its processes end with it. */
 final class Lab implements AutoCloseable {
     private static final Path ROOT = Repository.find().root();
-    private static final Path FILES = ROOT.resolve("tests/systems/hosts");
+    private static final Path FILES = ROOT.resolve("tests/deploy/remote");
     private static final Duration LIMIT = Duration.ofMinutes(3);
     private final Path folder;
     private final Process lab;
@@ -81,6 +81,15 @@ final class Lab implements AutoCloseable {
                         "--driver",
                         "" + folder.resolve(below).resolve("EtcdByJson.java")))
                 + " " + flags;
+    }
+
+    /** Runs the case of service.txt. */
+    String runService(String flags) throws IOException {
+        Files.copy(FILES.resolve("service.txt"), folder.resolve("899_service.java"));
+        Files.copy(ROOT.resolve("tests/nemesis/journal.py"), folder.resolve("journal.py"));
+        return sh(Host.script(SyntheticRepository.line(
+                        List.of("-Djava.io.tmpdir=" + folder), "runner.RunAllProcess", "899_service.java"))
+                + " " + flags);
     }
 
     String run(String flags) throws IOException {

@@ -32,6 +32,17 @@ class SshHostsTest {
     }
 
     @Test
+    void aServiceMeetsRandomFaultsOnTheHostsAndLeavesNothing() throws IOException {
+        try (var lab = new Lab(folder, "/usr/bin/python3")) {
+            assertThat(
+                    lab.runService(ON),
+                    allOf(containsString("1 PASS in"), containsString("kill, partition, pause, stop")));
+            assertThat(lab.sh("cat runs/latest/899_service/case.log"), containsString("node2: START on h2"));
+            assertThat(lab.sh(LEFT), is(""));
+        }
+    }
+
+    @Test
     void aSecondRunLeavesTheFaultsOfTheFirstAndAKilledOneLeavesNothing() throws IOException {
         try (var lab = new Lab(folder)) {
             lab.hold(ON);

@@ -1,0 +1,78 @@
+package nemesis;
+
+import static org.hamcrest.MatcherAssert.assertThat;
+import static org.hamcrest.Matchers.is;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import deploy.Deployed;
+import deploy.Deployment;
+import fault.MissedFaults;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import kit.Case;
+import kit.Result;
+import kit.Verdict;
+import nemesis.kinds.FaultKind;
+import nemesis.kinds.FaultKinds;
+import search.FaultSchedule;
+import search.ScheduleStep;
+import search.Trial;
+
+/** Applies each kind of fault of the list to a deployment, until it has hit the server. */
+final class EveryFault {
+    private static final int WAIT_MS = 1500;
+    private static final int ROUNDS = 2;
+
+    private EveryFault() {}
+
+    /** The case fails unless each kind but the excused ones was proven, and undone. */
+    static void apply(Case c, Deployed cluster, String... excused) {
+        for (FaultKind kind : FaultKinds.ALL)
+            if (!List.of(excused).contains(kind.name()))
+                c.step(
+                        kind.name(),
+                        () -> c.check(kind.name() + ".hits", hit(c, cluster.deployment(), kind), is("hit")));
+    }
+
+    private static String hit(Case c, Deployment deployment, FaultKind kind) {
+        List<String> reasons = new ArrayList<>();
+        for (int round = 0; round < ROUNDS; round++)
+            for (int id : deployment.ids()) {
+                List<Integer> targets = kind.name().equals("power-loss") ? deployment.ids() : List.of(id);
+                var generator = new ScheduleGenerator(deployment, targets);
+                generator.unavailable(kind).ifPresent(reasons::add);
+                FaultSchedule drawn = generator.draw(round, List.of(kind), 1);
+                var steps = Stream.concat(ScheduleRunner.faultsOf(drawn), Stream.of(ScheduleStep.waiting(WAIT_MS)))
+                        .toList();
+                int before = c.faults().size();
+                try (var _ = new MissedFaults(c, reasons::add)) {
+                    new ScheduleRunner(c, deployment, new Trial("run", drawn.with(steps))).runToEnd();
+                }
+                if (c.faults().stream()
+                        .skip(before)
+                        .anyMatch(it ->
+                                kind.faultNames().contains(it.name()) && it.witness() != null && it.undone() != null))
+                    return "hit";
+            }
+        return reasons.toString();
+    }
+
+    /** Flags that name two copies of a program as its releases. */
+    static List<String> twoReleases(Path folder, Path program) throws IOException {
+        Path older = Files.copy(program, folder.resolve("older"));
+        Path newer = Files.copy(program, folder.resolve("newer"));
+        for (Path copy : List.of(older, newer))
+            Files.setPosixFilePermissions(copy, PosixFilePermissions.fromString("rwxr-xr-x"));
+        return List.of("--binary", newer.toString(), "--old-binary", older.toString());
+    }
+
+    static void assertPasses(Result result) {
+        assumeTrue(result.verdict() != Verdict.SKIP, result.reason());
+        assertThat(result.reason() + "\n" + result.checksWith(Verdict.FAIL), result.verdict(), is(Verdict.PASS));
+    }
+}

@@ -1,0 +1,177 @@
+package nemesis;
+
+import static org.hamcrest.Matchers.empty;
+import static org.hamcrest.Matchers.is;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import cluster.Script;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import kit.Case;
+import kit.OperatingSystem;
+import kit.Repository;
+import kit.TestCase;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import systems.Database;
+import systems.FetchBox;
+import systems.KeyValue;
+import systems.ReplicatedLog;
+import systems.coordination.Coordination;
+import systems.database.Orders;
+import systems.fetchbox.ManyJobs;
+import systems.own.DrivenCluster.Need;
+import systems.queue.Queues;
+import systems.rimio.BlobClients;
+import systems.rimio.Rimio;
+import systems.s3.JudgedBucket;
+import systems.s3.LinkedBucket;
+import systems.s3.ObjectClients;
+
+/** The table of docs/faults.md: each fault hits each kind of server. {@link NemesisTest} does so for services. */
+@Tag("nightly")
+class FaultMatrixTest {
+    /** A server without peers has only the link from its clients. */
+    private static final String NO_PEERS = "cut-one-way";
+    /** The server allocates its log in advance, so that a light workload never meets a full disk. */
+    private static final String PREALLOCATES = "full-disk";
+
+    @TempDir
+    private Path folder;
+
+    private void run(String system, List<String> flags, Case.Body body) {
+        List<String> all =
+                Stream.concat(flags.stream(), Stream.of("--timeout", "900")).toList();
+        EveryFault.assertPasses(TestCase.runOn(system, folder, all, body));
+    }
+
+    /** Two releases of a JBang script, which differ in a system property. */
+    private List<String> twoReleases(String script) throws IOException {
+        List<String> words = new ArrayList<>(Script.of(script, Repository.find(), Map.of()).command().stream()
+                .map(word -> "'" + word + "'")
+                .toList());
+        words.add(1, "-Drelease=\"$0\"");
+        return EveryFault.twoReleases(
+                folder,
+                Files.writeString(
+                        folder.resolve("program"), "#!/bin/sh\nexec " + String.join(" ", words) + " \"$@\"\n"));
+    }
+
+    @Test
+    void objectStore() throws IOException {
+        run("rimio", twoReleases("reference/rimio.java"), c -> {
+            var cluster = Rimio.cluster(c)
+                    .nodes(3)
+                    .minWriteReplicas(2)
+                    .links()
+                    .onLossyDisks()
+                    .upgradable()
+                    .start();
+            try (var _ = BlobClients.on(c, cluster)) {
+                EveryFault.apply(c, cluster);
+            }
+        });
+    }
+
+    @Test
+    void log() {
+        run("kafka", List.of(), c -> {
+            var cluster = ReplicatedLog.cluster(c)
+                    .property("log.flush.interval.messages", "1")
+                    .links()
+                    .onLossyDisks()
+                    .upgradable()
+                    .start();
+            EveryFault.apply(c, cluster);
+        });
+    }
+
+    @Test
+    void keyValue() throws IOException {
+        Optional<Path> etcd = OperatingSystem.onPath("etcd");
+        assumeTrue(etcd.isPresent(), "no etcd on the PATH");
+        List<String> flags = new ArrayList<>(EveryFault.twoReleases(folder, etcd.get()));
+        flags.addAll(List.of("--target", "etcd"));
+        run("ferrium", flags, c -> {
+            var cluster =
+                    KeyValue.cluster(c).links().onLossyDisks().upgradable().start();
+            var load = cluster.load(2, 1);
+            EveryFault.apply(c, cluster);
+            cluster.waitForAcks(cluster.bounds().quorumBack(), load, 1);
+        });
+    }
+
+    @Test
+    void pipeline() throws IOException {
+        run("fetchbox", twoReleases("reference/fetchbox.java"), c -> {
+            var box = FetchBox.pipeline(c).links().onLossyDisks().upgradable().start();
+            var jobs = ManyJobs.on(c, box);
+            try (var poster = Executors.newSingleThreadScheduledExecutor()) {
+                poster.scheduleWithFixedDelay(() -> jobs.post(1), 0, 300, TimeUnit.MILLISECONDS);
+                EveryFault.apply(c, box);
+            }
+        });
+    }
+
+    @Test
+    void s3() throws IOException {
+        run("s3", twoReleases("servers/s3proxy.java"), c -> {
+            JudgedBucket.upgradable(c).node(1).upgrade();
+            var linked = LinkedBucket.of(c, JudgedBucket.onLossyDisk(c));
+            try (var _ = ObjectClients.on(c, linked.bucket(), "objects", false)) {
+                EveryFault.apply(c, linked, NO_PEERS, "upgrade");
+            }
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void database(int replicas) {
+        run("database", List.of("--target", "postgres@12.3.0,12.6.0"), c -> {
+            var database = Database.cluster(c)
+                    .replicas(replicas)
+                    .links()
+                    .onLossyDisks()
+                    .upgradable()
+                    .start();
+            var orders = Orders.in(c, database);
+            EveryFault.apply(c, database, replicas == 0 ? NO_PEERS : "");
+            orders.awaitMore();
+            orders.stop();
+            c.check("acknowledged.is-there", Orders.missing(database, orders.acknowledged()), is(empty()));
+        });
+    }
+
+    @Test
+    void queue() throws IOException {
+        Optional<Path> nats = OperatingSystem.onPath("nats-server");
+        assumeTrue(nats.isPresent(), "no nats-server on the PATH");
+        List<String> flags = new ArrayList<>(EveryFault.twoReleases(folder, nats.get()));
+        flags.addAll(List.of("--driver", "drivers/NatsWorkQueues.java"));
+        run("queue", flags, c -> {
+            var queues = Queues.start(c, Need.LINKS, Need.LOSSY_DISKS, Need.TWO_RELEASES);
+            queues.work();
+            EveryFault.apply(c, queues);
+        });
+    }
+
+    @Test
+    void coordination() {
+        run("coordination", List.of("--target", "zookeeper@3.9.4,3.9.5"), c -> {
+            var cluster = Coordination.start(c, Need.LINKS, Need.LOSSY_DISKS, Need.TWO_RELEASES);
+            cluster.work();
+            EveryFault.apply(c, cluster);
+        });
+    }
+}
