@@ -11,11 +11,12 @@ import java.time.Duration;
 import java.util.List;
 import kit.Case;
 import kit.ChildProcess;
-import kit.ClassPath;
-import kit.Lifeline;
 import kit.Patience;
-import kit.SharedProcesses;
 import kit.Unchecked;
+import kit.cleanup.Lifeline;
+import kit.cleanup.SharedProcesses;
+import kit.os.ClassPath;
+import kit.os.FileGuard;
 
 /**
  * An archive of the classes that a JVM loaded, from which later JVMs of the same program start sooner. It is made from

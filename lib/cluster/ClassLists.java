@@ -10,9 +10,9 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
-import kit.ClassPath;
 import kit.Leftovers;
 import kit.TextFile;
+import kit.os.ClassPath;
 
 /** The lists of loaded classes that the JVMs of one program write into a folder, for its {@link ClassCache}. */
 record ClassLists(Path folder) {

@@ -5,9 +5,9 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import kit.Case;
 import kit.ChildProcess;
-import kit.Lifeline;
 import kit.SetupError;
 import kit.Unchecked;
+import kit.cleanup.Lifeline;
 
 /** A process that has the name of a server's program and nothing to do with it. */
 public final class Decoy implements AutoCloseable {

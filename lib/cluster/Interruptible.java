@@ -2,7 +2,7 @@ package cluster;
 
 import java.util.List;
 import java.util.stream.Stream;
-import kit.OperatingSystem;
+import kit.os.OperatingSystem;
 
 /** SIGINT is ignored by jobs that a script starts in its background, and so by all that they start, unless somebody sets it back. */
 public final class Interruptible {

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import kit.Leftovers;
+import kit.os.FileGuard;
 import org.apache.commons.lang3.function.FailableConsumer;
 
 /** A folder that takes seconds to make, so that one run makes it for all later ones. It is there whole, or not at all. */

@@ -13,9 +13,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import kit.Case;
 import kit.Leftovers;
-import kit.OperatingSystem;
 import kit.Skipped;
 import kit.Unchecked;
+import kit.os.OperatingSystem;
 import org.apache.commons.lang3.function.FailableToLongFunction;
 
 /** Finds what requests leave behind in the processes of a node and in its folder (docs/testing.md#leaks). */

@@ -6,9 +6,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import kit.ChildProcess;
-import kit.CommandEnd;
 import kit.SetupError;
 import kit.Unchecked;
+import kit.cleanup.CommandEnd;
 
 /** Programs of the machine that are too old are named, with the version that would do, before a case misses what they lack. */
 public final class LeastVersion {

@@ -18,12 +18,12 @@ import java.util.stream.Stream;
 import kit.Case;
 import kit.ChildProcess;
 import kit.Leftovers;
-import kit.Lifeline;
-import kit.OperatingSystem;
 import kit.SetupError;
 import kit.Skipped;
 import kit.TextFile;
 import kit.Unchecked;
+import kit.cleanup.Lifeline;
+import kit.os.OperatingSystem;
 
 /** Disks for the nodes of a cluster, shown by one process (servers/lossydisk.java): each is the folder where a driver keeps the data of its node. */
 public final class LossyDisks implements AutoCloseable {

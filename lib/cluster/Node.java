@@ -15,15 +15,15 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import kit.Case;
 import kit.ChildProcess;
-import kit.Lifeline;
-import kit.OperatingSystem;
-import kit.ProcessTable;
 import kit.Result.NodeState;
 import kit.Running;
 import kit.SetupError;
-import kit.Sockets;
 import kit.Trail;
 import kit.Unchecked;
+import kit.cleanup.Lifeline;
+import kit.os.OperatingSystem;
+import kit.os.ProcessTable;
+import kit.os.Sockets;
 
 /** One server process of a cluster: it can be started, stopped, killed, paused and started again, always on the same ports. */
 public class Node implements AutoCloseable, Running, Wait.Server {
@@ -115,7 +115,7 @@ public class Node implements AutoCloseable, Running, Wait.Server {
     /** It runs, and serves another case from now on, which hears what becomes of it. */
     public synchronized void isUsedBy(Trail another) {
         trail = another;
-        long pid = process.first.pid();
+        long pid = process.launched().pid();
         trail.nodeIs(id, pid, NodeState.UP, "pid " + pid + ", which other cases use, too");
     }
 
@@ -129,7 +129,7 @@ public class Node implements AutoCloseable, Running, Wait.Server {
     /** The time of day that it reads. */
     public NodeClock clock() { return clock; }
 
-    /** What the system says of a process that the node had, by its {@link #pid}: a letter, or {@link kit.ProcessTable#GONE}. */
+    /** What the system says of a process that the node had, by its {@link #pid}: a letter, or {@link kit.os.ProcessTable#GONE}. */
     public String state(long formerPid) { return ProcessTable.state(formerPid); }
 
     @Override public List<String> whereabouts() {
@@ -179,10 +179,10 @@ public class Node implements AutoCloseable, Running, Wait.Server {
         clock.nodeStarted();
         wanted = true;
         paused = false;
-        trail.note(id + " started, pid " + process.first.pid() + ": " + String.join(" ", command));
-        trail.nodeIs(id, process.first.pid(), NodeState.UP, "pid " + process.first.pid());
+        trail.note(id + " started, pid " + process.launched().pid() + ": " + String.join(" ", command));
+        trail.nodeIs(id, process.launched().pid(), NodeState.UP, "pid " + process.launched().pid());
         ServerProcess started = process;
-        started.first.onExit().thenAccept(p -> exited(started, p));
+        started.launched().onExit().thenAccept(p -> exited(started, p));
         runStepsAfterStart();
     }
 
@@ -235,14 +235,14 @@ public class Node implements AutoCloseable, Running, Wait.Server {
         try {
             return Unchecked.get("cannot read " + output, () -> {
                 boolean ended = once.endsOrSays(limit, () -> settled.test(said));
-                String outcome = ended ? ENDED + once.first.exitValue() : RUNS_ON;
+                String outcome = ended ? ENDED + once.launched().exitValue() : RUNS_ON;
                 if (!ended) once.killed(id, STOP_LIMIT);
                 String text = said.text();
                 trail.note(id + " ran " + String.join(" ", line) + "\n" + outcome + ": " + text.strip());
                 return new Ended(outcome, text);
             });
         } finally {
-            if (once.first.isAlive()) once.kill();
+            if (once.launched().isAlive()) once.kill();
             if (!isAlive()) ports.forEach(Port::hold);
         }
     }
@@ -293,9 +293,9 @@ public class Node implements AutoCloseable, Running, Wait.Server {
             process.kill();
             Thread.currentThread().interrupt();
         }
-        String how = "exit code " + (process.first.isAlive() ? "unknown" : process.exitCode());
+        String how = "exit code " + (process.launched().isAlive() ? "unknown" : process.exitCode());
         trail.note(id + " ended, " + how);
-        trail.nodeIs(id, process.first.pid(), NodeState.DEAD, how);
+        trail.nodeIs(id, process.launched().pid(), NodeState.DEAD, how);
         ports.forEach(Port::hold);
         if (ran) Port.requireSilence(ports, id, command.getFirst());
     }
@@ -310,7 +310,7 @@ public class Node implements AutoCloseable, Running, Wait.Server {
         process.signalAll(name);
         paused = next == NodeState.PAUSED;
         trail.note(id + " got SIG" + name);
-        trail.nodeIs(id, process.first.pid(), next, "SIG" + name);
+        trail.nodeIs(id, process.launched().pid(), next, "SIG" + name);
     }
 
     /** Exit code of the process that ended last. */

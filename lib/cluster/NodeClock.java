@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
-import kit.ProcessTable;
 import kit.Skipped;
 import kit.Unchecked;
+import kit.os.ProcessTable;
 import org.apache.commons.lang3.function.FailableConsumer;
 
 /**

@@ -9,10 +9,10 @@ import java.net.Socket;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
-import kit.OperatingSystem;
 import kit.SetupError;
-import kit.Sockets;
 import kit.Unchecked;
+import kit.os.OperatingSystem;
+import kit.os.Sockets;
 
 /**
  * A port of a loopback address that belongs to one node for the whole case. While its node is down the port is held by a

@@ -8,11 +8,11 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import kit.OperatingSystem;
-import kit.ProcessTable;
 import kit.Skipped;
 import kit.TextFile;
 import kit.Unchecked;
+import kit.os.OperatingSystem;
+import kit.os.ProcessTable;
 
 /**
  * The clock that one running process reads. Only the process itself is told another time: the clock of the machine

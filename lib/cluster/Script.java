@@ -8,12 +8,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import kit.ClassPath;
 import kit.Digests;
-import kit.Json;
 import kit.Leftovers;
 import kit.Repository;
 import kit.Unchecked;
+import kit.os.ClassPath;
+import kit.os.FileGuard;
+import kit.text.Json;
 
 /**
  * A server that is a JBang script, started without JBang: built once per change, its {@code java} command line

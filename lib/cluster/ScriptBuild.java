@@ -17,11 +17,11 @@ import java.util.TreeMap;
 import java.util.spi.ToolProvider;
 import java.util.stream.Stream;
 import kit.Case;
-import kit.ClassPath;
-import kit.Json;
 import kit.Leftovers;
 import kit.Repository;
 import kit.SetupError;
+import kit.os.ClassPath;
+import kit.text.Json;
 
 /**
  * Makes the {@code java} command line of a server that is a JBang script. JBang says what belongs to it; the compiler of this JVM takes the

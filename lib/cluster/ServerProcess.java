@@ -8,13 +8,13 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import kit.ChildProcess;
-import kit.Lifeline;
 import kit.Patience;
-import kit.ProcessTable;
 import kit.SetupError;
 import kit.Skipped;
-import kit.Sockets;
 import kit.Unchecked;
+import kit.cleanup.Lifeline;
+import kit.os.ProcessTable;
+import kit.os.Sockets;
 
 /**
  * What one start of a server's program leads to. Mostly that is one process. Where the program is a script that starts the server
@@ -28,7 +28,7 @@ final class ServerProcess {
     /** A program that says it goes on may yet fail at the next step. */
     private static final Duration LAST_WORDS = Duration.ofMillis(300);
     /** The one that was started itself. */
-    final Process first;
+    private final Process first;
 
     private final String mark;
     private final List<Port> ports;
@@ -203,5 +203,10 @@ final class ServerProcess {
     /** Of the first process; one in the background tells none, but for a kill. */
     int exitCode() {
         return killed ? KILLED : first.exitValue();
+    }
+
+    /** The process that was spawned, which may be a script around the server. */
+    Process launched() {
+        return first;
     }
 }

@@ -6,9 +6,9 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import kit.Case;
 import kit.Leftovers;
-import kit.Lifeline;
 import kit.SetupError;
-import kit.SharedProcesses;
+import kit.cleanup.Lifeline;
+import kit.cleanup.SharedProcesses;
 
 /**
  * A server beside those that are judged, which the cases of this JVM use one after the other. Whoever breaks it keeps it: it ends with that case, and the next

@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
-import kit.OperatingSystem;
-import kit.ProcessTable;
 import kit.Unchecked;
+import kit.os.OperatingSystem;
+import kit.os.ProcessTable;
 
 /**
  * Notices programs that a node starts and that end again. A forked child inherits the node's clock, but exec gives

@@ -7,7 +7,7 @@ import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import kit.OperatingSystem;
+import kit.os.OperatingSystem;
 
 /**
  * The small library that Linux maps into each process, by which programs read the time without a system call. Each

@@ -4,10 +4,10 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
-import kit.Lifeline;
 import kit.Patience;
-import kit.ProcessTable;
 import kit.Unchecked;
+import kit.cleanup.Lifeline;
+import kit.os.ProcessTable;
 
 /** One run of a tool, of which no process outlives its limit, an interrupt, or this JVM. */
 public final class BoundedRun {

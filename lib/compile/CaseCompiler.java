@@ -8,13 +8,13 @@ import java.nio.file.StandardCopyOption;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
-import kit.ClassPath;
 import kit.Digests;
 import kit.Header;
 import kit.Leftovers;
-import kit.Lifeline;
 import kit.Repository;
 import kit.Unchecked;
+import kit.cleanup.Lifeline;
+import kit.os.ClassPath;
 
 /**
  * Compiles cases, scripts and drivers inside this JVM, against a class path that holds the kit. What is unchanged is

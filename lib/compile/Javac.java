@@ -12,7 +12,7 @@ import javax.tools.JavaCompiler;
 import javax.tools.JavaFileObject;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
-import kit.ClassPath;
+import kit.os.ClassPath;
 
 /** The Java compiler inside this JVM; it keeps the kit's jars open, so that it is fast from the second time on. */
 public final class Javac {

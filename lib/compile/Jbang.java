@@ -1,6 +1,5 @@
 package compile;
 
-import cluster.FileGuard;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -10,13 +9,14 @@ import java.util.List;
 import java.util.stream.Stream;
 import kit.Case;
 import kit.ChildProcess;
-import kit.ClassPath;
 import kit.Digests;
 import kit.Header;
 import kit.Repository;
-import kit.ResultFile;
 import kit.TextFile;
 import kit.Unchecked;
+import kit.os.ClassPath;
+import kit.os.FileGuard;
+import kit.text.ResultFile;
 
 /** The JBang of a checkout, which fetches the libraries that a file names. Each question costs seconds. */
 public record Jbang(Repository repository) {

@@ -20,7 +20,7 @@ import links.Question;
  * peers at 127.1.d.d, and node s finds it at 127.1.s.d and the same port (docs/contracts/log.md#how-kafka-is-run).
  */
 public final class Addresses implements AutoCloseable {
-    public final List<Integer> ids;
+    private final List<Integer> ids;
     private final boolean linked;
     private final String prefix;
     private final List<Ports> bound = new ArrayList<>();
@@ -50,6 +50,10 @@ public final class Addresses implements AutoCloseable {
         this.ids = List.copyOf(ids);
         this.linked = linked;
         this.prefix = prefix;
+    }
+
+    public List<Integer> ids() {
+        return ids;
     }
 
     /** The loopback address that stands for node d before node s. */

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import kit.ChildProcess;
-import kit.ClassPath;
+import kit.os.ClassPath;
 
 /** The addresses and the folder of a node on this machine. */
 final class LocalContext implements NodeContext, AutoCloseable {

@@ -6,8 +6,8 @@ import driver.Order;
 import driver.Place;
 import java.time.Duration;
 import java.util.List;
-import kit.ClassPath;
 import kit.Skipped;
+import kit.os.ClassPath;
 
 /** How the nodes of a server start, and when they are ready. */
 @FunctionalInterface

@@ -6,7 +6,7 @@ import java.net.Socket;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
-import kit.Sockets;
+import kit.os.Sockets;
 import wire.Wire;
 
 /**

@@ -8,9 +8,9 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.stream.Stream;
 import kit.ChildProcess;
-import kit.OperatingSystem;
 import kit.Skipped;
 import kit.Unchecked;
+import kit.os.OperatingSystem;
 
 /** Runs a server that refuses root as the user nobody, on files that nobody owns. For other users it does nothing. */
 public final class UnprivilegedUser {

@@ -5,8 +5,8 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import kit.NoWitness;
-import kit.ProcessTable;
 import kit.Unchecked;
+import kit.os.ProcessTable;
 
 /** What the system says of a process: the witness of faults that end or stop one. */
 final class ProcessState {

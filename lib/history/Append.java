@@ -1,6 +1,6 @@
 package history;
 
-import kit.RequestOutcome;
+import kit.verdict.RequestOutcome;
 
 /**
  * A record that a client sent to a log, and what came of it.

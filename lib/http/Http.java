@@ -16,9 +16,9 @@ import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import kit.Patience;
-import kit.RequestOutcome;
 import kit.Unchecked;
 import kit.UsageError;
+import kit.verdict.RequestOutcome;
 import tls.ClientTls;
 
 /**

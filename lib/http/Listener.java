@@ -1,7 +1,7 @@
 package http;
 
 import java.util.OptionalInt;
-import kit.RequestOutcome;
+import kit.verdict.RequestOutcome;
 
 /** Hears every exchange of a client, and may put another answer in its place: that is how a check is seen to fail. */
 public interface Listener {
@@ -13,7 +13,7 @@ public interface Listener {
     /** @param line what was asked, an arrow, and why no whole answer came: {@code GET /k -> no answer: reset} */
     default void failed(String line) {}
 
-    /** As {@link #failed(String)}, with the type of the failure; see {@link kit.FailedRequests#add}. */
+    /** As {@link #failed(String)}, with the type of the failure; see {@link kit.verdict.FailedRequests#add}. */
     default void failed(RequestOutcome outcome, String line, Object... results) { failed(line); }
 
     /** Called for each HTTP request, with the {@link System#nanoTime} of its start; no status without an answer. */

@@ -7,9 +7,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.StringJoiner;
-import kit.Json;
-import kit.RequestOutcome;
 import kit.Unchecked;
+import kit.text.Json;
+import kit.verdict.RequestOutcome;
 
 /** One HTTP answer, read whole. */
 public record Reply(String asked, int status, HttpHeaders headers, byte[] body, long tookMs)

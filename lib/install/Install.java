@@ -5,12 +5,12 @@ import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import kit.Commands;
 import kit.Repository;
 import kit.Surroundings;
-import kit.Typed;
 import kit.Unchecked;
 import kit.UsageError;
+import kit.cli.CommandText;
+import kit.cli.Commands;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -50,7 +50,7 @@ public final class Install {
     public static void run(String[] args) {
         Surroundings.settle();
         var asked = new Install();
-        var cli = new CommandLine(asked).setCommandName(Typed.script("install.java"));
+        var cli = new CommandLine(asked).setCommandName(CommandText.script("install.java"));
         System.exit(Commands.execute(cli, args, System.err, () -> cli.usage(System.out), parsed -> {
             Unchecked.run("install: cannot read or write", () -> asked.execute(Repository.find(), System.out));
             return 0;
@@ -87,7 +87,7 @@ public final class Install {
         if (place.isOnPath(Optional.ofNullable(System.getenv("PATH")).orElse(""))) out.println("Try: casebook 013");
         else
             out.println(place.command().getParent() + " is not on your PATH yet: export PATH="
-                    + Typed.quoted(place.command().getParent().toString()) + ":\"$PATH\"");
+                    + CommandText.quoted(place.command().getParent().toString()) + ":\"$PATH\"");
     }
 
     /** The one that is given, else that of the installed collection, else the usual one. */

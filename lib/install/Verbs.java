@@ -2,7 +2,7 @@ package install;
 
 import java.util.Arrays;
 import kit.Repository;
-import kit.Typed;
+import kit.cli.CommandText;
 import load.LoadCommand;
 import org.apache.commons.lang3.ArrayUtils;
 import report.LoadSection;
@@ -26,7 +26,7 @@ public final class Verbs {
             case "uninstall" -> Install.run(new String[] {"--uninstall"});
             case "--version", "version" ->
                 System.out.println("casebook " + Repository.find().version());
-            case "help" -> System.out.print(HELP.replace("$CASEBOOK", Typed.script("run_all.java")));
+            case "help" -> System.out.print(HELP.replace("$CASEBOOK", CommandText.script("run_all.java")));
             default -> RunAll.run(args, new Reports());
         }
     }

@@ -10,6 +10,10 @@ import java.util.concurrent.Executors;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import kit.Result.Failure;
+import kit.cli.CommandText;
+import kit.cli.FailureText;
+import kit.text.Secrets;
+import kit.verdict.Diagnosis;
 import org.hamcrest.Matcher;
 import org.hamcrest.StringDescription;
 
@@ -179,7 +183,7 @@ public final class Case {
     public Rehearsal lastRehearsal() { return run.lastRehearsal; }
 
     /** The command that runs this case again, with these words in place of its seed. */
-    public String again(String... words) { return FailureText.again(Typed.aCase(header().file(), header().isOwn()), 0, Stream.concat(options().flagsGiven().stream(), Stream.of(words)).toList()); }
+    public String again(String... words) { return FailureText.again(CommandText.aCase(header().file(), header().isOwn()), 0, Stream.concat(options().flagsGiven().stream(), Stream.of(words)).toList()); }
 
     /** Notes in log and result that something is broken from now on. Cases inject a {@code fault.Fault}, which does this and more. */
     public FaultBand faultBegins(String name, String target) {

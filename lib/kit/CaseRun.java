@@ -14,6 +14,17 @@ import java.util.function.DoubleSupplier;
 import java.util.function.Supplier;
 import kit.Result.Failure;
 import kit.Result.StepResult;
+import kit.cleanup.CaseLeftovers;
+import kit.cleanup.CommandEnd;
+import kit.cli.CaseConsole;
+import kit.cli.FailureText;
+import kit.text.Secrets;
+import kit.verdict.Blame;
+import kit.verdict.Diagnosis;
+import kit.verdict.Ending;
+import kit.verdict.FailedRequests;
+import kit.verdict.HostLost;
+import kit.verdict.Starved;
 import org.apache.commons.lang3.exception.ExceptionUtils;
 
 /** One execution of a case: its state, its deadline, and how it ends. */

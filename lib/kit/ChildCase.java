@@ -6,6 +6,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import kit.cleanup.Lifeline;
+import kit.os.ClassPath;
+import kit.os.ProcessTable;
 
 /** Another case that runs in a JVM of its own, as if somebody had started it: for cases about what a case leaves behind. */
 public final class ChildCase implements AutoCloseable {

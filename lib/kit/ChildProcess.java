@@ -10,6 +10,8 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import kit.cleanup.Lifeline;
+import kit.os.OperatingSystem;
 
 /**
  * How this JVM starts others, servers and helpers alike: each carries the tag by which leftovers are found, and reaches its

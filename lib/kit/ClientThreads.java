@@ -7,6 +7,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import kit.verdict.Blame;
 import org.apache.commons.lang3.exception.ExceptionUtils;
 
 /** Carries failed assertions and programming errors from any thread of a case to its verdict. */

@@ -3,6 +3,12 @@ package kit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import kit.cleanup.CommandEnd;
+import kit.cleanup.Lifeline;
+import kit.cleanup.SharedProcesses;
+import kit.cli.CommandText;
+import kit.cli.Commands;
+import kit.cli.OptionsShown;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 
@@ -24,7 +30,7 @@ final class CommandLineStart {
         try {
             Repository repository = Repository.find();
             Header header = headerOf(repository, mainClass);
-            CommandLine cli = commandLine(options, header).setCommandName(Typed.aCase(header.file(), header.isOwn()));
+            CommandLine cli = commandLine(options, header).setCommandName(CommandText.aCase(header.file(), header.isOwn()));
             cli.getCommandSpec().usageMessage().description(header.description());
             Runnable help = () -> OptionsShown.of(header).in(cli).usage(System.out);
             exit(Commands.execute(cli, args, System.err, help, parsed -> {

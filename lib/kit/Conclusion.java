@@ -7,6 +7,9 @@ import java.util.stream.Collectors;
 import kit.Result.CheckResult;
 import kit.Result.NodeResult;
 import kit.Result.StepResult;
+import kit.cli.FailureText;
+import kit.verdict.Ending;
+import kit.verdict.Starved;
 
 /** Draws the verdict of a case from its checks, its ending and the ledger. */
 record Conclusion(Header header, Ledger ledger, Recorder recorder) {

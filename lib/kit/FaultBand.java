@@ -2,6 +2,7 @@ package kit;
 
 import java.util.function.LongSupplier;
 import kit.Result.FaultResult;
+import kit.text.Secrets;
 
 /** The time during which a fault was in a case, with what witnessed its two ends; a report draws it as a band. */
 public final class FaultBand {

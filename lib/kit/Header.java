@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import kit.cli.CommandText;
 
 /**
  * What a case says of itself before it is compiled: the leading comment lines of its file (docs/writing-cases.md#the-header).
@@ -146,7 +147,7 @@ public record Header(Path file, int number, String name, String description, Str
         if (!m.matches() || OWN.stream().anyMatch(own -> line.startsWith("//" + own + " "))) return Optional.empty();
         String word = m.group(1).replaceFirst("S$", "");
         Predicate<String> meant = own -> own.startsWith(word)
-            || Typed.edits(word, own.replaceFirst("S$", "")) <= (own.length() < 6 ? 0 : 2);
+            || CommandText.edits(word, own.replaceFirst("S$", "")) <= (own.length() < 6 ? 0 : 2);
         return OWN.stream().filter(meant).findFirst()
             .map(own -> "'" + line.strip() + "' does nothing: write //" + own + " and its value, or leave the line out");
     }

@@ -2,6 +2,7 @@ package kit;
 
 import java.nio.file.Path;
 import java.util.Optional;
+import kit.cli.OptionUsage;
 import picocli.CommandLine.Option;
 
 /** Options for cases of a key-value cluster (docs/contracts/key-value.md). */

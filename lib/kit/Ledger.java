@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import kit.Result.Failure;
+import kit.text.ConfigNode;
 
 /**
  * The strict list of one target's known deviations, {@code expected/TARGET.yaml}. A listed check must fail:
@@ -94,9 +95,9 @@ public record Ledger(String target, Map<String, Row> rows) {
     public static Ledger read(Path file, String target) {
         Map<String, Row> rows = new LinkedHashMap<>();
         Unchecked.run(file.getFileName() + " is no readable ledger", () -> {
-            Handwritten all = Handwritten.read(file, new YAMLFactory());
-            Handwritten listed = all.isNone() ? all : all.members(GROUPS).get("rows");
-            for (Handwritten entry : listed == null || listed.isNone() ? List.<Handwritten>of() : listed.list()) {
+            ConfigNode all = ConfigNode.read(file, new YAMLFactory());
+            ConfigNode listed = all.isNone() ? all : all.members(GROUPS).get("rows");
+            for (ConfigNode entry : listed == null || listed.isNone() ? List.<ConfigNode>of() : listed.list()) {
                 Row row = row(file, entry);
                 if (rows.put(row.check(), row) != null) throw new SetupError(file.getFileName() + ": two rows for " + row.check());
             }
@@ -104,10 +105,10 @@ public record Ledger(String target, Map<String, Row> rows) {
         return new Ledger(target, rows);
     }
 
-    private static Row row(Path file, Handwritten entry) throws IOException {
+    private static Row row(Path file, ConfigNode entry) throws IOException {
         Set<String> keys = entry.keys();
         for (String key : KEYS) if (!keys.contains(key)) throw new SetupError(file.getFileName() + ": a row has no " + key + ", but " + String.join(", ", keys) + ", in line " + entry.line());
-        Map<String, Handwritten> given = entry.members(ALL_KEYS);
+        Map<String, ConfigNode> given = entry.members(ALL_KEYS);
         for (String key : KEYS) if (given.get(key).text().isBlank()) throw new SetupError(file.getFileName() + ": a row has no " + key + ", in line " + given.get(key).line());
         Row row = new Row(given.get("check").text(), given.get("clause").text(), given.get("seen").text(), given.get("since").text(), given.get("reproduce").text(),
             given.containsKey(SOMETIMES) && given.get(SOMETIMES).flag(), given.containsKey(GOT) ? known(given.get(GOT)) : List.of(), given.containsKey(UNLESS) ? given.get(UNLESS).text() : "", given.containsKey(ABOUT) ? share(given.get(ABOUT)) : 0);
@@ -116,15 +117,15 @@ public record Ledger(String target, Map<String, Row> rows) {
         return row;
     }
 
-    private static double share(Handwritten about) throws IOException {
+    private static double share(ConfigNode about) throws IOException {
         if (!about.text().matches("0?\\.\\d+")) throw about.wrong(" is '" + about.text() + "' where a share such as 0.1 belongs");
         return Double.parseDouble(about.text());
     }
 
     /** One answer or a list of them. */
-    private static List<KnownAnswer> known(Handwritten got) throws IOException {
+    private static List<KnownAnswer> known(ConfigNode got) throws IOException {
         List<KnownAnswer> answers = new ArrayList<>();
-        for (Handwritten one : got.isList() ? got.list() : List.of(got)) {
+        for (ConfigNode one : got.isList() ? got.list() : List.of(got)) {
             try {
                 answers.add(new KnownAnswer(one.text()));
             } catch (IllegalArgumentException e) {

@@ -9,6 +9,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import kit.cleanup.Lifeline;
+import kit.os.ProcessTable;
 
 /** Finds and removes what a case left behind. */
 public final class Leftovers {

@@ -2,6 +2,7 @@ package kit;
 
 import java.util.ArrayList;
 import java.util.List;
+import kit.cli.OptionUsage;
 import picocli.CommandLine.Option;
 
 /** The options of a load (docs/load.md): those of cases, of which others take no notice, and of load.java. */

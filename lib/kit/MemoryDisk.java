@@ -3,6 +3,8 @@ package kit;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import kit.cleanup.CaseLeftovers;
+import kit.os.OperatingSystem;
 
 /**
  * The file system in memory that Linux has. A server that syncs each write waits there for no disk: beside other work, a PUT on three nodes of Rimio takes 40 ms

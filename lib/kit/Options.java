@@ -12,6 +12,11 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import kit.cli.GivenFlags;
+import kit.cli.OptionUsage;
+import kit.cli.TamperName;
+import kit.cli.TargetValidator;
+import kit.text.Secrets;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -222,7 +227,7 @@ public final class Options {
     public String target(Header header) { return TestedSystems.of(header).map(system -> system.target(this)).orElseGet(this::target); }
 
     /** @throws UsageError when a case cannot judge what {@code --target} or {@code --binary} names: it would judge something else, and say nothing of it */
-    void requireJudgedBy(Header header, Repository repository) { TestedSystems.of(header).ifPresent(system -> new Judged(this, repository).require(system)); }
+    void requireJudgedBy(Header header, Repository repository) { TestedSystems.of(header).ifPresent(system -> new TargetValidator(this, repository).require(system)); }
 
     /** Whether the case judges the program of {@code --binary}; without that flag, every case judges something. */
     public boolean concern(Header header) { return binary == null || TestedSystems.of(header).map(system -> system.takesBinary(this)).orElse(true); }

@@ -4,7 +4,9 @@ import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import kit.ProcessorTime.Spent;
+import kit.os.CpuTime;
+import kit.os.CpuTime.Spent;
+import kit.os.OperatingSystem;
 
 /**
  * Whether this process and its servers get the processors that they want, or other programs have them: how many times
@@ -81,10 +83,10 @@ public final class Processors {
 
     private static void look() throws InterruptedException {
         long from = System.nanoTime(), busyBefore = OperatingSystem.here().busyNanos();
-        for (ProcessorTime before = ProcessorTime.now(); ; ) {
+        for (CpuTime before = CpuTime.now(); ; ) {
             Thread.sleep(Duration.ofNanos(PERIOD_NANOS));
             long to = System.nanoTime(), busy = OperatingSystem.here().busyNanos();
-            ProcessorTime now = ProcessorTime.now();
+            CpuTime now = CpuTime.now();
             double used = Math.min(COUNT, (double) (busy - busyBefore) / (to - from));
             keep(now.ranAndWaited().isEmpty() ? byLoad() : slowdown(now.since(before), to - from, used));
             before = now;

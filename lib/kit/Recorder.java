@@ -13,6 +13,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import kit.Result.CheckResult;
 import kit.Result.Failure;
+import kit.verdict.Ending;
 
 /** Gathers the evaluations of a case's checks by id, and its faults, from any thread. */
 final class Recorder {

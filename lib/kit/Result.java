@@ -10,6 +10,8 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
+import kit.text.Json;
+import kit.text.ResultFile;
 
 /**
  * What one case came to: the content of its {@code result.json}, from which every report is made.

@@ -1,13 +1,14 @@
 package kit;
 
 import java.util.Optional;
+import kit.text.Secrets;
 
 /** The set-up broke: a missing binary, a taken port, a node that exited. The case ends as ERROR, not as FAIL, unless a server is to blame that had served before. */
 public final class SetupError extends RuntimeException {
     /** The check that fails by it; null where no server is to blame. */
-    final String owed;
+    private final String owed;
     /** Its message without a log. */
-    final String what;
+    private final String what;
     private boolean timeout;
 
     public SetupError(String message) { this(message, (Throwable) null); }
@@ -35,11 +36,13 @@ public final class SetupError extends RuntimeException {
     /** The check that fails by it, if a server is to blame. */
     public Optional<String> failedCheck() { return Optional.ofNullable(owed); }
 
+    public String messageWithoutLog() { return what; }
+
     /** Marks it as a missed deadline, which a starved machine can cause. Returns this. */
     public SetupError asTimeout() {
         timeout = true;
         return this;
     }
 
-    boolean isTimeout() { return timeout; }
+    public boolean isTimeout() { return timeout; }
 }

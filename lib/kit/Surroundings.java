@@ -3,6 +3,7 @@ package kit;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
+import kit.cleanup.Lifeline;
 
 /** What a JVM that people start takes from their machine, and what not. Told before anything else is done. */
 public final class Surroundings {

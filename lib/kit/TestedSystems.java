@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import kit.os.ClassPath;
 
 /** Finds every {@link TestedSystem} by the folder that it is. */
 public final class TestedSystems {

@@ -14,6 +14,9 @@ import java.util.List;
 import java.util.function.LongSupplier;
 import kit.Result.NodeResult;
 import kit.Result.NodeState;
+import kit.text.Secrets;
+import kit.verdict.FailedRequests;
+import kit.verdict.RequestOutcome;
 
 /**
  * The log of one case: every exchange with a server, step and failed check on one clock in {@code case.log},

@@ -5,6 +5,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.stream.Stream;
+import kit.cleanup.Lifeline;
+import kit.cleanup.RunFolders;
+import kit.text.ResultFile;
 
 /**
  * The folders of one case: {@code runs/<time>/<case>/} keeps the result, logs and configs;

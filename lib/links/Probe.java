@@ -7,7 +7,7 @@ import java.net.ConnectException;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
-import kit.Sockets;
+import kit.os.Sockets;
 
 /**
  * One question over a new connection, and what came of it.

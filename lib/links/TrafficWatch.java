@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
-import kit.Sockets;
 import kit.Unchecked;
+import kit.os.Sockets;
 
 /** Finds out whether the servers' own traffic meets a fault on links, or goes around it. */
 public final class TrafficWatch {

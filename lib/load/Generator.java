@@ -5,7 +5,7 @@ import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import kit.ProcessorTime;
+import kit.os.CpuTime;
 import org.HdrHistogram.Histogram;
 
 /**
@@ -27,11 +27,11 @@ public record Generator(long planned, long inTime, Histogram lag, double cpuSeco
     static final double STARVED = 10;
 
     /** What the process had used by a moment. */
-    record Usage(long cpuNanos, long gcMs, long gcCount, ProcessorTime machine) {
+    record Usage(long cpuNanos, long gcMs, long gcCount, CpuTime machine) {
         static Usage now() {
             var system = (com.sun.management.OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean();
             List<GarbageCollectorMXBean> collectors = ManagementFactory.getGarbageCollectorMXBeans();
-            return new Usage(system.getProcessCpuTime(), collectors.stream().mapToLong(g -> Math.max(0, g.getCollectionTime())).sum(), collectors.stream().mapToLong(g -> Math.max(0, g.getCollectionCount())).sum(), ProcessorTime.now());
+            return new Usage(system.getProcessCpuTime(), collectors.stream().mapToLong(g -> Math.max(0, g.getCollectionTime())).sum(), collectors.stream().mapToLong(g -> Math.max(0, g.getCollectionCount())).sum(), CpuTime.now());
         }
     }
 
@@ -58,7 +58,7 @@ public record Generator(long planned, long inTime, Histogram lag, double cpuSeco
         return faults;
     }
 
-    static double slowdown(ProcessorTime.Spent spent) {
+    static double slowdown(CpuTime.Spent spent) {
         return spent.ranNanos() == 0 ? 1 : (spent.ranNanos() + spent.waitedNanos()) / spent.ranNanos();
     }
 

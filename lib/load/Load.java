@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import kit.Case;
-import kit.Sockets;
+import kit.os.Sockets;
 
 /**
  * A load on a server: requests of several kinds, each at a time that was fixed beforehand, however slow the server is.

@@ -9,10 +9,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
-import kit.Commands;
 import kit.LoadOptions;
-import kit.Typed;
 import kit.UsageError;
+import kit.cli.CommandText;
+import kit.cli.Commands;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -67,7 +67,7 @@ public final class LoadCommand {
 
     static int execute(String[] args, Consumer<Path> report, PrintStream out, PrintStream err) {
         var asked = new LoadCommand();
-        var cli = new CommandLine(asked).setOverwrittenOptionsAllowed(true).setCommandName(Typed.script("load.java"));
+        var cli = new CommandLine(asked).setOverwrittenOptionsAllowed(true).setCommandName(CommandText.script("load.java"));
         try {
             return Commands.execute(cli, args, err, () -> cli.usage(out), parsed -> asked.execute(report, out));
         } catch (IllegalArgumentException e) {
@@ -84,7 +84,7 @@ public final class LoadCommand {
     private double seconds() { return shared.durationSeconds(SECONDS); }
 
     private int execute(Consumer<Path> report, PrintStream out) {
-        if (driver != null) throw new UsageError("--driver " + driver + ": this sends HTTP to a URL; " + Typed.script("run_all.java") + " 608 609 --driver " + driver + " puts a load on a key-value store of your own");
+        if (driver != null) throw new UsageError("--driver " + driver + ": this sends HTTP to a URL; " + CommandText.script("run_all.java") + " 608 609 --driver " + driver + " puts a load on a key-value store of your own");
         if (!compared.isEmpty()) {
             var comparison = Comparison.of(compared.stream().map(LoadFiles::read).toList());
             comparison.lines().forEach(out::println);

@@ -12,8 +12,8 @@ import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
-import kit.Json;
 import kit.Unchecked;
+import kit.text.Json;
 import org.HdrHistogram.Histogram;
 
 /**

@@ -3,8 +3,8 @@ package load;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.atomic.AtomicLong;
-import kit.Ink;
-import kit.StatusLine;
+import kit.cli.Ink;
+import kit.cli.StatusLine;
 import org.HdrHistogram.Histogram;
 
 /** One line on a terminal while a load goes on: how far, how fast, and the latency of the last second. Where there is no terminal, nothing. */

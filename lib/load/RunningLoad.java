@@ -10,8 +10,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
-import kit.StatusLine;
 import kit.Unchecked;
+import kit.cli.StatusLine;
 import org.HdrHistogram.Histogram;
 
 /** A load that is being sent. Whoever breaks something meanwhile says so by {@link #disturbed} and {@link #calm}. */

@@ -10,7 +10,6 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import kit.FailureText;
 import kit.Result;
 import kit.Result.CheckResult;
 import kit.Result.Failure;
@@ -19,6 +18,7 @@ import kit.Result.StepResult;
 import kit.TextFile;
 import kit.Unchecked;
 import kit.Verdict;
+import kit.cli.FailureText;
 import runner.CaseOutcome;
 import runner.Contract;
 

@@ -1,7 +1,7 @@
 package report;
 
-import kit.Secrets;
 import kit.TextFile;
+import kit.text.Secrets;
 
 /** Text on its way into a report: without secrets, colour codes and characters that XML forbids, and cut where it is long. */
 final class Shown {

@@ -7,15 +7,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
-import kit.FailureText;
 import kit.Few;
-import kit.Ink;
 import kit.Repository;
 import kit.Result;
 import kit.Result.CheckResult;
-import kit.Typed;
 import kit.Unchecked;
 import kit.Verdict;
+import kit.cli.CommandText;
+import kit.cli.FailureText;
+import kit.cli.Ink;
 import runner.CaseOutcome;
 import runner.Contract;
 import runner.FaultCoverage;
@@ -60,7 +60,7 @@ final class SummaryMarkdown {
         for (CaseOutcome o : run.bad())
             why.add(alike.contains(o.turn().id())
                 ? "\n* " + inline(o.label() + " fails alike: " + Shown.line(o.result().reason())) + "\n"
-                : why.failure(o) + "\nAll logs, for a bug report: `" + Typed.path(Attachment.file(o)) + "`\n");
+                : why.failure(o) + "\nAll logs, for a bug report: `" + CommandText.path(Attachment.file(o)) + "`\n");
         return why.text + (why.full ? LEFT_OUT : "");
     }
 

@@ -3,7 +3,6 @@ package report;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
-import kit.FailureText;
 import kit.Result;
 import kit.Result.CheckResult;
 import kit.Result.FaultResult;
@@ -12,6 +11,7 @@ import kit.Result.NodeState;
 import kit.Result.StateChange;
 import kit.Result.StepResult;
 import kit.Verdict;
+import kit.cli.FailureText;
 
 /**
  * A case on its clock, as an inline SVG: steps, checks, and a row per node with its states and the faults that hit it; a fault

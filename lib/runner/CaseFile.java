@@ -11,7 +11,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import kit.Header;
 import kit.Repository;
-import kit.Typed;
+import kit.cli.CommandText;
 
 /** A file in cases/: its header, or what is wrong with it. */
 public record CaseFile(Path file, Optional<Header> header, Optional<String> problem) {
@@ -55,7 +55,7 @@ public record CaseFile(Path file, Optional<Header> header, Optional<String> prob
     boolean isOwn() { return header.filter(Header::isOwn).isPresent(); }
 
     /** The command that runs just this one. */
-    String typed() { return Typed.aCase(file, isOwn()); }
+    String typed() { return CommandText.aCase(file, isOwn()); }
 
     public String description() { return header.map(Header::description).orElse(""); }
 

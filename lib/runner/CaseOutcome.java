@@ -8,8 +8,8 @@ import java.util.stream.Stream;
 import kit.Leftovers;
 import kit.Result;
 import kit.Result.CheckResult;
-import kit.Typed;
 import kit.Verdict;
+import kit.cli.CommandText;
 
 /**
  * What one turn of a case came to, as every report needs it.
@@ -47,7 +47,7 @@ public record CaseOutcome(Turn turn, Result result, Path folder, String again, L
 
     /** The command that runs the case again with reports, which a case started alone does not write. */
     public String againWithReports() {
-        return file().isOwn() ? again : again.replace(file().typed(), Typed.script("run_all.java") + " " + file().id());
+        return file().isOwn() ? again : again.replace(file().typed(), CommandText.script("run_all.java") + " " + file().id());
     }
 
     /** A failed check against the last run: "new" or "still there"; empty without such a run. */

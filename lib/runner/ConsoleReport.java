@@ -9,17 +9,17 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
-import kit.FailureText;
 import kit.Few;
 import kit.Header;
-import kit.Ink;
 import kit.Ledger;
 import kit.Options;
 import kit.Repository;
 import kit.Result.CheckResult;
-import kit.StatusLine;
-import kit.Typed;
 import kit.Verdict;
+import kit.cli.CommandText;
+import kit.cli.FailureText;
+import kit.cli.Ink;
+import kit.cli.StatusLine;
 
 /** The run as a person reads it: a line as a case begins and ends, a failure in full as soon as it is known, then what failures share, and the counts. */
 record ConsoleReport(PrintStream out, Ink ink, StatusLine status, Repository repository, Options options)
@@ -64,7 +64,7 @@ record ConsoleReport(PrintStream out, Ink ink, StatusLine status, Repository rep
         lines.addAll(FaultCoverage.lines(result));
         if (result.notRun().isEmpty())
             options.unusedFlagsWarning(result.usedOptions()).map(ink::yellow).ifPresent(lines::add);
-        if (!result.bad().isEmpty()) lines.add("Clauses, logs, next steps: " + Typed.script("run_all.java") + " --why");
+        if (!result.bad().isEmpty()) lines.add("Clauses, logs, next steps: " + CommandText.script("run_all.java") + " --why");
         lines.add(counts(result));
         lines.addAll(closing(result));
         print(lines.stream());
@@ -106,7 +106,7 @@ record ConsoleReport(PrintStream out, Ink ink, StatusLine status, Repository rep
         lines.add(ink.verdict(o.verdict()) + " " + o.label() + (why.isEmpty() ? "" : ": " + why.getFirst()));
         why.stream().skip(1).forEach(line -> lines.add("    " + line));
         lines.addAll(FailureText.of(o.result(), o.again(), ink));
-        lines.add("    " + ink.dim("folder") + "   " + Typed.path(o.folder()));
+        lines.add("    " + ink.dim("folder") + "   " + CommandText.path(o.folder()));
         return lines;
     }
 
@@ -125,7 +125,7 @@ record ConsoleReport(PrintStream out, Ink ink, StatusLine status, Repository rep
     private String counts(RunResult result) {
         Path report = result.folder().resolve(REPORT);
         return result.counts(List.of(Verdict.values()), ink::verdict)
-            + String.format(Locale.ROOT, " in %.1f s, %s", result.durationMs() / 1000.0, Typed.path(Files.exists(report) ? report : result.folder()));
+            + String.format(Locale.ROOT, " in %.1f s, %s", result.durationMs() / 1000.0, CommandText.path(Files.exists(report) ? report : result.folder()));
     }
 
     private static List<String> closing(RunResult result) {

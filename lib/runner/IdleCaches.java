@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import kit.ChildProcess;
-import kit.ClassPath;
 import kit.Repository;
 import kit.Unchecked;
+import kit.os.ClassPath;
 
 /**
  * The class caches of the kit and of servers, which a {@link WarmJvm} has written while it waits: by a process that

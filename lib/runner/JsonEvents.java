@@ -4,9 +4,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.PrintStream;
 import java.time.Instant;
 import java.util.List;
-import kit.Json;
-import kit.Secrets;
 import kit.Verdict;
+import kit.text.Json;
+import kit.text.Secrets;
 
 /** Prints one line of JSON for each event of a run as it happens (docs/red-check.md#events-for-scripts). */
 record JsonEvents(PrintStream out, List<Contract> contracts) implements RunListener {

@@ -13,12 +13,12 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.spi.ToolProvider;
 import java.util.stream.Stream;
-import kit.ClassPath;
 import kit.Leftovers;
-import kit.Lifeline;
 import kit.Repository;
 import kit.TestedSystems;
 import kit.Unchecked;
+import kit.cleanup.Lifeline;
+import kit.os.ClassPath;
 
 /**
  * Compiles edits of lib/ inside this JVM, for a watch, into folders that go before the kit's jar: the edited files

@@ -7,13 +7,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import kit.Json;
 import kit.Ledger;
 import kit.Options;
 import kit.Repository;
 import kit.Result.CheckResult;
-import kit.ResultFile;
 import kit.Unchecked;
+import kit.text.Json;
+import kit.text.ResultFile;
 
 /**
  * Remembers whether the checks that a ledger marks {@code sometimes} failed in the last runs, in

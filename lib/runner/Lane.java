@@ -11,11 +11,11 @@ import java.util.stream.Stream;
 import kit.Header;
 import kit.Patience;
 import kit.Result;
-import kit.Secrets;
 import kit.SetupError;
 import kit.TextFile;
 import kit.Unchecked;
 import kit.Verdict;
+import kit.text.Secrets;
 
 /** One of the {@code --jobs} lanes of a run: takes case after case and runs each in its worker, which it replaces when lost. */
 final class Lane {

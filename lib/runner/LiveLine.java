@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import kit.ChildProcess;
-import kit.Ink;
-import kit.StatusLine;
 import kit.Unchecked;
+import kit.cli.Ink;
+import kit.cli.StatusLine;
 import org.apache.commons.lang3.StringUtils;
 import org.apache.commons.lang3.math.NumberUtils;
 

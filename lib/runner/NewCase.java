@@ -7,16 +7,16 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
-import kit.Commands;
 import kit.Leftovers;
 import kit.NumberRange;
 import kit.Repository;
 import kit.TestedSystem;
 import kit.TestedSystems;
 import kit.TextFile;
-import kit.Typed;
 import kit.Unchecked;
 import kit.UsageError;
+import kit.cli.CommandText;
+import kit.cli.Commands;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -49,7 +49,7 @@ public final class NewCase {
     /** Runs and ends the JVM. */
     public static void run(String[] args) {
         NewCase asked = new NewCase();
-        CommandLine cli = new CommandLine(asked).setCommandName(Typed.script("new_case.java"));
+        CommandLine cli = new CommandLine(asked).setCommandName(CommandText.script("new_case.java"));
         int exitCode = Commands.execute(cli, args, System.err, () -> cli.usage(System.out), parsed -> {
             System.out.println(asked.write(Repository.find()));
             return 0;
@@ -85,7 +85,7 @@ public final class NewCase {
         String number = numbered ? "%03d_".formatted(number(repository.folder(), about)) : "";
         Path file = repository.folder().resolve(number + name + ".java");
         create(file, skeleton(className(), about).replace("../lib/Casebook.java", Repository.COORDINATES + repository.version()));
-        return file.getFileName() + "\nrun it: " + Typed.aCase(file, true);
+        return file.getFileName() + "\nrun it: " + CommandText.aCase(file, true);
     }
 
     private static void create(Path file, String text) {

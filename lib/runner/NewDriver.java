@@ -12,13 +12,13 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Locale;
 import java.util.Optional;
-import kit.Commands;
 import kit.NumberRange;
 import kit.TestedSystems;
 import kit.TextFile;
-import kit.Typed;
 import kit.Unchecked;
 import kit.UsageError;
+import kit.cli.CommandText;
+import kit.cli.Commands;
 import picocli.CommandLine;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -63,7 +63,7 @@ public final class NewDriver {
 
     static int execute(String[] args, PrintStream out, PrintStream err) {
         var asked = new NewDriver();
-        CommandLine cli = new CommandLine(asked).setCommandName(Typed.script("new_driver.java"));
+        CommandLine cli = new CommandLine(asked).setCommandName(CommandText.script("new_driver.java"));
         return Commands.execute(cli, args, err, () -> cli.usage(out), parsed -> {
             out.println(Unchecked.orThrow(
                     asked::write,
@@ -88,13 +88,13 @@ public final class NewDriver {
                 .findFirst()
                 .orElseThrow()
                 .numbers();
-        String run = Typed.script("run_all.java") + " " + cases.from() + "-" + cases.to() + " --driver ";
+        String run = CommandText.script("run_all.java") + " " + cases.from() + "-" + cases.to() + " --driver ";
         String text = skeleton(kind.type().getSimpleName())
                 .replace("$PROGRAM", name.toLowerCase(Locale.ROOT))
                 .replace("$NAME", name)
                 .replace("$RUN", run + written);
         Files.writeString(written, text, StandardOpenOption.CREATE_NEW);
-        return written + "\nfill it in, then: " + run + Typed.quoted(written.toString());
+        return written + "\nfill it in, then: " + run + CommandText.quoted(written.toString());
     }
 
     /** Fills in Driver.txt; the rest of the class comes from the file that is named after its interface. */

@@ -9,13 +9,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import kit.Json;
 import kit.Repository;
 import kit.Result;
-import kit.ResultFile;
 import kit.TestedSystem;
 import kit.Unchecked;
 import kit.Verdict;
+import kit.text.Json;
+import kit.text.ResultFile;
 
 /**
  * What cases came to on one target before: kept in {@code .cache/past/TARGET.json}. A run starts its longest cases first,

@@ -6,11 +6,11 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import kit.Json;
 import kit.Repository;
-import kit.ResultFile;
 import kit.Unchecked;
 import kit.Verdict;
+import kit.text.Json;
+import kit.text.ResultFile;
 
 /**
  * {@code expected/durations.json}: how long each case takes, in ms, as {@code --record-durations} wrote it. It belongs to the

@@ -3,7 +3,7 @@ package runner;
 import static kit.Header.ALONE;
 
 import kit.Header;
-import kit.OperatingSystem;
+import kit.os.OperatingSystem;
 
 /**
  * What cases that run at the same time share: lanes and memory. A case that needs more than there is runs alone.
@@ -16,12 +16,12 @@ final class Room {
     private final int lanes;
     private final int further;
     private final long memoryMib;
-    private final Spare spare;
+    private final IdleCpu spare;
     private int lanesTaken;
     private int waiting;
     private long memoryTakenMib;
 
-    Room(int lanes, int further, long memoryMib, Spare spare) {
+    Room(int lanes, int further, long memoryMib, IdleCpu spare) {
         this.lanes = lanes;
         this.further = further;
         this.memoryMib = memoryMib;
@@ -29,7 +29,7 @@ final class Room {
     }
 
     /** As much memory as the system can give now. */
-    static Room of(int lanes, int further) { return new Room(lanes, further, OperatingSystem.here().availableMib(), Spare.ofThisMachine()); }
+    static Room of(int lanes, int further) { return new Room(lanes, further, OperatingSystem.here().availableMib(), IdleCpu.ofThisMachine()); }
 
     /** Whether another worker pays, with so much left to do if cases ran one after the other. */
     boolean isWorthAnother(long leftMs) { return leftMs >= LEFT_FOR_ANOTHER_MS * (busy() + 1); }

@@ -20,8 +20,6 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import kit.CommandEnd;
-import kit.FailureText;
 import kit.Gate;
 import kit.Hold;
 import kit.Options;
@@ -29,6 +27,8 @@ import kit.Result;
 import kit.Together;
 import kit.Unchecked;
 import kit.Verdict;
+import kit.cleanup.CommandEnd;
+import kit.cli.FailureText;
 
 /** One run of the selected cases: judges at once what needs no worker, hands out the rest, and tells the listeners. */
 final class Run {
@@ -118,7 +118,7 @@ final class Run {
                 return fitting.get();
             }
             if (hasWorker) idle++;
-            Unchecked.run(() -> wait(Spare.LOOK_MS)); // until a case ends, or the processors may have time to spare
+            Unchecked.run(() -> wait(IdleCpu.LOOK_MS)); // until a case ends, or the processors may have time to spare
             if (hasWorker) idle--;
         }
         return null;

@@ -8,19 +8,19 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import kit.CommandEnd;
-import kit.Commands;
-import kit.Ink;
-import kit.Judged;
 import kit.Repository;
-import kit.Secrets;
-import kit.StatusLine;
 import kit.Surroundings;
 import kit.TextFile;
-import kit.Typed;
 import kit.Unchecked;
 import kit.UsageError;
 import kit.Workspace;
+import kit.cleanup.CommandEnd;
+import kit.cli.CommandText;
+import kit.cli.Commands;
+import kit.cli.Ink;
+import kit.cli.StatusLine;
+import kit.cli.TargetValidator;
+import kit.text.Secrets;
 import picocli.CommandLine;
 import shell.Shell;
 
@@ -56,7 +56,7 @@ public final class RunAll {
         Runtime.getRuntime().addShutdownHook(onSignal);
         try {
             RunOptions asked = new RunOptions();
-            CommandLine cli = asked.commandLine().setCommandName(Typed.script("run_all.java"));
+            CommandLine cli = asked.commandLine().setCommandName(CommandText.script("run_all.java"));
             return Commands.execute(cli, args, err, () -> asked.shown().in(cli).usage(out), parsed -> {
                 asked.requireSense();
                 if (asked.why) return why();
@@ -74,8 +74,8 @@ public final class RunAll {
     private int why() {
         Path run = Workspace.lastRun(Repository.find()).orElseThrow(() -> new UsageError("there is no run here yet"));
         if (!Files.exists(run.resolve("why.md")))
-            throw new UsageError(Typed.path(run) + " has no reports: the run has not ended, or was a case started"
-                + " alone. Run the case with " + Typed.script("run_all.java") + " NUMBER");
+            throw new UsageError(CommandText.path(run) + " has no reports: the run has not ended, or was a case started"
+                + " alone. Run the case with " + CommandText.script("run_all.java") + " NUMBER");
         return print(Unchecked.get(() -> TextFile.lines(run.resolve("why.md"))));
     }
 
@@ -105,7 +105,7 @@ public final class RunAll {
         OwnCases own = OwnCases.takenFrom(asked.words, collection);
         Repository repository = collection.with(own.files());
         List<CaseFile> all = CaseFile.all(repository);
-        List<CaseFile> selected = new Concerned(asked, new Judged(asked.options, repository), out)
+        List<CaseFile> selected = new CasesForTarget(asked, new TargetValidator(asked.options, repository), out)
             .of(own.with(asked, all));
         all.stream().filter(f -> f.problem().isPresent() && !selected.contains(f)).forEach(f -> err.println("not selected, but broken: " + f.problem().get()));
         List<CaseFile> part = asked.shard == null ? selected : asked.shard.part(selected, RecordedDurations.of(repository));
@@ -136,7 +136,7 @@ public final class RunAll {
         Path folder = Workspace.newRun(repository);
         Ink ink = asked.format.equals("json") ? new Ink(false) : Ink.forStandardOutput();
         var status = new StatusLine(out);
-        String commandLine = Secrets.mask(Stream.concat(Stream.of(Typed.script("run_all.java")), Stream.of(args)).collect(Collectors.joining(" ")));
+        String commandLine = Secrets.mask(Stream.concat(Stream.of(CommandText.script("run_all.java")), Stream.of(args)).collect(Collectors.joining(" ")));
         var past = new PastRuns(repository, asked.options.target());
         List<RunListener> listeners = new ArrayList<>(List.of(new RunJson(repository), past));
         if (asked.recordDurations) listeners.add(RecordedDurations.recorder(repository));

@@ -6,10 +6,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
-import kit.Json;
 import kit.Repository;
 import kit.Result;
-import kit.ResultFile;
+import kit.text.Json;
+import kit.text.ResultFile;
 
 /**
  * Writes the JSON files of a run. {@code run.json} is kept up to date, so that a killed run leaves what it knew.

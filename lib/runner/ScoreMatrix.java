@@ -8,10 +8,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import kit.Json;
 import kit.Repository;
 import kit.Unchecked;
 import kit.UsageError;
+import kit.text.Json;
 
 /** Runs side by side, in Markdown: how many clauses of each area a target keeps, and which it breaks. */
 final class ScoreMatrix {

@@ -10,10 +10,10 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
-import kit.ClassPath;
-import kit.CommandEnd;
 import kit.Repository;
 import kit.ScriptFile;
+import kit.cleanup.CommandEnd;
+import kit.os.ClassPath;
 
 /**
  * Runs a script of one file that needs the kit: {@code ./jbang} starts this class in place of JBang, which would start itself, a compiler and an

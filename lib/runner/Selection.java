@@ -3,8 +3,8 @@ package runner;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import kit.Typed;
 import kit.UsageError;
+import kit.cli.CommandText;
 
 /** Which cases a command line asks for: all of them, narrowed by selectors, name prefix, tags and systems. */
 public record Selection(List<Selector> selectors, Optional<String> prefix, List<String> tags, List<String> systems) {
@@ -35,6 +35,6 @@ public record Selection(List<Selector> selectors, Optional<String> prefix, List<
     private static int distance(String word, String name) {
         String bare = name.replaceFirst("^\\d+_", "");
         if (name.contains(word)) return 0;
-        return Math.min(Typed.edits(word, name), Typed.edits(word, bare));
+        return Math.min(CommandText.edits(word, name), CommandText.edits(word, bare));
     }
 }

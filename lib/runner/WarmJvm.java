@@ -10,19 +10,19 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import kit.CommandEnd;
-import kit.Ink;
 import kit.Leftovers;
-import kit.Lifeline;
-import kit.OperatingSystem;
 import kit.Repository;
-import kit.SharedProcesses;
 import kit.Unchecked;
-import runner.Desk.Request;
+import kit.cleanup.CommandEnd;
+import kit.cleanup.Lifeline;
+import kit.cleanup.SharedProcesses;
+import kit.cli.Ink;
+import kit.os.OperatingSystem;
+import runner.DaemonChannel.Request;
 
 /**
  * The JVM of a case or of run_all.java, which stays for the next command: that one finds the kit compiled and the
- * libraries open, and computes a third of what it would. {@code ./jbang} starts it and asks it at its {@link Desk}.
+ * libraries open, and computes a third of what it would. {@code ./jbang} starts it and asks it at its {@link DaemonChannel}.
  * It takes a command only from surroundings like its own, which a JVM cannot change:
  * kit, user, working directory, environment and limits. Between commands it has no server, port or file of a case.
  */
@@ -40,7 +40,7 @@ public final class WarmJvm {
 
     private static final String FUNCTION = "BASH_FUNC_";
 
-    private final Desk desk;
+    private final DaemonChannel desk;
     private final CaseCompiler compiler;
     private final long startMs = System.currentTimeMillis();
     private String surroundings;
@@ -50,7 +50,7 @@ public final class WarmJvm {
     private volatile long idleSinceNanos = System.nanoTime();
 
     private WarmJvm(Path root, Path desk) throws IOException {
-        this.desk = new Desk(desk);
+        this.desk = new DaemonChannel(desk);
         compiler = new CaseCompiler(new Repository(root));
     }
 

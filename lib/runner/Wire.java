@@ -2,8 +2,8 @@ package runner;
 
 import java.util.List;
 import java.util.Optional;
-import kit.Json;
 import kit.Unchecked;
+import kit.text.Json;
 
 /**
  * What runner and worker say to each other, one JSON line each: orders on the worker's standard input, reports on its

@@ -20,15 +20,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kit.Case;
-import kit.ClassPath;
-import kit.CommandEnd;
 import kit.Header;
 import kit.Hold;
-import kit.Lifeline;
 import kit.Result;
 import kit.SetupError;
-import kit.SharedProcesses;
 import kit.Unchecked;
+import kit.cleanup.CommandEnd;
+import kit.cleanup.Lifeline;
+import kit.cleanup.SharedProcesses;
+import kit.os.ClassPath;
 
 /**
  * A JVM that runs cases one after the other for run_all, each in a class loader of its own; the kit is shared. It ends

@@ -12,14 +12,14 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
-import kit.CaseLeftovers;
 import kit.ChildProcess;
-import kit.Json;
-import kit.Lifeline;
-import kit.OperatingSystem;
 import kit.Repository;
 import kit.SqliteLibrary;
 import kit.Unchecked;
+import kit.cleanup.CaseLeftovers;
+import kit.cleanup.Lifeline;
+import kit.os.OperatingSystem;
+import kit.text.Json;
 
 /** A {@link Worker} as its runner sees it. Used by one thread, except for {@link #stop} and {@link #kill}. */
 final class WorkerProcess {

@@ -2,9 +2,9 @@ package runner;
 
 import java.util.Deque;
 import java.util.concurrent.ConcurrentLinkedDeque;
-import kit.ClassPath;
-import kit.CommandEnd;
 import kit.Repository;
+import kit.cleanup.CommandEnd;
+import kit.os.ClassPath;
 
 /** Where a run gets its workers from, and where these go when it is over: in a JVM that has further runs, they rest. */
 final class Workers {

@@ -14,10 +14,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import kit.Case;
 import kit.Digests;
-import kit.Handwritten;
-import kit.Json;
 import kit.Unchecked;
 import kit.UsageError;
+import kit.text.ConfigNode;
+import kit.text.Json;
 
 /** What happens to a cluster in one run. It is stored as {@code schedule.json} (docs/testing.md#random-runs). */
 public record FaultSchedule(long seed, int nodes, List<ScheduleStep> steps) {
@@ -76,11 +76,11 @@ public record FaultSchedule(long seed, int nodes, List<ScheduleStep> steps) {
     }
 
     private static FaultSchedule parse(Path file) throws IOException {
-        Handwritten all = Handwritten.read(file, Json.MAPPER.getFactory());
-        Map<String, Handwritten> given = all.members(KEYS);
+        ConfigNode all = ConfigNode.read(file, Json.MAPPER.getFactory());
+        Map<String, ConfigNode> given = all.members(KEYS);
         List<ScheduleStep> steps = new ArrayList<>();
         if (given.containsKey("steps"))
-            for (Handwritten step : given.get("steps").list()) steps.add(ScheduleStep.parse(step.text()));
+            for (ConfigNode step : given.get("steps").list()) steps.add(ScheduleStep.parse(step.text()));
         int nodes = given.containsKey("nodes") ? (int) given.get("nodes").number() : 0;
         if (nodes < 1) throw new UsageError("--schedule " + file + " names no number of nodes");
         var read =

@@ -11,19 +11,19 @@ import java.util.stream.Collectors;
 import jdk.jshell.tool.JavaShellToolBuilder;
 import kit.ByHand;
 import kit.Case;
-import kit.ClassPath;
 import kit.Header;
-import kit.Ink;
-import kit.Judged;
-import kit.Lifeline;
 import kit.Options;
 import kit.Repository;
 import kit.Result;
-import kit.SharedProcesses;
 import kit.TestedSystem;
 import kit.TestedSystems;
 import kit.Unchecked;
 import kit.UsageError;
+import kit.cleanup.Lifeline;
+import kit.cleanup.SharedProcesses;
+import kit.cli.Ink;
+import kit.cli.TargetValidator;
+import kit.os.ClassPath;
 
 /**
  * {@code run_all.java --shell NAME}: a cluster and a JShell in this JVM that has the kit imported and the cluster bound. The lines are
@@ -70,7 +70,7 @@ public final class Shell {
     /** Without a name, the one whose servers the driver starts. @throws UsageError that says what there is */
     private static TestedSystem system(String name, Options options) {
         List<TestedSystem> all = TestedSystems.all().stream().filter(s -> s.byHand().isPresent()).toList();
-        var judged = new Judged(options, Repository.find());
+        var judged = new TargetValidator(options, Repository.find());
         Optional<TestedSystem> found = all.stream().filter(s -> name.isEmpty() ? options.driver().isPresent() && judged.knowsTarget(s) : s.name().equals(name)).findFirst();
         if (found.isEmpty() && name.isEmpty() && options.driver().isPresent()) throw judged.unknownTarget(all);
         if (found.isEmpty()) throw new UsageError("--shell " + name + ": there is " + all.stream().map(TestedSystem::name).collect(Collectors.joining(", ")));

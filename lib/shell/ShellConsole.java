@@ -4,9 +4,9 @@ import java.io.PrintStream;
 import java.util.Optional;
 import kit.Case;
 import kit.Header;
-import kit.Ink;
 import kit.Result;
 import kit.Result.Failure;
+import kit.cli.Ink;
 
 /** Tells the person at a shell what each check says, as it says it. */
 record ShellConsole(Header header, PrintStream out, Ink ink) implements Case.Host {

@@ -12,9 +12,9 @@ import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import kit.Case;
-import kit.Secrets;
 import kit.SeededDefect;
 import kit.Skipped;
+import kit.text.Secrets;
 import systems.database.Address;
 import systems.database.DatabaseCluster;
 import systems.database.DatabaseOptions;
@@ -23,8 +23,8 @@ import systems.database.Server;
 import systems.database.ThisSystem;
 import systems.database.planted.Defect;
 import systems.database.planted.FalseConnections;
-import systems.mariadb.MariaDbDriver;
-import systems.postgres.PostgresDriver;
+import systems.products.mariadb.MariaDbDriver;
+import systems.products.postgres.PostgresDriver;
 
 /**
  * Databases that keep transactions apart (docs/contracts/transactions.md): PostgreSQL unless {@code --target} names another, or the one of {@code --at}.

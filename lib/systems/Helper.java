@@ -11,7 +11,7 @@ import java.util.concurrent.Callable;
 import kit.Case;
 import systems.database.Server;
 import systems.kafka.OneBroker;
-import systems.postgres.PostgresDriver;
+import systems.products.postgres.PostgresDriver;
 import systems.redis.RedisStore;
 import systems.s3.LentS3;
 import systems.s3.S3Bucket;

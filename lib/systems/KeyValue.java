@@ -12,12 +12,10 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import kit.Case;
-import kit.OperatingSystem;
 import kit.Skipped;
 import kit.Unchecked;
 import kit.UsageError;
-import systems.etcd.EtcdDriver;
-import systems.ferrium.FerriumDriver;
+import kit.os.OperatingSystem;
 import systems.kv.Bounds;
 import systems.kv.Capability;
 import systems.kv.Certificates;
@@ -25,9 +23,11 @@ import systems.kv.Driver;
 import systems.kv.KvCluster;
 import systems.kv.KvConfig;
 import systems.kv.TlsMode;
+import systems.own.BundledDriver;
 import systems.own.OwnKeyValue;
 import systems.own.OwnServer;
-import systems.own.ShelfDriver;
+import systems.products.etcd.EtcdDriver;
+import systems.products.ferrium.FerriumDriver;
 import tls.KeyKind;
 
 /**
@@ -52,7 +52,7 @@ public final class KeyValue {
     private boolean lossyDisks;
     private boolean upgradable;
     private TlsMode tls = TlsMode.OFF;
-    private Optional<ShelfDriver> shelf = Optional.empty();
+    private Optional<BundledDriver> shelf = Optional.empty();
     private Optional<Path> etcd = Optional.empty();
     private Optional<Path> backup = Optional.empty();
     private KeyKind keys = KeyKind.EC_P256;
@@ -142,7 +142,7 @@ public final class KeyValue {
 
     /** Of a server that {@code drivers/} has, whatever {@code --target} names. @param library a release of one that its {@code //DEPS} name, such as {@code org.apache.zookeeper:zookeeper:3.9.3} */
     public KeyValue shelf(String driver, String library) {
-        shelf = Optional.of(ShelfDriver.ofLibrary(driver, library));
+        shelf = Optional.of(BundledDriver.ofLibrary(driver, library));
         return this;
     }
 

@@ -13,18 +13,18 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import kit.Case;
-import kit.OperatingSystem;
 import kit.Skipped;
-import systems.chronik.ChronikDriver;
-import systems.kafka.KafkaDriver;
+import kit.os.OperatingSystem;
 import systems.kafka.planted.FalseDriver;
 import systems.log.Bounds;
 import systems.log.Capability;
 import systems.log.ClusterConfig;
 import systems.log.Driver;
 import systems.log.LogCluster;
+import systems.own.BundledDriver;
 import systems.own.OwnLog;
-import systems.own.ShelfDriver;
+import systems.products.chronik.ChronikDriver;
+import systems.products.kafka.KafkaDriver;
 
 /**
  * Clusters of a replicated log (docs/contracts/log.md), of Apache Kafka unless {@code --target} names another.
@@ -47,7 +47,7 @@ public final class ReplicatedLog {
     private boolean lossyDisks;
     private boolean upgradable;
     private Optional<String> kafka = Optional.empty();
-    private Optional<ShelfDriver> shelf = Optional.empty();
+    private Optional<BundledDriver> shelf = Optional.empty();
     private final Set<Capability> needed = EnumSet.noneOf(Capability.class);
 
     private ReplicatedLog(Case c) { this.c = c; }
@@ -113,7 +113,7 @@ public final class ReplicatedLog {
 
     /** Of a server that {@code drivers/} has, whatever {@code --target} names. @param program in place of the one that the driver looks for */
     public ReplicatedLog shelf(String driver, Path program) {
-        shelf = Optional.of(ShelfDriver.ofProgram(driver, program));
+        shelf = Optional.of(BundledDriver.ofProgram(driver, program));
         return this;
     }
 

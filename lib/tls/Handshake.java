@@ -9,7 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLSession;
-import kit.Sockets;
+import kit.os.Sockets;
 
 /**
  * What one client and one server came to terms on, or why they did not.

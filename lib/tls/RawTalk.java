@@ -9,8 +9,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import kit.SetupError;
-import kit.Sockets;
 import kit.Unchecked;
+import kit.os.Sockets;
 import org.apache.commons.lang3.ArrayUtils;
 
 /** Connections on which bytes are sent as they are, to a server that expects others. */

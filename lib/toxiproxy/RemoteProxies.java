@@ -13,8 +13,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import kit.Json;
 import kit.Unchecked;
+import kit.text.Json;
 
 /** The proxies of a Toxiproxy, asked by toxiproxy-java, or by HTTP where that client would need a request for each. */
 final class RemoteProxies implements ProxyCommands {

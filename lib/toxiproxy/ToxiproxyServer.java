@@ -16,8 +16,8 @@ import java.util.Map;
 import java.util.Optional;
 import kit.Case;
 import kit.NoWitness;
-import kit.OperatingSystem;
 import kit.SetupError;
+import kit.os.OperatingSystem;
 
 /**
  * The Toxiproxy of a case: the one of {@code --toxiproxy-bin} or TOXIPROXY_BIN, else the {@code toxiproxy-server} on the PATH, else

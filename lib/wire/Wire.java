@@ -18,8 +18,8 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import kit.SetupError;
-import kit.Sockets;
 import kit.Unchecked;
+import kit.os.Sockets;
 
 /**
  * Listens in the place of a server and carries the bytes of each connection there and back: as they are, or with

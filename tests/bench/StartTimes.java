@@ -12,10 +12,10 @@ import java.util.List;
 import java.util.Map;
 import kit.ChildProcess;
 import kit.Leftovers;
-import kit.Lifeline;
 import kit.Patience;
 import kit.Repository;
 import kit.SetupError;
+import kit.cleanup.Lifeline;
 
 /**
  * The time that {@code ./jbang} takes for case 013 and for cases 1 to 22, as multiples of Python scripts, and for the

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.concurrent.FutureTask;
 import java.util.spi.ToolProvider;
 import kit.ChildProcess;
-import kit.SharedProcesses;
+import kit.cleanup.SharedProcesses;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

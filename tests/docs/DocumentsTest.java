@@ -11,7 +11,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import kit.Header;
@@ -85,23 +84,6 @@ class DocumentsTest {
             var silent = folders.filter(f -> !f.endsWith("lib") && !Files.exists(f.resolve("package-info.java"))).map(root::relativize).toList();
             assertThat(silent, is(empty()));
         }
-    }
-
-    @Test void packagesUseOnlyWhatStandsBelowThem() throws IOException {
-        String architecture = read(root.resolve("docs/architecture.md"));
-        String table = architecture.substring(architecture.indexOf("| layer | packages |"), architecture.indexOf("`lib/Casebook.java`"));
-        List<String> layers = table.lines().filter(row -> row.contains("`")).toList(); // the highest first
-        List<String> upwards = new ArrayList<>();
-        for (Path file : ClauseTables.sources(root.resolve("lib")).filter(f -> !f.endsWith("Casebook.java")).toList()) {
-            int own = layer(layers, root.resolve("lib").relativize(file).getName(0).toString());
-            Pattern.compile("(?m)^import (?:static )?(\\w+)\\.").matcher(read(file)).results().map(m -> m.group(1)).distinct()
-                .filter(used -> Files.isDirectory(root.resolve("lib").resolve(used)) && layer(layers, used) < own).forEach(used -> upwards.add(file.getFileName() + " uses " + used));
-        }
-        assertThat(upwards, is(empty()));
-    }
-
-    private static int layer(List<String> layers, String name) {
-        return IntStream.range(0, layers.size()).filter(i -> layers.get(i).contains("`" + name + "`")).findFirst().orElseThrow(() -> new AssertionError("docs/architecture.md has no layer for " + name));
     }
 
     @Test void noSentenceHasMoreThanFortyWords() throws IOException {

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import java.nio.file.Path;
 import kit.Case;
 import org.junit.jupiter.api.BeforeAll;
-import systems.iggy.IggyServer;
+import systems.products.iggy.IggyServer;
 
 /** The log in an Iggy of the test's own, where IGGY_BINARY names one. */
 class IggyLogTest extends MessageLogContract {

@@ -11,8 +11,8 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.time.Duration;
-import kit.RequestOutcome;
 import kit.Unchecked;
+import kit.verdict.RequestOutcome;
 import org.junit.jupiter.api.Test;
 import wire.Wire;
 

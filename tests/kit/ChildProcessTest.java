@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Properties;
+import kit.cleanup.Lifeline;
 import org.junit.jupiter.api.Test;
 
 /** What processes of the kit take from the machine they are on, and what not. */

@@ -9,6 +9,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import kit.verdict.Ending;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 

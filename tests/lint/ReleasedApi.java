@@ -28,9 +28,9 @@ import java.util.spi.ToolProvider;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kit.ChildProcess;
-import kit.ClassPath;
 import kit.Leftovers;
 import kit.Unchecked;
+import kit.os.ClassPath;
 
 /** The API of the last release: the types that cases, drivers and the manual use, and all that these expose. */
 record ReleasedApi(Path jar, Set<String> types) {
@@ -152,7 +152,11 @@ record ReleasedApi(Path jar, Set<String> types) {
     }
 
     private static void collect(String name, JApiCompatibility element, List<String> broken) {
-        if (element instanceof JApiHasAccessModifier member && member.getAccessModifier().getOldModifier().filter(old -> old != AccessModifier.PUBLIC).isPresent()) return;
+        if (element instanceof JApiHasAccessModifier member
+                && member.getAccessModifier()
+                        .getOldModifier()
+                        .filter(old -> old != AccessModifier.PUBLIC)
+                        .isPresent()) return;
         element.getCompatibilityChanges().stream()
                 .filter(change -> !change.isBinaryCompatible() || !change.isSourceCompatible())
                 .forEach(change -> broken.add(name + ": " + change.getType()));

@@ -6,7 +6,7 @@ import static org.hamcrest.Matchers.*;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
-import kit.ProcessorTime;
+import kit.os.CpuTime;
 import org.junit.jupiter.api.Test;
 
 /** Histograms of several threads, phases and slices, put together. */
@@ -83,11 +83,11 @@ class LatenciesTest {
 
     @Test void waitingForAProcessorIsSeen() {
         String thread = "a";
-        var from = new ProcessorTime(Map.of(thread, new long[] {100, 900}));
-        assertThat("ran 100, waited 50", Generator.slowdown(new ProcessorTime(Map.of(thread, new long[] {200, 950})).since(from)), is(1.5));
-        assertThat(Generator.slowdown(new ProcessorTime(Map.of(thread, new long[] {200, 2000})).since(from)), is(greaterThan(Generator.STARVED)));
-        assertThat("it began in between", Generator.slowdown(new ProcessorTime(Map.of("b", new long[] {10, 10})).since(from)), is(2.0));
-        assertThat("where the system does not tell", Generator.slowdown(new ProcessorTime(Map.of()).since(from)), is(1.0));
+        var from = new CpuTime(Map.of(thread, new long[] {100, 900}));
+        assertThat("ran 100, waited 50", Generator.slowdown(new CpuTime(Map.of(thread, new long[] {200, 950})).since(from)), is(1.5));
+        assertThat(Generator.slowdown(new CpuTime(Map.of(thread, new long[] {200, 2000})).since(from)), is(greaterThan(Generator.STARVED)));
+        assertThat("it began in between", Generator.slowdown(new CpuTime(Map.of("b", new long[] {10, 10})).since(from)), is(2.0));
+        assertThat("where the system does not tell", Generator.slowdown(new CpuTime(Map.of()).since(from)), is(1.0));
     }
 
     @Test void aLineTellsHowItGoes() {

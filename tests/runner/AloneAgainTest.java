@@ -71,7 +71,7 @@ class AloneAgainTest {
     @Test
     void aFaultThatDidNotStrikeIsNotTriedAgain() throws Exception {
         assertThat(
-                run("first", "throw new kit.NoWitness(kit.Starved.WORDS)")
+                run("first", "throw new kit.NoWitness(kit.verdict.Starved.WORDS)")
                         .verdicts()
                         .get("002_starved"),
                 is("INCONCLUSIVE"));

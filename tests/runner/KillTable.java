@@ -16,9 +16,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import kit.ResultFile;
 import kit.SeededDefect;
 import kit.UsageError;
+import kit.text.ResultFile;
 
 /** Which check noticed which defect, which checks were ever red, and what is left over by name. Kept in a file, so that a proof that was broken off can go on. */
 final class KillTable {

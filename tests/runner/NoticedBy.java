@@ -9,10 +9,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import kit.ResultFile;
 import kit.SeededDefect;
 import kit.TextFile;
 import kit.Unchecked;
+import kit.text.ResultFile;
 
 /** The case that last noticed each planted defect, in lines of system, defect and case. A proof tries it first. */
 final class NoticedBy {

@@ -15,7 +15,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import kit.Leftovers;
-import kit.Lifeline;
+import kit.cleanup.Lifeline;
 
 /**
  * A folder for the checkouts of one test after the other, and a JVM that stays there and runs run_all for them: of the 1.7 s that a run of one quick case

@@ -9,8 +9,8 @@ import java.io.InputStreamReader;
 import java.io.PrintStream;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
-import kit.CommandEnd;
 import kit.Surroundings;
+import kit.cleanup.CommandEnd;
 import report.Reports;
 
 /** Runs run_all again and again, as lines of its standard input ask, each time as a process of its own would; see {@link Premises}. */

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import kit.Header;
-import kit.Typed;
 import kit.UsageError;
+import kit.cli.CommandText;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
@@ -90,8 +90,8 @@ class SelectionTest {
     }
 
     @Property(tries = 200) boolean editsAreADistance(@ForAll @StringLength(max = 8) String a, @ForAll @StringLength(max = 8) String b) {
-        int edits = Typed.edits(a, b);
-        return edits == Typed.edits(b, a) && (edits == 0) == a.equals(b) && edits <= Math.max(a.length(), b.length());
+        int edits = CommandText.edits(a, b);
+        return edits == CommandText.edits(b, a) && (edits == 0) == a.equals(b) && edits <= Math.max(a.length(), b.length());
     }
 
     @Test void numbersUpTo999AreThreeDigits() { IntStream.of(1, 12, 999).forEach(n -> assertThat(file("%03d_x".formatted(n)).id(), is("%03d".formatted(n)))); }

@@ -5,9 +5,9 @@ import static org.hamcrest.Matchers.*;
 
 import java.nio.file.Path;
 import java.util.List;
-import kit.SharedProcesses;
 import kit.TestCase;
 import kit.Verdict;
+import kit.cleanup.SharedProcesses;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

@@ -1,6 +1,6 @@
 package deploy.remote;
 
-import static kit.Typed.quoted;
+import static kit.cli.CommandText.quoted;
 
 import cluster.LossyDisks;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -16,14 +16,14 @@ import java.util.Optional;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import kit.Case;
-import kit.Json;
 import kit.On;
-import kit.OperatingSystem;
-import kit.ProcessTable;
 import kit.Skipped;
 import kit.Together;
 import kit.Unchecked;
 import kit.UsageError;
+import kit.os.OperatingSystem;
+import kit.os.ProcessTable;
+import kit.text.Json;
 
 /**
  * The services of {@code --on compose:…}, each a node. A project that runs is joined; else each cluster is a new

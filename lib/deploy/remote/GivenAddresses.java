@@ -1,6 +1,6 @@
 package deploy.remote;
 
-import static kit.Typed.quoted;
+import static kit.cli.CommandText.quoted;
 
 import driver.Order;
 import java.nio.file.Path;

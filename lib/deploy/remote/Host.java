@@ -2,7 +2,7 @@ package deploy.remote;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
-import static kit.Typed.quoted;
+import static kit.cli.CommandText.quoted;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.PrintStream;
@@ -18,14 +18,14 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import kit.ChildProcess;
 import kit.ChildProcess.Said;
-import kit.HostLost;
-import kit.Json;
-import kit.Lifeline;
 import kit.SetupError;
 import kit.TextFile;
-import kit.Typed;
 import kit.Unchecked;
 import kit.UsageError;
+import kit.cleanup.Lifeline;
+import kit.cli.CommandText;
+import kit.text.Json;
+import kit.verdict.HostLost;
 
 /**
  * A shell on a host, over one connection that stays. Before a script changes anything, the host is given the script
@@ -68,7 +68,7 @@ final class Host implements AutoCloseable {
 
     /** A command line as a script. */
     static String script(List<String> words) {
-        return words.stream().map(Typed::quoted).collect(joining(" "));
+        return words.stream().map(CommandText::quoted).collect(joining(" "));
     }
 
     /** A name that no other run uses. */

@@ -1,6 +1,6 @@
 package deploy.remote;
 
-import static kit.Typed.quoted;
+import static kit.cli.CommandText.quoted;
 
 import cluster.Node;
 import deploy.NodeContext;
@@ -13,12 +13,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import kit.HostLost;
-import kit.ProcessTable;
 import kit.Result.NodeState;
-import kit.Secrets;
 import kit.SetupError;
 import kit.Skipped;
+import kit.os.ProcessTable;
+import kit.text.Secrets;
+import kit.verdict.HostLost;
 
 /** A node that is started, ended and paused by scripts on a {@link Host}. A joined one runs again after the case. */
 public abstract class HostedNode extends Node {

@@ -1,7 +1,7 @@
 package deploy.remote;
 
 import static java.util.stream.Collectors.joining;
-import static kit.Typed.quoted;
+import static kit.cli.CommandText.quoted;
 
 import java.util.ArrayList;
 import java.util.Collection;

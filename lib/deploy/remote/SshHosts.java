@@ -1,6 +1,6 @@
 package deploy.remote;
 
-import static kit.Typed.quoted;
+import static kit.cli.CommandText.quoted;
 
 import java.nio.file.Path;
 import java.util.ArrayList;

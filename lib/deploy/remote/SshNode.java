@@ -1,7 +1,7 @@
 package deploy.remote;
 
 import static java.util.stream.Collectors.joining;
-import static kit.Typed.quoted;
+import static kit.cli.CommandText.quoted;
 
 import deploy.Launch;
 import deploy.NodeContext;
@@ -23,9 +23,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import kit.ChildProcess;
 import kit.ChildProcess.Said;
-import kit.ClassPath;
 import kit.Unchecked;
 import kit.UsageError;
+import kit.os.ClassPath;
 
 /**
  * A process group on an SSH host. The driver writes paths into its files, so they are gathered in a local folder and

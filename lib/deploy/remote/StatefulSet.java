@@ -1,6 +1,6 @@
 package deploy.remote;
 
-import static kit.Typed.quoted;
+import static kit.cli.CommandText.quoted;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;

@@ -97,7 +97,7 @@ public final class Invocations<A, R> {
         List<String> others = List.copyOf(violated.keySet());
         return CheckerGuard.run(
                 () -> {
-                    var story = new Story<>(
+                    var story = new Explanation<>(
                             shortest.getValue(), false, effective.getFirst().callNanos(), meter);
                     return new Judgement.Violation(
                             object, name, story.lines(), List.of(), story.timeline(name, object), others);

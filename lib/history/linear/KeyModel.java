@@ -8,7 +8,7 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * One key as a {@link Model}, for the {@link Story} of a violation. Verdicts on keys come from {@link KeyHistory}: the
+ * One key as a {@link Model}, for the {@link Explanation} of a violation. Verdicts on keys come from {@link KeyHistory}: the
  * sweep forgets values that nobody asks for any more, which no general model can tell it, and a state is a number.
  */
 final class KeyModel implements Model<KeyModel.Content, Action, Answer> {

@@ -93,13 +93,13 @@ public final class Linearizability {
     }
 
     /** Tells a few operations whole, also when shrinking spent the budget; of many, as with a lock, the last ones. */
-    static Story<?, Action, Answer> story(KeyHistory part, long startNanos, Meter left) {
+    static Explanation<?, Action, Answer> story(KeyHistory part, long startNanos, Meter left) {
         boolean few = part.size() <= LONGEST_ARGUMENT;
         Meter meter = few ? new Meter(Budget.standard()) : left;
         var model = new KeyModel(part.operations);
         var all = KeyModel.invocations(part.operations);
         var whole = new ObjectHistory<>(model, all, Set.of(model.initial()), Long.MIN_VALUE, meter);
-        return new Story<>(whole, few, startNanos, meter);
+        return new Explanation<>(whole, few, startNanos, meter);
     }
 
     private long start() { return history.operations().getFirst().callNanos(); }

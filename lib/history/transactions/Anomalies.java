@@ -7,9 +7,9 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /** Tells what was found so that it needs no further explanation: in lines and as a picture. */
-record Anomalies(Book book) {
+record Anomalies(IndexedHistory book) {
     Anomaly of(Finding finding) {
-        var tale = new Tale(book, finding.transactions());
+        var tale = new Explanation(book, finding.transactions());
         String sentence = finding.sentence()
                 .replace("{0}", tale.name(finding.transactions().getFirst()))
                 .replace("{1}", tale.name(finding.transactions().getLast()));
@@ -30,7 +30,7 @@ record Anomalies(Book book) {
         List<Picture.Arrow> arrows = cycle.links().stream()
                 .map(l -> new Picture.Arrow(transactions.indexOf(l.from()), transactions.indexOf(l.to())))
                 .toList();
-        Tale tale = conclusions.tale;
+        Explanation tale = conclusions.tale;
         return anomaly(
                 name.words,
                 refuted,
@@ -44,7 +44,7 @@ record Anomalies(Book book) {
     private Anomaly anomaly(
             String name,
             Level refuted,
-            Tale tale,
+            Explanation tale,
             List<Picture.Arrow> arrows,
             List<String> before,
             List<String> steps,

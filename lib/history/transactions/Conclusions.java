@@ -13,18 +13,18 @@ import java.util.stream.Collectors;
 final class Conclusions {
     private static final int LONGEST = 24;
 
-    private final Book book;
+    private final IndexedHistory book;
     /** Of all that are named, those of the cycle first. */
-    final Tale tale;
+    final Explanation tale;
 
     private final Set<Integer> transactions = new LinkedHashSet<>();
     private final Set<Pair> told = new HashSet<>();
     final List<String> lines = new ArrayList<>();
 
-    Conclusions(Book book, Refutation refutation) {
+    Conclusions(IndexedHistory book, Refutation refutation) {
         this.book = book;
         collect(refutation, new HashSet<>());
-        tale = new Tale(book, List.copyOf(transactions));
+        tale = new Explanation(book, List.copyOf(transactions));
         tell(refutation, "");
         if (lines.size() <= LONGEST) return;
         int hidden = lines.size() - LONGEST;

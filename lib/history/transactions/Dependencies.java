@@ -19,7 +19,7 @@ import java.util.stream.IntStream;
  */
 final class Dependencies {
     private final Versions versions;
-    private final Book book;
+    private final IndexedHistory book;
     private final Level level;
     private final boolean timed;
     final Graph graph;
@@ -107,7 +107,7 @@ final class Dependencies {
             int object = book.objects[read];
             int source = versions.sources[read];
             int[] chain = versions.chains[object];
-            if (source != Book.NONE) {
+            if (source != IndexedHistory.NONE) {
                 wasReadBy(source, read);
                 if (book.replaced[source]) readBefore(read, source);
                 continue;
@@ -180,11 +180,12 @@ final class Dependencies {
         Integer[] all = inOrder(Comparator.comparingInt(Transaction::client)
                 .thenComparingLong(Transaction::beganNanos)
                 .thenComparingLong(Transaction::endedNanos));
-        int last = Book.NONE;
+        int last = IndexedHistory.NONE;
         for (int t : all) {
             Transaction now = book.transactions.get(t);
-            if (last != Book.NONE && book.transactions.get(last).client() != now.client()) last = Book.NONE;
-            if (last != Book.NONE && book.transactions.get(last).endedNanos() <= now.beganNanos())
+            if (last != IndexedHistory.NONE && book.transactions.get(last).client() != now.client())
+                last = IndexedHistory.NONE;
+            if (last != IndexedHistory.NONE && book.transactions.get(last).endedNanos() <= now.beganNanos())
                 graph.add(end(last), begin(t), SAME_CLIENT.reason());
             if (now.ending() == Ending.COMMITTED) last = t;
         }
@@ -196,7 +197,7 @@ final class Dependencies {
                 .filter(t -> book.ending(t) == Ending.COMMITTED)
                 .toArray(Integer[]::new);
         Integer[] begun = inOrder(Comparator.comparingLong(Transaction::beganNanos));
-        int moment = Book.NONE;
+        int moment = IndexedHistory.NONE;
         int next = 0;
         for (int t : begun) {
             for (;
@@ -205,11 +206,11 @@ final class Dependencies {
                                     < book.transactions.get(t).beganNanos();
                     next++) {
                 int later = graph.node();
-                if (moment != Book.NONE) graph.add(moment, later, ONWARDS.reason());
+                if (moment != IndexedHistory.NONE) graph.add(moment, later, ONWARDS.reason());
                 moment = later;
                 graph.add(end(ended[next]), moment, ENDED_BEFORE.reason());
             }
-            if (moment != Book.NONE) graph.add(moment, begin(t), ONWARDS.reason());
+            if (moment != IndexedHistory.NONE) graph.add(moment, begin(t), ONWARDS.reason());
         }
     }
 }

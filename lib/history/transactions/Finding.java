@@ -3,14 +3,14 @@ package history.transactions;
 import java.util.List;
 
 /**
- * What is wrong at first sight, by the numbers of a {@link Book}.
+ * What is wrong at first sight, by the numbers of a {@link IndexedHistory}.
  *
  * @param refuted the weakest level that rules it out
  * @param transactions that it takes: who wrote, then who read
  * @param sentence why it is wrong; {@code {0}} stands for the first of the transactions, {@code {1}} for the last
  */
 record Finding(String name, Level refuted, List<Integer> transactions, String sentence) {
-    static Finding neverWritten(Book book, int read, long value) {
+    static Finding neverWritten(IndexedHistory book, int read, long value) {
         return new Finding(
                 "value never written",
                 Level.READ_UNCOMMITTED,
@@ -18,7 +18,7 @@ record Finding(String name, Level refuted, List<Integer> transactions, String se
                 "{0} " + was(book, read) + ", but no transaction wrote " + value + " to it.");
     }
 
-    static Finding twice(Book book, int read, int write) {
+    static Finding twice(IndexedHistory book, int read, int write) {
         return finding(
                 book,
                 "write with two effects",
@@ -28,7 +28,7 @@ record Finding(String name, Level refuted, List<Integer> transactions, String se
                 "{1} " + was(book, read) + ": " + book.value(write) + " is in it twice, but {0} wrote it once.");
     }
 
-    static Finding ownWriteUnseen(Book book, int read, int own) {
+    static Finding ownWriteUnseen(IndexedHistory book, int read, int own) {
         return new Finding(
                 "own write not seen",
                 Level.READ_UNCOMMITTED,
@@ -37,7 +37,7 @@ record Finding(String name, Level refuted, List<Integer> transactions, String se
                         + ", without its own write.");
     }
 
-    static Finding future(Book book, int read, int own) {
+    static Finding future(IndexedHistory book, int read, int own) {
         return new Finding(
                 "read of the future",
                 Level.READ_UNCOMMITTED,
@@ -45,7 +45,7 @@ record Finding(String name, Level refuted, List<Integer> transactions, String se
                 "{0} " + was(book, read) + " before it wrote " + book.value(own) + " itself.");
     }
 
-    static Finding torn(Book book, int write, int later) {
+    static Finding torn(IndexedHistory book, int write, int later) {
         return new Finding(
                 "part of a transaction missing",
                 Level.READ_UNCOMMITTED,
@@ -56,7 +56,7 @@ record Finding(String name, Level refuted, List<Integer> transactions, String se
     }
 
     /** Two reads of one list, neither of which is the beginning of the other. */
-    static Finding incompatible(Book book, int read, int other) {
+    static Finding incompatible(IndexedHistory book, int read, int other) {
         String both = "{0} " + was(book, read) + ", {1} " + was(book, other);
         boolean alone = book.owners[read] == book.owners[other];
         return finding(
@@ -70,7 +70,7 @@ record Finding(String name, Level refuted, List<Integer> transactions, String se
                         + " other.");
     }
 
-    static Finding aborted(Book book, int read, int write) {
+    static Finding aborted(IndexedHistory book, int read, int write) {
         return finding(
                 book,
                 "aborted read",
@@ -81,7 +81,7 @@ record Finding(String name, Level refuted, List<Integer> transactions, String se
                         + was(book, read) + ".");
     }
 
-    static Finding intermediate(Book book, int read, int write) {
+    static Finding intermediate(IndexedHistory book, int read, int write) {
         return finding(
                 book,
                 "intermediate read",
@@ -92,17 +92,18 @@ record Finding(String name, Level refuted, List<Integer> transactions, String se
                         + name(book, write) + " again before it committed, so no other should see it like that.");
     }
 
-    private static Finding finding(Book book, String name, Level refuted, int first, int second, String sentence) {
+    private static Finding finding(
+            IndexedHistory book, String name, Level refuted, int first, int second, String sentence) {
         int a = book.owners[first];
         int b = book.owners[second];
         return new Finding(name, refuted, a == b ? List.of(a) : List.of(a, b), sentence);
     }
 
-    private static String name(Book book, int access) {
+    private static String name(IndexedHistory book, int access) {
         return book.names.get(book.objects[access]);
     }
 
-    private static String was(Book book, int read) {
+    private static String was(IndexedHistory book, int read) {
         return book.accesses[read].toString();
     }
 }

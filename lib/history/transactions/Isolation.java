@@ -16,7 +16,7 @@ import kit.Evidence;
  * tell about the order of writes is after Kingsbury and Alvaro, "Elle: inferring isolation anomalies from experimental observations", VLDB 2020.
  */
 public final class Isolation {
-    private final Book book;
+    private final IndexedHistory book;
     private final Level level;
     private final Order order;
     private final Meter meter;
@@ -31,7 +31,7 @@ public final class Isolation {
 
     private Isolation(List<Transaction> history, Level level, Order order, Budget budget) {
         meter = new Meter(budget);
-        book = new Book(history);
+        book = new IndexedHistory(history);
         this.level = level;
         this.order = order;
         anomalies = new Anomalies(book);

@@ -11,14 +11,14 @@ import java.util.Set;
 /** The order of the writes of one list: that of the longest read, of which all others must be the beginning. */
 final class ListVersions {
     private final Versions versions;
-    private final Book book;
+    private final IndexedHistory book;
     private final int object;
     private final int[] reads;
     private final int[] writes;
     /** By read: what it saw of committed transactions, where that differs from what it was told. */
     private final Map<Integer, List<Long>> cleaned = new HashMap<>();
 
-    private int longest = Book.NONE;
+    private int longest = IndexedHistory.NONE;
 
     ListVersions(Versions versions, int object, int[] reads, int[] writes) {
         this.versions = versions;
@@ -33,7 +33,7 @@ final class ListVersions {
             clean();
             refuse();
         }
-        List<Long> all = longest == Book.NONE ? List.of() : told(longest);
+        List<Long> all = longest == IndexedHistory.NONE ? List.of() : told(longest);
         int[] chain = all.stream().mapToInt(value -> book.write(object, value)).toArray();
         for (int place = 0; place < chain.length; place++) versions.places[chain[place]] = place;
         versions.chains[object] = chain;
@@ -50,10 +50,11 @@ final class ListVersions {
 
     /** Notes how much each read saw. Returns whether nothing is wrong with that. */
     private boolean consistent() {
-        longest = Book.NONE;
+        longest = IndexedHistory.NONE;
         for (int read : reads)
-            if (longest == Book.NONE || told(read).size() > told(longest).size()) longest = read;
-        if (longest == Book.NONE) return true;
+            if (longest == IndexedHistory.NONE
+                    || told(read).size() > told(longest).size()) longest = read;
+        if (longest == IndexedHistory.NONE) return true;
         List<Long> all = told(longest);
         boolean consistent = true;
         for (int read : reads) {
@@ -68,7 +69,7 @@ final class ListVersions {
     }
 
     private boolean committed(int write) {
-        return write != Book.NONE && versions.present[book.owners[write]];
+        return write != IndexedHistory.NONE && versions.present[book.owners[write]];
     }
 
     /** Leaves out of all reads what has no place in any order, and notes the shortest example of each kind. */
@@ -90,7 +91,7 @@ final class ListVersions {
 
     private Finding wrong(int read, long value, Set<Long> kept) {
         int write = book.write(object, value);
-        if (write == Book.NONE) return Finding.neverWritten(book, read, value);
+        if (write == IndexedHistory.NONE) return Finding.neverWritten(book, read, value);
         if (committed(write)) return kept.add(value) ? null : Finding.twice(book, read, write);
         return book.ending(book.owners[write]) == Ending.ROLLED_BACK ? Finding.aborted(book, read, write) : null;
     }
@@ -120,7 +121,7 @@ final class ListVersions {
         int before = book.ownBefore[write];
         if (!placed(write)) return;
         int place = versions.places[write];
-        if (before != Book.NONE && !(placed(before) && versions.places[before] < place))
+        if (before != IndexedHistory.NONE && !(placed(before) && versions.places[before] < place))
             versions.findings.add(Finding.torn(book, before, write));
         for (int k = -Arrays.binarySearch(reads, write) - 2;
                 k >= 0 && reads[k] > before && book.owners[reads[k]] == book.owners[write];
@@ -136,7 +137,7 @@ final class ListVersions {
     private void judgeRead(int read, int[] chain) {
         int count = versions.seen[read];
         int reader = book.owners[read];
-        for (int own = book.ownBefore[read]; own != Book.NONE; own = book.ownBefore[own]) {
+        for (int own = book.ownBefore[read]; own != IndexedHistory.NONE; own = book.ownBefore[own]) {
             if (placed(own) && versions.places[own] < count) continue;
             versions.findings.add(Finding.ownWriteUnseen(book, read, own));
             versions.seen[read] = Versions.IGNORED;

@@ -20,7 +20,7 @@ final class LiveOrder {
     private int count;
 
     /** @param graph without a cycle */
-    LiveOrder(Book book, Graph graph, boolean atomic) {
+    LiveOrder(IndexedHistory book, Graph graph, boolean atomic) {
         this.graph = graph;
         visited = new int[graph.nodes()];
         positions = new int[graph.nodes()];

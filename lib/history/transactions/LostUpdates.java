@@ -13,13 +13,13 @@ final class LostUpdates {
 
     /** The first that is found; null if there is none. */
     static Cycle first(Versions versions) {
-        Book book = versions.book;
+        IndexedHistory book = versions.book;
         Map<List<Integer>, Integer> readers = new HashMap<>();
         for (int object = 0; object < versions.loose.length; object++) {
             if (versions.loose[object].length < 2) continue;
             for (int write : versions.loose[object]) {
                 int read = before(versions, write);
-                if (read == Book.NONE) continue;
+                if (read == IndexedHistory.NONE) continue;
                 Integer other = readers.putIfAbsent(List.of(object, versions.sources[read], versions.seen[read]), read);
                 if (other != null) return new Cycle(List.of(link(book, other, read), link(book, read, other)));
             }
@@ -29,14 +29,14 @@ final class LostUpdates {
 
     /** The read of others' writes to the same object that came last before this transaction wrote it itself. */
     private static int before(Versions versions, int write) {
-        Book book = versions.book;
+        IndexedHistory book = versions.book;
         for (int i = write - 1; i >= book.first[book.owners[write]]; i--) {
             if (book.objects[i] == book.objects[write] && versions.seen[i] != Versions.IGNORED) return i;
         }
-        return Book.NONE;
+        return IndexedHistory.NONE;
     }
 
-    private static Cycle.Link link(Book book, int read, int other) {
+    private static Cycle.Link link(IndexedHistory book, int read, int other) {
         return new Cycle.Link(book.owners[read], book.owners[other], Relation.READ_BEFORE, read);
     }
 }

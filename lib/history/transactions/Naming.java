@@ -28,7 +28,7 @@ enum Naming {
         this.meaning = meaning;
     }
 
-    static Naming of(Cycle cycle, Book book, Level refuted) {
+    static Naming of(Cycle cycle, IndexedHistory book, Level refuted) {
         boolean pair = cycle.length() == 2;
         long unseen = cycle.count(READ_BEFORE);
         if (cycle.count(ENDED_BEFORE) > 0) return pair && unseen == 1 ? STALE_READ : AGAINST_TIME;
@@ -40,7 +40,7 @@ enum Naming {
         return pair ? WRITE_SKEW : NO_ORDER;
     }
 
-    private static boolean oneObject(Cycle cycle, Book book) {
+    private static boolean oneObject(Cycle cycle, IndexedHistory book) {
         return cycle.links().stream()
                         .mapToInt(l -> book.objects[l.access()])
                         .distinct()

@@ -17,7 +17,7 @@ import java.util.stream.IntStream;
  */
 final class OrderSearch {
     private final Versions versions;
-    private final Book book;
+    private final IndexedHistory book;
     private final Level level;
     private final Order order;
     private final Meter meter;
@@ -35,7 +35,7 @@ final class OrderSearch {
         open = IntStream.range(0, versions.loose.length).filter(this::isOpen).toArray();
         if (open.length == 0) return;
         for (int read = 0; read < versions.sources.length; read++)
-            if (versions.sources[read] != Book.NONE)
+            if (versions.sources[read] != IndexedHistory.NONE)
                 readers.computeIfAbsent(versions.sources[read], w -> new ArrayList<>())
                         .add(read);
     }
@@ -117,10 +117,12 @@ final class OrderSearch {
             int first = switch (link.relation()) {
                 case WROTE_BEFORE -> loose(link.from(), book.objects[link.access()]);
                 case READ_BEFORE -> versions.sources[link.access()];
-                default -> Book.NONE;
+                default -> IndexedHistory.NONE;
             };
-            int later = first == Book.NONE ? Book.NONE : loose(link.to(), book.objects[link.access()]);
-            if (later != Book.NONE && book.owners[first] != book.owners[later]) pairs.add(new Pair(first, later));
+            int later =
+                    first == IndexedHistory.NONE ? IndexedHistory.NONE : loose(link.to(), book.objects[link.access()]);
+            if (later != IndexedHistory.NONE && book.owners[first] != book.owners[later])
+                pairs.add(new Pair(first, later));
         }
         return pairs;
     }
@@ -128,8 +130,8 @@ final class OrderSearch {
     private int loose(int transaction, int object) {
         for (int i = book.first[transaction + 1] - 1; i >= book.first[transaction]; i--) {
             if (book.objects[i] == object && book.accesses[i].writes())
-                return versions.places[i] == Versions.IGNORED ? i : Book.NONE;
+                return versions.places[i] == Versions.IGNORED ? i : IndexedHistory.NONE;
         }
-        return Book.NONE;
+        return IndexedHistory.NONE;
     }
 }

@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
  * Transactions below each other, with a numbered arrow to whom each must come before and the sentences of these numbers below: a fragment of
  * HTML with its own style, which takes the colours of the page around it.
  */
-record Picture(String name, Tale tale, List<Arrow> arrows) {
+record Picture(String name, Explanation tale, List<Arrow> arrows) {
     private static final int ROW_PX = 52;
     private static final int BOW_PX = 46;
 

@@ -11,27 +11,27 @@ import java.util.List;
  * on nobody sees others. The rest may be left out: their writes bind nobody.
  */
 final class Presence {
-    private final Book book;
+    private final IndexedHistory book;
     private final boolean[] present;
     private final Deque<Integer> open = new ArrayDeque<>();
     /** By object: the longest list that was looked through. */
     private final List<List<Long>> known;
 
-    private Presence(Book book) {
+    private Presence(IndexedHistory book) {
         this.book = book;
         present = acknowledged(book);
         known = new ArrayList<>(Collections.nCopies(book.names.size(), List.of()));
     }
 
     /** Those whose COMMIT was answered by success. */
-    static boolean[] acknowledged(Book book) {
+    static boolean[] acknowledged(IndexedHistory book) {
         boolean[] committed = new boolean[book.size()];
         for (int t = 0; t < committed.length; t++) committed[t] = book.ending(t) == Ending.COMMITTED;
         return committed;
     }
 
     /** These, and whomever they saw. */
-    static boolean[] seen(Book book) {
+    static boolean[] seen(IndexedHistory book) {
         var presence = new Presence(book);
         if (book.transactions.stream().anyMatch(t -> t.ending() == Ending.UNKNOWN)) presence.spread();
         return presence.present;
@@ -56,8 +56,9 @@ final class Presence {
 
     private void see(int object, long value) {
         int write = book.write(object, value);
-        if (write == Book.NONE || present[book.owners[write]] || book.ending(book.owners[write]) != Ending.UNKNOWN)
-            return;
+        if (write == IndexedHistory.NONE
+                || present[book.owners[write]]
+                || book.ending(book.owners[write]) != Ending.UNKNOWN) return;
         present[book.owners[write]] = true;
         open.add(book.owners[write]);
     }

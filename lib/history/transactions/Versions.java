@@ -13,7 +13,7 @@ final class Versions {
     /** No read of a version: one that saw the reader's own write, or something that is wrong at first sight. */
     static final int IGNORED = -1;
 
-    final Book book;
+    final IndexedHistory book;
     final boolean[] present;
     /** By object: the writes whose order is known, the first one first. */
     final int[][] chains;
@@ -23,13 +23,13 @@ final class Versions {
     final int[] places;
     /** By read of a list: how many writes of the chain it saw. */
     final int[] seen;
-    /** By read of a register: the write that it saw; {@link Book#NONE} too where it saw none. */
+    /** By read of a register: the write that it saw; {@link IndexedHistory#NONE} too where it saw none. */
     final int[] sources;
 
     final List<Finding> findings = new ArrayList<>();
 
     /** @param present which transactions count as committed */
-    Versions(Book book, boolean[] present) {
+    Versions(IndexedHistory book, boolean[] present) {
         this.book = book;
         this.present = present;
         chains = new int[book.names.size()][];
@@ -53,12 +53,12 @@ final class Versions {
 
     private void judgeRegister(int object, int read) {
         Long value = ((Access.Read) book.accesses[read]).value();
-        int write = value == null ? Book.NONE : book.write(object, value);
+        int write = value == null ? IndexedHistory.NONE : book.write(object, value);
         int reader = book.owners[read];
         int own = book.ownBefore[read];
-        if (value != null && write == Book.NONE) {
+        if (value != null && write == IndexedHistory.NONE) {
             findings.add(Finding.neverWritten(book, read, value));
-        } else if (own != Book.NONE) {
+        } else if (own != IndexedHistory.NONE) {
             if (write != own) findings.add(Finding.ownWriteUnseen(book, read, own));
         } else if (value == null) {
             seen[read] = 0;

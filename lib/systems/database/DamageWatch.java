@@ -13,8 +13,8 @@ import java.util.Objects;
 import java.util.Set;
 import kit.Case;
 import kit.Patience;
-import kit.ProcessTable;
-import kit.RequestOutcome;
+import kit.os.ProcessTable;
+import kit.verdict.RequestOutcome;
 
 /** Fails the case when a database reports corruption or crashes, whichever statement meets it. */
 final class DamageWatch {

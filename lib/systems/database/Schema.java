@@ -4,10 +4,10 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.function.UnaryOperator;
 import kit.Case;
-import kit.Json;
-import kit.Lifeline;
 import kit.Removal;
 import kit.Unchecked;
+import kit.cleanup.Lifeline;
+import kit.text.Json;
 
 /** The place of one case in a database: nothing else there is touched, and it goes with the case, also by kill -9. */
 record Schema(Address address, String name) {

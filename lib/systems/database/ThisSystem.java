@@ -8,11 +8,11 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import kit.NumberRange;
 import kit.Options;
-import kit.OptionsShown;
 import kit.Repository;
-import kit.Secrets;
 import kit.SeededDefect;
 import kit.TestedSystem;
+import kit.cli.OptionsShown;
+import kit.text.Secrets;
 import systems.database.planted.Defect;
 
 /** Databases that keep transactions apart: PostgreSQL, MariaDB, MySQL, and whatever speaks as one of them does. */

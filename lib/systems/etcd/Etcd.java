@@ -12,11 +12,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import kit.Case;
-import kit.Json;
-import kit.OperatingSystem;
 import kit.Running;
 import kit.SetupError;
 import kit.Skipped;
+import kit.os.OperatingSystem;
+import kit.text.Json;
 import systems.service.Service;
 import systems.service.ServiceCluster;
 import systems.service.ServicePlace;
@@ -27,8 +27,8 @@ import systems.service.ServicePlace;
  * @param process of the case alone, if it is one
  */
 public record Etcd(List<String> endpoints, Optional<ServiceCluster> process) implements AutoCloseable, Running {
-    static final String LEAST = "3.4";
-    static final String GATEWAY = "before it the JSON gateway was not at /v3";
+    public static final String LEAST = "3.4";
+    public static final String GATEWAY = "before it the JSON gateway was not at /v3";
     private static final Duration REQUEST_LIMIT = Duration.ofSeconds(2);
 
     /** One that is healthy; with neither endpoints nor an {@code etcd} the rest of the case is skipped. */
@@ -56,7 +56,7 @@ public record Etcd(List<String> endpoints, Optional<ServiceCluster> process) imp
         return etcd;
     }
 
-    static Optional<Path> onPath() { return OperatingSystem.onPath("etcd"); }
+    public static Optional<Path> onPath() { return OperatingSystem.onPath("etcd"); }
 
     private static Etcd start(Case c, Path binary) {
         LeastVersion.of(binary.toString(), LEAST, "--version", GATEWAY);

@@ -1,2 +1,2 @@
-/** etcd, as a key-value store and as a registry of the object store. Cases use {@code Etcd} as a registry alone; else they say {@code KeyValue}. */
+/** A single etcd beside the server under test. Cases may use it. */
 package systems.etcd;

@@ -19,10 +19,10 @@ import kit.Leftovers;
 import kit.Skipped;
 import kit.TextFile;
 import kit.Unchecked;
-import systems.ReferenceServer;
 import systems.kv.Certificates;
 import systems.kv.Driver;
 import systems.kv.TlsMode;
+import systems.products.ReferenceServer;
 import tls.KeyKind;
 
 /** The server's program outside of any cluster: what it makes of its command line and its configuration file (docs/contracts/key-value.md#command-line, #configuration). */
@@ -51,14 +51,14 @@ public final class FerriumProgram {
     }
 
     /** As a case starts it, with the defects that are planted. */
-    static List<String> words(Case c) {
+    public static List<String> words(Case c) {
         var planted = c.options().defects().stream().flatMap(defect -> Stream.of("--defect", defect));
         return binary(c).map(file -> List.of(file.toString()))
             .orElseGet(() -> Stream.concat(ReferenceServer.command(c, "ferrium").stream(), planted).toList());
     }
 
     /** Empty for the reference server. */
-    static Optional<Path> binary(Case c) {
+    public static Optional<Path> binary(Case c) {
         if (!c.options().target(c.header()).equals("ferrium")) return Optional.empty();
         return Optional.of(Driver.program(c, ThisSystem.program(c.options()), "no ferrium-server: give --binary FILE"
             + " or FERRIUM_BINARY; it is built by cargo build --release --bin ferrium-server"));

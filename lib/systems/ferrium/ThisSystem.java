@@ -11,12 +11,12 @@ import kit.ByHand;
 import kit.KvOptions;
 import kit.NumberRange;
 import kit.Options;
-import kit.OptionsShown;
 import kit.Repository;
 import kit.SeededDefect;
 import kit.TestedSystem;
-import systems.ReferenceServer;
+import kit.cli.OptionsShown;
 import systems.own.OwnServer;
+import systems.products.ReferenceServer;
 
 /** The replicated key-value store: Ferrium or its reference server, or etcd. */
 public final class ThisSystem implements TestedSystem {

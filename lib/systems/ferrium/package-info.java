@@ -1,6 +1,2 @@
-/**
- * Ferrium, the reference server or a real one, as a key-value store.
- *
- * <p>Cases use {@code FerriumProgram}, for what the program makes of its command line; else they say {@code KeyValue}.
- */
+/** Registers the kind "key-value". Cases may use its classes for Ferrium's command line and configuration. */
 package systems.ferrium;

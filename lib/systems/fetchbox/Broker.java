@@ -7,15 +7,15 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 import kit.Case;
-import kit.Secrets;
 import kit.SetupError;
 import kit.Unchecked;
+import kit.text.Secrets;
 import org.apache.iggy.identifier.StreamId;
-import systems.iggy.IggyAddress;
-import systems.iggy.IggyServer;
-import systems.iggy.IggySession;
 import systems.kafka.OneBroker;
 import systems.kafka.SharedBroker;
+import systems.products.iggy.IggyAddress;
+import systems.products.iggy.IggyServer;
+import systems.products.iggy.IggySession;
 
 /**
  * The server of a pipeline's log (docs/systems.md#crawl-pipelines-301399-fetchbox): a Kafka that cases use one after the other, the Iggy that {@code --iggy-binary} names as a

@@ -21,8 +21,8 @@ import org.apache.iggy.message.Partitioning;
 import org.apache.iggy.message.PollingStrategy;
 import org.apache.iggy.partition.Partition;
 import org.apache.iggy.topic.TopicDetails;
-import systems.iggy.IggyAddress;
-import systems.iggy.IggySession;
+import systems.products.iggy.IggyAddress;
+import systems.products.iggy.IggySession;
 
 /** The log of a pipeline in Apache Iggy: a stream, with a topic for each. */
 record IggyMessages(IggyAddress server, StreamId stream) implements MessageLog {

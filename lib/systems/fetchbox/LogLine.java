@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import http.Reply;
 import java.util.ArrayList;
 import java.util.List;
-import kit.Json;
 import kit.Unchecked;
+import kit.text.Json;
 
 /** One entry of a job's log as the operator API tells it. */
 public record LogLine(JsonNode json) {

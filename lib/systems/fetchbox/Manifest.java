@@ -11,8 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.zip.GZIPOutputStream;
-import kit.Json;
 import kit.Unchecked;
+import kit.text.Json;
 
 /** A manifest in the making (docs/contracts/pipeline.md#manifest). */
 public final class Manifest {

@@ -4,7 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import kit.Json;
+import kit.text.Json;
 import systems.s3.S3Bucket;
 
 /** The configuration file of a pipeline (docs/contracts/pipeline.md#configuration). */

@@ -14,7 +14,7 @@ import kit.Repository;
 import kit.SeededDefect;
 import kit.TestedSystem;
 import systems.FetchBox;
-import systems.ReferenceServer;
+import systems.products.ReferenceServer;
 import systems.service.ServiceCluster;
 
 /** The crawl pipeline: FetchBox, or its reference server. */

@@ -12,10 +12,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import kit.Case;
-import kit.Lifeline;
 import kit.Running;
 import kit.TextFile;
 import kit.Trail;
+import kit.cleanup.Lifeline;
+import systems.products.kafka.KafkaProperties;
+import systems.products.kafka.KafkaServer;
 
 /** A broker for a system that needs a log beside it: one node of {@code servers/kafka.java}, in the same setting as those of 101–199. */
 public final class OneBroker implements AutoCloseable, Running {
@@ -31,7 +33,7 @@ public final class OneBroker implements AutoCloseable, Running {
     }
 
     /** Starts it and waits until it serves. */
-    public static OneBroker start(Case c, String name) { return start(c, name, ThisSystem.version(c.options())); }
+    public static OneBroker start(Case c, String name) { return start(c, name, KafkaServer.chosenVersion(c.options())); }
 
     /** As above, of a release such as 3.9.1, whatever the command line names. */
     public static OneBroker start(Case c, String name, String release) {
@@ -45,7 +47,7 @@ public final class OneBroker implements AutoCloseable, Running {
 
     /** As above, for this case and later ones of this JVM. */
     static SharedBroker shared(Case c) {
-        var server = new KafkaServer(c, ThisSystem.version(c.options()));
+        var server = new KafkaServer(c, KafkaServer.chosenVersion(c.options()));
         Path folder = Lifeline.get().newFolder("casebook-kafka-");
         var broker = new OneBroker(server, "log", folder, folder, c.trail());
         return new SharedBroker(broker, SharedNode.start(broker.process, folder, broker::close, broker::awaitServing));

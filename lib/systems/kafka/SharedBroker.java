@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import kit.Case;
-import kit.CaseLeftovers;
 import kit.Patience;
 import kit.SetupError;
 import kit.Unchecked;
+import kit.cleanup.CaseLeftovers;
 import org.apache.kafka.clients.admin.Admin;
 
 /** A broker that cases of this JVM use one after the other, each with topics of its own. @param node its process, as such a case has it */

@@ -12,10 +12,10 @@ import kit.Case;
 import kit.LogOptions;
 import kit.NumberRange;
 import kit.Options;
-import kit.OptionsShown;
 import kit.Repository;
 import kit.SeededDefect;
 import kit.TestedSystem;
+import kit.cli.OptionsShown;
 import systems.ReplicatedLog;
 import systems.kafka.planted.Defect;
 import systems.own.OwnServer;
@@ -80,11 +80,6 @@ public final class ThisSystem implements TestedSystem {
     @Override
     public boolean hasVersions(String target) {
         return !target.equals(CHRONIK);
-    }
-
-    /** Of the servers of Kafka. */
-    static String version(Options options) {
-        return options.targetVersion().orElseGet(options.log()::kafkaVersion);
     }
 
     /** Kafka comes from Maven Central. */

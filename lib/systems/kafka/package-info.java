@@ -1,2 +1,2 @@
-/** Apache Kafka as a replicated log, and as the log of a pipeline. Cases do not use it: they say {@code ReplicatedLog}. */
+/** Registers the kind "log", and has a single Kafka broker for other kinds. Cases may use the broker. */
 package systems.kafka;

@@ -4,8 +4,8 @@ import cluster.Wait.Seen;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import kit.Digests;
-import kit.FailedRequests;
-import kit.RequestOutcome;
+import kit.verdict.FailedRequests;
+import kit.verdict.RequestOutcome;
 
 /**
  * What came of a request (docs/contracts/key-value.md): OK, REJECTED with a text and perhaps a hint, or UNKNOWN.

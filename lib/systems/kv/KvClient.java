@@ -13,7 +13,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import kit.Patience;
-import kit.RequestOutcome;
+import kit.verdict.RequestOutcome;
 
 /**
  * A client of a key-value cluster (docs/contracts/key-value.md). It follows hints and tries other nodes where that can do no harm, for as long as its

@@ -10,7 +10,7 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.stream.Collectors;
 import kit.Digests;
-import kit.FailedRequests;
+import kit.verdict.FailedRequests;
 
 /** All that the clients of one cluster asked of keys, each attempt an operation of its own (docs/linearizability.md). */
 final class KvHistory implements AutoCloseable {

@@ -19,14 +19,14 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
-import kit.Causes;
 import kit.ClientThreads;
 import kit.Processors;
-import kit.RequestOutcome;
 import kit.SetupError;
 import kit.Together;
 import kit.Trail;
 import kit.Unchecked;
+import kit.text.Causes;
+import kit.verdict.RequestOutcome;
 
 /** Clients of one node that are kept between requests, each for one request at a time: two who ask at once never wait for each other. */
 final class Clients<C extends AnyClient> implements AutoCloseable {

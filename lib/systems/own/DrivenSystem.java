@@ -36,7 +36,8 @@ public abstract class DrivenSystem<T extends SessionServer> implements TestedSys
                 .driver()
                 .or(() -> version.map(v -> {
                     String library = libraries.get(c.options().targetGiven().orElseThrow());
-                    return ShelfDriver.ofLibrary(usualDriver, library + ":" + v).file(c);
+                    return BundledDriver.ofLibrary(usualDriver, library + ":" + v)
+                            .file(c);
                 }))
                 .orElse(c.repository().root().resolve("drivers/" + usualDriver + ".java"));
         return OwnServer.of(file, kind, c.repository());

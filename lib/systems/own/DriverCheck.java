@@ -1,6 +1,5 @@
 package systems.own;
 
-import cluster.FileGuard;
 import cluster.Node;
 import cluster.Wait;
 import cluster.Wait.Seen;
@@ -19,12 +18,13 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import kit.Case;
 import kit.Digests;
-import kit.Json;
 import kit.Patience;
 import kit.SetupError;
 import kit.TextFile;
 import kit.Unchecked;
 import kit.UsageError;
+import kit.os.FileGuard;
+import kit.text.Json;
 import links.Impairment;
 import links.Links;
 import systems.kv.Bounds;

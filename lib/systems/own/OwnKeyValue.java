@@ -55,7 +55,7 @@ public final class OwnKeyValue extends OwnNodes implements Driver {
     }
 
     /** By a driver that needs no check. */
-    public static OwnKeyValue of(Case c, Deployment deployment, KvConfig config, ShelfDriver shelf, int wanted) {
+    public static OwnKeyValue of(Case c, Deployment deployment, KvConfig config, BundledDriver shelf, int wanted) {
         return new OwnKeyValue(
                 c, deployment, config, OwnServer.of(shelf.file(c), KeyValueServer.class, c.repository()), true, wanted);
     }

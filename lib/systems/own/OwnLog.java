@@ -50,7 +50,7 @@ public final class OwnLog extends OwnNodes implements Driver {
     }
 
     /** By a driver that needs no check. */
-    public static OwnLog of(Case c, Deployment deployment, ClusterConfig config, ShelfDriver shelf) {
+    public static OwnLog of(Case c, Deployment deployment, ClusterConfig config, BundledDriver shelf) {
         return new OwnLog(c, deployment, config, OwnServer.of(shelf.file(c), LogServer.class, c.repository()), true);
     }
 

@@ -15,11 +15,11 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import kit.Case;
-import kit.ClassPath;
 import kit.Repository;
 import kit.TextFile;
-import kit.Typed;
 import kit.UsageError;
+import kit.cli.CommandText;
+import kit.os.ClassPath;
 
 /**
  * The class of a file that {@code --driver} names, compiled against the kit and its own {@code //DEPS}.
@@ -47,7 +47,7 @@ public record OwnServer<T extends Server>(T server, String name, String fingerpr
     public static <T extends Server> OwnServer<T> of(Path file, Class<T> kind, Repository repository) {
         String name = nameOf(file);
         if (!Files.isRegularFile(file))
-            throw new UsageError("--driver " + file + ": no such file; " + Typed.script("new_driver.java")
+            throw new UsageError("--driver " + file + ": no such file; " + CommandText.script("new_driver.java")
                     + " writes one to begin with");
         try {
             String text = TextFile.typed(file);

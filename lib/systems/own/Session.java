@@ -10,11 +10,11 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import kit.Causes;
 import kit.ClientThreads;
 import kit.Processors;
-import kit.RequestOutcome;
 import kit.SetupError;
+import kit.text.Causes;
+import kit.verdict.RequestOutcome;
 
 /**
  * One client of a driver, with a thread and a line of its own. Each request has a time-out and stands in the case's

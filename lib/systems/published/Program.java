@@ -1,8 +1,8 @@
 package systems.published;
 
 import java.nio.file.Path;
-import kit.OperatingSystem;
 import kit.Skipped;
+import kit.os.OperatingSystem;
 
 /**
  * A server that no Maven repository has. Each of its releases is looked for on the PATH, by its name with the release behind it, such as {@code etcd-3.5.5}.

@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 import kit.Case;
-import kit.RequestOutcome;
 import kit.SetupError;
+import kit.verdict.RequestOutcome;
 
 /** Waits of one cluster: those that judge it, and those that only prepare. */
 public final class Waiting {

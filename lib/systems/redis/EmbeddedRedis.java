@@ -16,12 +16,12 @@ import java.util.List;
 import java.util.stream.Stream;
 import kit.Case;
 import kit.ChildProcess;
-import kit.Lifeline;
-import kit.OperatingSystem;
 import kit.Repository;
 import kit.SetupError;
 import kit.Surroundings;
 import kit.Unchecked;
+import kit.cleanup.Lifeline;
+import kit.os.OperatingSystem;
 import redis.embedded.RedisServer;
 
 /** The redis-server binary inside com.github.codemonstur:embedded-redis, unpacked once and run as a process of its own. */

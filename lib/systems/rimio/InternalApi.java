@@ -8,7 +8,7 @@ import http.Reply;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import kit.Json;
+import kit.text.Json;
 
 /** The node-to-node API of one node (docs/contracts/object-store.md#routes-between-nodes): what this replica itself holds. */
 public record InternalApi(Http http, Profile profile, String prefix) {

@@ -19,9 +19,9 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import kit.Case;
-import kit.Secrets;
 import kit.SetupError;
 import kit.Unchecked;
+import kit.text.Secrets;
 import systems.s3.S3Bucket;
 import systems.s3.S3Sdk;
 

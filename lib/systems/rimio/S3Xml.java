@@ -1,51 +1,34 @@
 package systems.rimio;
 
 import http.Reply;
-import java.io.ByteArrayInputStream;
-import java.util.ArrayList;
 import java.util.List;
-import javax.xml.parsers.DocumentBuilderFactory;
-import kit.Unchecked;
-import org.w3c.dom.Element;
+import systems.s3.S3Document;
 
-/** Reads the XML that S3 answers with; a body that is no XML reads as an empty document. */
+/** The released name of {@link S3Document}. */
 public final class S3Xml {
-    private final Element root;
+    private final S3Document document;
 
-    private S3Xml(Element root) { this.root = root; }
+    private S3Xml(S3Document document) {
+        this.document = document;
+    }
 
     public static S3Xml of(Reply reply) {
-        var factory = DocumentBuilderFactory.newInstance();
-        Unchecked.run(() -> factory.setFeature("http://apache.org/xml/features/disallow-doctype-decl", true));
-        var builder = Unchecked.get(factory::newDocumentBuilder);
-        builder.setErrorHandler(null);
-        var text = new ByteArrayInputStream(reply.body());
-        return new S3Xml(Unchecked.orElse(null, () -> builder.parse(text).getDocumentElement()));
+        return new S3Xml(S3Document.of(reply));
     }
 
-    /** The Code of an error answer, or empty. */
     public static String errorCode(Reply reply) {
-        S3Xml xml = of(reply);
-        return xml.root != null && xml.root.getTagName().equals("Error") ? xml.text("Code") : "";
+        return S3Document.errorCode(reply);
     }
 
-    /** Text of the first direct child with this name, or empty. */
-    public String text(String child) { return children(root, child).stream().map(Element::getTextContent).findFirst().orElse(""); }
+    public String text(String child) {
+        return document.text(child);
+    }
 
-    /** Texts of PARENT/CHILD in document order, such as all Contents/Key. */
     public List<String> texts(String parent, String child) {
-        List<String> found = new ArrayList<>();
-        for (Element p : children(root, parent)) children(p, child).forEach(e -> found.add(e.getTextContent()));
-        return found;
+        return document.texts(parent, child);
     }
 
-    public List<String> keys() { return texts("Contents", "Key"); }
-
-    private static List<Element> children(Element parent, String name) {
-        List<Element> found = new ArrayList<>();
-        if (parent == null) return found;
-        for (var n = parent.getFirstChild(); n != null; n = n.getNextSibling())
-            if (n instanceof Element e && e.getTagName().equals(name)) found.add(e);
-        return found;
+    public List<String> keys() {
+        return document.keys();
     }
 }

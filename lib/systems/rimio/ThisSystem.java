@@ -14,7 +14,7 @@ import kit.Repository;
 import kit.SeededDefect;
 import kit.TestedSystem;
 import kit.TestedSystems;
-import systems.ReferenceServer;
+import systems.products.ReferenceServer;
 
 /** The object store: Rimio, its older name Amberio, and whoever else keeps docs/contracts/object-store.md. */
 public final class ThisSystem implements TestedSystem {

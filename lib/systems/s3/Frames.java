@@ -5,7 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import kit.CommandEnd;
+import kit.cleanup.CommandEnd;
 import software.amazon.awssdk.core.ResponseBytes;
 
 /** Whether a server reads the frames and checksums in which SDKs wrap uploads. Some refuse one in ten, so that several are tried, once for each server. */

@@ -32,7 +32,6 @@ import software.amazon.awssdk.services.s3.model.ListObjectsV2Request;
 import software.amazon.awssdk.services.s3.model.ListObjectsV2Response;
 import software.amazon.awssdk.services.s3.model.PutObjectRequest;
 import software.amazon.awssdk.services.s3.model.PutObjectResponse;
-import systems.rimio.S3Xml;
 
 /**
  * A bucket of one case on the S3 server that is judged, and the words by which the case asks it: by the AWS SDK with its default settings, and by signed
@@ -387,7 +386,7 @@ public final class JudgedBucket implements Deployed {
 
     /** The code of an error that a signed request was answered, such as {@code BadDigest}; else empty. */
     public String errorCode(Reply reply) {
-        return S3Xml.errorCode(reply);
+        return S3Document.errorCode(reply);
     }
 
     /** A client without keys. */

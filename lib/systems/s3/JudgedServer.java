@@ -17,10 +17,9 @@ import java.util.regex.Pattern;
 import kit.At;
 import kit.Case;
 import kit.Options;
-import kit.Secrets;
 import kit.Skipped;
 import kit.UsageError;
-import systems.rimio.S3Xml;
+import kit.text.Secrets;
 import systems.s3.planted.Defect;
 import systems.s3.products.S3Product;
 import systems.s3.products.S3Products;
@@ -150,7 +149,7 @@ record JudgedServer(S3Bucket reached, Optional<ServedS3> served, Deployment depl
     static void requireAnswer(S3Bucket at) {
         try (var objects = new S3Objects(at, Listener.NONE)) {
             Reply reply = at.name().isEmpty() ? objects.buckets() : objects.ask("GET", "", "max-keys=1");
-            String code = S3Xml.errorCode(reply);
+            String code = S3Document.errorCode(reply);
             if (reply.status() == 200 && !at.name().isEmpty()) requireNothingLasting(at, objects);
             if (reply.status() == 200 || at.name().isEmpty() && code.equals("AccessDenied"))
                 return; // who may not list buckets may still make one

@@ -10,8 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import kit.Case;
-import kit.CaseLeftovers;
-import systems.rimio.S3Xml;
+import kit.cleanup.CaseLeftovers;
 import systems.s3.products.Minio;
 import systems.s3.products.S3Proxy;
 
@@ -66,7 +65,7 @@ public record LentS3(Case c, S3Start.Shared lent) implements AutoCloseable {
     public void close() {
         if (!lent.node().giveBack(c)) return;
         try (var objects = new S3Objects(reached(), Listener.NONE)) {
-            List<String> left = S3Xml.of(objects.buckets()).texts("Bucket", "Name").stream()
+            List<String> left = S3Document.of(objects.buckets()).texts("Bucket", "Name").stream()
                     .filter(name -> !name.startsWith(JudgedBucket.OURS))
                     .toList();
             CaseLeftovers.tell("bucket", left);

@@ -4,10 +4,9 @@ import http.Listener;
 import http.NoAnswer;
 import http.Reply;
 import java.util.List;
-import kit.Lifeline;
 import kit.Removal;
 import kit.SetupError;
-import systems.rimio.S3Xml;
+import kit.cleanup.Lifeline;
 
 /**
  * What a case made on a server that outlives it: a bucket, or the objects with a prefix in a bucket of somebody else. It is removed by the case, or by the reaper
@@ -59,19 +58,19 @@ public final class MadeOnS3 implements Removal {
     }
 
     private static int uploads(S3Objects objects, String prefix) {
-        S3Xml list = S3Xml.of(objects.ask("GET", "", "uploads"));
+        S3Document list = S3Document.of(objects.ask("GET", "", "uploads"));
         return deleted(objects, prefix, list.texts("Upload", "Key"), "uploadId", list.texts("Upload", "UploadId"));
     }
 
     private static int keys(S3Objects objects, String prefix) {
-        List<String> keys = S3Xml.of(objects.ask("GET", "", S3Objects.query("prefix", prefix)))
+        List<String> keys = S3Document.of(objects.ask("GET", "", S3Objects.query("prefix", prefix)))
                 .keys();
         return deleted(objects, prefix, keys, "", keys);
     }
 
     /** None on servers that know no versions; there, the request may be taken for a list of objects. */
     private static int versions(S3Objects objects, String prefix) {
-        S3Xml list = S3Xml.of(objects.ask("GET", "", S3Objects.query("prefix", prefix) + "&versions"));
+        S3Document list = S3Document.of(objects.ask("GET", "", S3Objects.query("prefix", prefix) + "&versions"));
         return deleted(objects, prefix, list.texts("Version", "Key"), "versionId", list.texts("Version", "VersionId"))
                 + deleted(
                         objects,

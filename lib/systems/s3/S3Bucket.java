@@ -12,10 +12,9 @@ import java.util.stream.Stream;
 import kit.Case;
 import kit.Gate;
 import kit.Options;
-import kit.Secrets;
 import kit.SetupError;
 import kit.Skipped;
-import systems.rimio.S3Xml;
+import kit.text.Secrets;
 import systems.s3.products.S3Proxy;
 import tls.ClientTls;
 
@@ -97,7 +96,7 @@ public record S3Bucket(String endpoint, String name, String region, String acces
 
     /** Whether the server wants to be asked later, which a HEAD has no body to say (developerguide/ErrorBestPractices.html). */
     static boolean isPutOff(Reply reply) {
-        return reply.status() == 503 && (reply.asked().startsWith("HEAD ") || S3Xml.errorCode(reply).startsWith("SlowDown"));
+        return reply.status() == 503 && (reply.asked().startsWith("HEAD ") || S3Document.errorCode(reply).startsWith("SlowDown"));
     }
 
     /** What an archived object's url is for a key that needs no escape (docs/contracts/object-store.md#archive). */

@@ -8,7 +8,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import kit.SetupError;
-import systems.rimio.S3Xml;
 
 /** What a bucket holds, read by a client of its own: signed requests, path style. */
 public final class S3Objects implements AutoCloseable {
@@ -49,7 +48,7 @@ public final class S3Objects implements AutoCloseable {
         List<String> keys = new ArrayList<>();
         String from = "";
         do {
-            S3Xml page = S3Xml.of(ask("GET", "", from + "list-type=2"));
+            S3Document page = S3Document.of(ask("GET", "", from + "list-type=2"));
             keys.addAll(page.keys());
             String next = page.text("NextContinuationToken");
             from = next.isEmpty() ? "" : "continuation-token=" + Percent.query(next) + "&";

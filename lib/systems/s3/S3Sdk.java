@@ -12,8 +12,8 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import javax.net.ssl.TrustManager;
 import kit.Case;
-import kit.RequestOutcome;
 import kit.Unchecked;
+import kit.verdict.RequestOutcome;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.AwsCredentials;
 import software.amazon.awssdk.auth.credentials.AwsSessionCredentials;
@@ -58,7 +58,7 @@ public final class S3Sdk implements AutoCloseable {
     private static final Duration VALID = Duration.ofHours(1);
     private final String name;
     private final Listener listener;
-    private final HeardExchanges exchanges;
+    private final RecordingHttpClient exchanges;
     private final S3Client client;
     private final S3Bucket server;
     private final AwsCredentials keys;
@@ -76,7 +76,7 @@ public final class S3Sdk implements AutoCloseable {
         keys = server.sessionToken().isEmpty()
                 ? AwsBasicCredentials.create(server.accessKeyId(), server.secretAccessKey())
                 : AwsSessionCredentials.create(server.accessKeyId(), server.secretAccessKey(), server.sessionToken());
-        exchanges = new HeardExchanges(name, client(server), listener);
+        exchanges = new RecordingHttpClient(name, client(server), listener);
         client = settled(framed)
                 .endpointOverride(URI.create(server.endpoint()))
                 .region(Region.of(server.region()))

@@ -28,10 +28,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import kit.Case;
-import kit.Lifeline;
-import kit.OperatingSystem;
 import kit.SetupError;
 import kit.Unchecked;
+import kit.cleanup.Lifeline;
+import kit.os.OperatingSystem;
 import systems.s3.products.S3Place;
 import systems.s3.products.S3Product;
 

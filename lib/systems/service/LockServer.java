@@ -7,7 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
-import kit.Sockets;
+import kit.os.Sockets;
 
 /**
  * The server that a new case begins with, until its author names another one: locks by HTTP, which node 1 keeps.

@@ -6,10 +6,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import kit.Case;
-import kit.Causes;
 import kit.ClientThreads;
 import kit.Inconclusive;
 import kit.Patience;
+import kit.text.Causes;
 import systems.quorum.SteadyLoad;
 
 /** Clients that take one turn after the other, each in a thread of its own: {@code c1}, {@code c2} and so on. */

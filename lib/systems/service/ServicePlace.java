@@ -12,10 +12,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import kit.Case;
-import kit.OperatingSystem;
 import kit.SetupError;
 import kit.Skipped;
 import kit.Unchecked;
+import kit.os.OperatingSystem;
 
 /** Where a node is: its addresses, those of other nodes as it finds them, and its folder. */
 public final class ServicePlace implements AutoCloseable {

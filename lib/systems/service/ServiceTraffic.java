@@ -17,7 +17,7 @@ import kit.Case;
 import kit.ClientThreads;
 import kit.Evidence;
 import kit.Patience;
-import kit.RequestOutcome;
+import kit.verdict.RequestOutcome;
 
 /** Counts the requests to one service by operation: whether it ever took a write, and whether it serves again. */
 final class ServiceTraffic {

@@ -8,8 +8,8 @@ import history.linear.Model;
 import java.net.ConnectException;
 import java.util.concurrent.Callable;
 import kit.Case;
-import kit.Causes;
-import kit.RequestOutcome;
+import kit.text.Causes;
+import kit.verdict.RequestOutcome;
 import org.apache.commons.lang3.exception.ExceptionUtils;
 
 /** An object that clients share, such as a lock: a model judges what they ask and hear (docs/linearizability.md). */

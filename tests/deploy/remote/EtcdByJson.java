@@ -83,10 +83,10 @@ public class EtcdByJson implements KeyValueServer {
 
     private static JsonNode ask(Place node, String path, Map<String, byte[]> body) throws Exception {
         var request = HttpRequest.newBuilder(URI.create("http://" + node.at("client") + "/v3/" + path))
-                .POST(HttpRequest.BodyPublishers.ofString(kit.Json.line(body)))
+                .POST(HttpRequest.BodyPublishers.ofString(kit.text.Json.line(body)))
                 .build();
         var answer = HTTP.send(request, HttpResponse.BodyHandlers.ofString());
         if (answer.statusCode() != 200) throw new IOException(answer.body());
-        return kit.Json.MAPPER.readTree(answer.body());
+        return kit.text.Json.MAPPER.readTree(answer.body());
     }
 }

@@ -3,7 +3,6 @@ package systems.own;
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.*;
 
-import cluster.FileGuard;
 import driver.KeyValueServer;
 import driver.LogServer;
 import java.io.IOException;
@@ -18,6 +17,7 @@ import kit.Repository;
 import kit.Result;
 import kit.TestCase;
 import kit.Verdict;
+import kit.os.FileGuard;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;

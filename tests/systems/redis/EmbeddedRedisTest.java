@@ -8,9 +8,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import kit.Repository;
 import kit.Result;
-import kit.SharedProcesses;
 import kit.TestCase;
 import kit.Verdict;
+import kit.cleanup.SharedProcesses;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

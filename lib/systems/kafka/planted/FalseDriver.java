@@ -17,11 +17,11 @@ import kit.Leftovers;
 import kit.SeededDefect;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.producer.Producer;
-import systems.kafka.KafkaDriver;
 import systems.log.ClusterConfig;
 import systems.log.LogAdmin;
 import systems.log.LogListing;
 import systems.log.NodeView;
+import systems.products.kafka.KafkaDriver;
 
 /** The driver of Kafka, but servers get other settings than were asked for, and cases other answers than were given. */
 public final class FalseDriver extends KafkaDriver {

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import kit.ChildProcess;
-import kit.Json;
+import kit.text.Json;
 
 /** SeaweedFS: master, volume server, filer and gateway in one process, beside which there may be more volume servers. */
 public final class SeaweedFs implements S3Cluster {

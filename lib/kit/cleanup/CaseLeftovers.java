@@ -1,0 +1,78 @@
+package kit.cleanup;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
+import kit.Leftovers;
+import kit.Patience;
+import kit.os.Sockets;
+
+/**
+ * What a case left behind when everything it opened was closed: processes, listening ports of this JVM, entries of its
+ * temporary folder, and what {@link #lookFor} adds. What is found is removed, so that the next case does not meet it.
+ */
+public final class CaseLeftovers {
+    /** Set to the temporary folder of a JVM that has one of its own, where every entry is a case's. */
+    public static final String OWN_TEMPORARY = "casebook.temporary";
+    private static final Map<String, Supplier<List<String>>> LOOKS = new ConcurrentHashMap<>();
+    private static final Map<String, List<String>> TOLD = new ConcurrentHashMap<>();
+    private static final int LOOKS_AGAIN = 10;
+    private final Set<Integer> portsBefore = listeningPorts();
+
+    /** From now on, each case of this JVM is asked for these, too, at its end; whoever looks also removes what it found. */
+    public static void lookFor(String kind, Supplier<List<String>> look) { LOOKS.put(kind, look); }
+
+    /** The case that is ending left these; whoever tells takes care that no other meets them. */
+    public static void tell(String kind, List<String> found) { if (!found.isEmpty()) TOLD.put(kind, found); }
+
+    /** By kind; only kinds of which something is left. @param data what the case may keep as evidence */
+    public Map<String, List<String>> find(Path data) {
+        Map<String, List<String>> left = new TreeMap<>();
+        LOOKS.forEach((kind, look) -> left.put(kind, look.get()));
+        TOLD.keySet().forEach(kind -> left.put(kind, TOLD.remove(kind)));
+        left.put("process", processes());
+        left.put("listening-port", ports());
+        left.put("temporary-folder", temporary(data));
+        left.values().removeIf(List::isEmpty);
+        return left;
+    }
+
+    /** A Redis of the whole run serves later cases too. */
+    private static List<String> processes() {
+        List<ProcessHandle> left = staying(() -> Leftovers.tagged(Lifeline.get().tag()).stream().filter(p -> !SharedProcesses.contains(p)).toList());
+        List<String> described = left.stream().map(p -> p.pid() + " " + p.info().command().orElse("?")).toList();
+        left.forEach(ProcessHandle::destroyForcibly);
+        return described;
+    }
+
+    /** Those of processes go with them; this JVM's stay, and make its next case meet a stranger. */
+    private List<String> ports() {
+        return staying(() -> listeningPorts().stream().filter(port -> !portsBefore.contains(port)).map(String::valueOf).toList());
+    }
+
+    /** What is just ending or closing gets a moment. */
+    private static <T> List<T> staying(Supplier<List<T>> look) {
+        var looks = new AtomicInteger(); // counted, not timed: one look can take long on a busy machine
+        return Patience.lastWhile(left -> !left.isEmpty(), () -> looks.incrementAndGet() > LOOKS_AGAIN, look);
+    }
+
+    private static Set<Integer> listeningPorts() { return Sockets.listeningIfKnown(ProcessHandle.current().pid()); }
+
+    private static List<String> temporary(Path data) {
+        String folder = System.getProperty(OWN_TEMPORARY);
+        List<String> left = new ArrayList<>();
+        if (folder == null) return left;
+        for (Path entry : Leftovers.entries(Path.of(folder))) {
+            if (SharedProcesses.contains(entry) || entry.equals(data)) continue;
+            left.add(entry.getFileName().toString());
+            Leftovers.deleteTree(entry);
+        }
+        return left;
+    }
+}

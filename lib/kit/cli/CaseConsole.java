@@ -1,0 +1,73 @@
+package kit.cli;
+
+import java.util.List;
+import java.util.stream.Stream;
+import kit.Header;
+import kit.Hold;
+import kit.Options;
+import kit.Result;
+import kit.Result.StepResult;
+import kit.Verdict;
+import kit.Workspace;
+
+/** What a case shows while it runs: one line per step, then every failed check with what was asked, expected and got. */
+public final class CaseConsole {
+    private final Header header;
+    private final Options options;
+    private final long seed;
+    private final Workspace workspace;
+    private final boolean hosted;
+    private final Ink ink = Ink.forStandardOutput();
+    private Verdict told;
+
+    public CaseConsole(Header header, Options options, long seed, Workspace workspace, boolean hosted) {
+        this.header = header;
+        this.options = options;
+        this.seed = seed;
+        this.workspace = workspace;
+        this.hosted = hosted;
+    }
+
+    public void begin() {
+        if (hosted) return;
+        System.out.printf("=== Running %s === %s, seed %d%n", header.name(), options.target(header), seed);
+        header.warning().ifPresent(System.out::println);
+    }
+
+    public void note(String text) {
+        if (!hosted) System.out.println("  " + ink.dim("· " + text));
+    }
+
+    public void violated(String summary) {
+        if (!hosted) System.out.println("  " + ink.red("violation") + " " + summary);
+    }
+
+    public void stepDone(StepResult step, int evaluations) {
+        if (hosted) return;
+        String mark = step.verdict() == Verdict.PASS ? ink.green("✓") : ink.red("✗");
+        System.out.printf("  %s %-58s %3d checks %6d ms%n", mark, step.title(), evaluations, step.durationMs());
+    }
+
+    /** The verdict, and where the servers are that stay. */
+    public void holds(Result soFar, List<String> running, Hold hold) {
+        end(soFar);
+        told = soFar.verdict();
+        Stream.of(soFar.notes().stream(), running.stream()).flatMap(lines -> lines).forEach(line -> System.out.println("  " + line));
+        System.out.println("The servers stay up. Press Enter or Ctrl-C to end them.");
+        hold.untilEnter();
+    }
+
+    public void end(Result result) {
+        if (hosted) return;
+        if (result.verdict() == told) {
+            System.out.println("The servers have ended.");
+            return;
+        }
+        String again = FailureText.again(CommandText.aCase(header.file(), header.isOwn()), result.seed(), options.flagsGiven());
+        FailureText.of(result, again, ink).forEach(System.out::println);
+        options.unusedFlagsWarning(result.conditions().usedOptions()).ifPresent(System.out::println);
+        String why = result.reason() == null || result.verdict() == Verdict.PASS ? "" : " " + result.reason();
+        System.out.printf("[%s] %s%s  %s  %s%n", header.id(), ink.verdict(result.verdict()), why, result.effort(),
+            CommandText.path(workspace.caseFolder()));
+    }
+}

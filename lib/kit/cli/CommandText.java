@@ -1,0 +1,64 @@
+package kit.cli;
+
+import java.nio.file.Path;
+import java.util.Map;
+import kit.Repository;
+import kit.Unchecked;
+import kit.UsageError;
+import org.apache.commons.lang3.StringUtils;
+
+/** Commands as the user types them where he stands, so that what a message names can be pasted. */
+public final class CommandText {
+    /** Words of the installed command. */
+    private static final Map<String, String> VERBS = Map.of(
+            "run_all.java",
+            "",
+            "new_case.java",
+            " new",
+            "new_driver.java",
+            " driver",
+            "load.java",
+            " load",
+            "install.java",
+            " install");
+
+    private static final String INSTALLED = System.getenv("CASEBOOK_COMMAND");
+
+    private CommandText() {}
+
+    /** A script of the collection, such as {@code run_all.java}. */
+    public static String script(String name) {
+        if (INSTALLED != null && VERBS.containsKey(name)) return INSTALLED + VERBS.get(name);
+        Repository repository = Unchecked.orElse(null, UsageError.class, Repository::find);
+        if (repository == null || !repository.isElsewhere()) return "./jbang " + name;
+        return quoted(repository.jbang().toString()) + " "
+                + quoted(repository.root().resolve(name).toString());
+    }
+
+    /** One case alone. */
+    public static String aCase(Path file, boolean isOwn) {
+        if (isOwn)
+            return script("run_all.java") + " "
+                    + quoted(Repository.find().shown(file.toAbsolutePath()).toString());
+        return INSTALLED == null
+                ? script("cases/" + file.getFileName())
+                : INSTALLED + " " + file.getFileName().toString().replaceFirst("\\.java$", "");
+    }
+
+    /** For a shell, where it needs that. */
+    public static String quoted(String word) {
+        return word.matches("[\\w./:=@%+,-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
+    }
+
+    /** A file or folder of a run. */
+    public static Path path(Path file) {
+        Path here = Path.of("").toAbsolutePath();
+        return file.startsWith(here) ? here.relativize(file) : file;
+    }
+
+    /** Levenshtein distance. */
+    @SuppressWarnings("deprecation") // in favour of a library that is not here
+    public static int edits(String a, String b) {
+        return StringUtils.getLevenshteinDistance(a, b);
+    }
+}

@@ -1,0 +1,53 @@
+package kit.cli;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import kit.Header;
+import kit.Options;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.ParseResult;
+
+/** The flags that a command line gave, each with its value, as words of another one. */
+public record GivenFlags(List<Flag> flags) {
+    public static final GivenFlags NONE = new GivenFlags(List.of());
+
+    /** @param system that alone knows it; empty for one of {@link Options} */
+    private record Flag(List<String> words, String system) {}
+
+    /** @param own options of systems by their names; @param except flags that are handed on in another way */
+    public static GivenFlags of(ParseResult parsed, Map<String, Object> own, List<String> except) {
+        Set<String> common = OptionsShown.flagsOf(new Options());
+        Map<String, String> systems = new HashMap<>();
+        own.forEach((system, options) -> OptionsShown.flagsOf(options).forEach(name -> systems.put(name, system)));
+        List<Flag> flags = new ArrayList<>();
+        for (OptionSpec option : parsed.matchedOptionsSet()) {
+            String name = option.longestName();
+            if (!common.contains(name) && !systems.containsKey(name) || except.contains(name)) continue;
+            if (option.arity().max() == 0) flags.add(new Flag(List.of(name), systems.getOrDefault(name, "")));
+            else
+                option.originalStringValues()
+                        .forEach(value -> flags.add(new Flag(List.of(name, value), systems.getOrDefault(name, ""))));
+        }
+        return new GivenFlags(List.copyOf(flags));
+    }
+
+    public List<String> names() {
+        return flags.stream().map(f -> f.words().getFirst()).distinct().toList();
+    }
+
+    public List<String> all() {
+        return flags.stream().flatMap(f -> f.words().stream()).toList();
+    }
+
+    /** @param withoutBinary for a case that another system's program does not concern */
+    public List<String> of(Header header, boolean withoutBinary) {
+        return flags.stream()
+                .filter(f -> f.system().isEmpty() || f.system().equals(header.system()))
+                .filter(f -> !withoutBinary || !f.words().getFirst().equals("--binary"))
+                .flatMap(f -> f.words().stream())
+                .toList();
+    }
+}

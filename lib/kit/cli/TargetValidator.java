@@ -1,0 +1,95 @@
+package kit.cli;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Collectors;
+import kit.On;
+import kit.Options;
+import kit.Repository;
+import kit.TestedSystem;
+import kit.TestedSystems;
+import kit.TextFile;
+import kit.Unchecked;
+import kit.UsageError;
+
+/** Whether cases of a system judge what {@code --target} and {@code --binary} name. Whoever names something must not get a verdict about something else. */
+public record TargetValidator(Options options, Repository repository) {
+    /** Whether its cases know the target that is named; without one, they do. */
+    public boolean knowsTarget(TestedSystem system) {
+        if (options.driver().isPresent())
+            return system.driverKind()
+                    .filter(kind -> names(options.driver().get(), kind))
+                    .isPresent();
+        return options.targetGiven()
+                .map(target -> system.knows(target, options, repository))
+                .orElse(true);
+    }
+
+    /** Whether the file says that it implements this; the compiler proves it. */
+    private static boolean names(Path driver, Class<?> kind) {
+        return Unchecked.orThrow(
+                () -> TextFile.typed(driver).contains(kind.getSimpleName()),
+                e -> new UsageError("--driver " + driver
+                        + (Files.exists(driver)
+                                ? " cannot be read: " + e.getMessage()
+                                : ": no such file; " + CommandText.script("new_driver.java")
+                                        + " writes one to begin with")));
+    }
+
+    /** @throws UsageError that says what these cases can judge */
+    public void require(TestedSystem system) {
+        if (!knowsTarget(system)) throw unknownTarget(List.of(system));
+        options.targetVersion().ifPresent(version -> {
+            String target = options.targetGiven().orElseThrow();
+            if (!system.hasVersions(target))
+                throw new UsageError(
+                        "--target " + target + "@" + version + ": no version of " + target + " can be chosen");
+        });
+        if (options.binary(system).isPresent() && !system.takesBinary(options))
+            throw new UsageError("--binary " + options.binary().get() + ": " + system.kind()
+                    + " cases start no program of yours for the target " + system.target(options));
+        options.on().ifPresent(on -> require(system, on));
+        if (options.at().isEmpty()) return;
+        if (!system.takesAt(options))
+            throw new UsageError("--at " + options.at().getFirst() + ": " + system.kind()
+                    + " cases start the servers that they judge, with settings of their own; ./jbang load.java"
+                    + " URL sends a load to one that runs");
+        if (options.binary().isPresent())
+            throw new UsageError("--binary " + options.binary().get() + ": the server of --at runs already");
+    }
+
+    private void require(TestedSystem system, On on) {
+        if (options.driver().isEmpty() && !system.describesOwnNodes())
+            throw new UsageError(on + " needs --driver, which says how a node is asked");
+        if (on.inContainers() && !system.takesAt(options))
+            throw new UsageError(on + ": in containers, cases judge key-value stores only");
+        if (on.inContainers() && options.binary().isPresent())
+            throw new UsageError(on + " takes no --binary: the image brings the program");
+        if (!on.inContainers() && !options.at().isEmpty())
+            throw new UsageError(on + " takes no --at: cases start the nodes, at addresses of their choice");
+    }
+
+    /** As {@link #require}, once before all cases: the driver is tried, too. */
+    public void requireReady(TestedSystem system) {
+        require(system);
+        options.driver().ifPresent(driver -> system.tryDriver(driver, repository));
+    }
+
+    /** For a target that none of these systems knows. */
+    public UsageError unknownTarget(List<TestedSystem> systems) {
+        if (options.driver().isPresent())
+            return new UsageError("--driver " + options.driver().get()
+                    + " implements nothing that a selected case judges; there is "
+                    + TestedSystems.all().stream()
+                            .filter(s -> s.driverKind().isPresent())
+                            .map(s -> s.driverKind().get().getName() + " for cases "
+                                    + s.numbers().from() + "-" + s.numbers().to())
+                            .collect(Collectors.joining(", ")));
+        return new UsageError("--target " + options.targetGiven().orElseThrow()
+                + ": no selected case judges it; there is "
+                + systems.stream()
+                        .map(s -> s.kind() + ": " + String.join(", ", s.targets(repository)))
+                        .collect(Collectors.joining("; ")));
+    }
+}

@@ -1,0 +1,32 @@
+package kit.os;
+
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * The time that each thread of this process, and of those that it started, had a processor and waited for one until a
+ * moment, in nanoseconds. Known on Linux; elsewhere there are no threads in it.
+ */
+public record CpuTime(Map<String, long[]> ranAndWaited) {
+    /** All threads between two moments. */
+    public record Spent(double ranNanos, double waitedNanos) {}
+
+    public static CpuTime now() {
+        Map<String, long[]> threads = new HashMap<>();
+        ProcessTable.withDescendants(ProcessHandle.current())
+                .forEach(p -> threads.putAll(OperatingSystem.here().threads(p.pid())));
+        return new CpuTime(threads);
+    }
+
+    /** A thread that ended in between is left out, one that began in between counts whole. */
+    public Spent since(CpuTime before) {
+        double ran = 0;
+        double waited = 0;
+        for (var thread : ranAndWaited.entrySet()) {
+            long[] then = before.ranAndWaited.getOrDefault(thread.getKey(), new long[2]);
+            ran += Math.max(0, thread.getValue()[0] - then[0]);
+            waited += Math.max(0, thread.getValue()[1] - then[1]);
+        }
+        return new Spent(ran, waited);
+    }
+}

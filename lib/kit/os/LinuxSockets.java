@@ -1,0 +1,90 @@
+package kit.os;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import kit.Leftovers;
+import kit.TextFile;
+import kit.Unchecked;
+
+/** What processes listen on and are connected to, as Linux tells it below /proc. */
+record LinuxSockets(Path proc) {
+    private static final String ESTABLISHED = "01";
+    private static final String TIME_WAIT = "06";
+    private static final String CLOSE_WAIT = "08";
+    private static final String LISTEN = "0A";
+
+    Set<Integer> listening(long pid) throws IOException {
+        return own(pid, LISTEN).map(row -> port(row[1])).collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    private static int port(String address) {
+        return Integer.parseInt(address.substring(address.lastIndexOf(':') + 1), 16);
+    }
+
+    Set<Sockets.Connection> connections(long pid) throws IOException {
+        return own(pid, ESTABLISHED)
+                .map(row -> new Sockets.Connection(port(row[1]), port(row[2])))
+                .collect(Collectors.toSet());
+    }
+
+    Set<Integer> recentPeerPorts(int port) throws IOException {
+        Set<Integer> peers = new TreeSet<>();
+        for (String state : List.of(ESTABLISHED, CLOSE_WAIT, TIME_WAIT))
+            for (String[] row : rows(proc.resolve("self/net"), state, ":%04X ".formatted(port)))
+                peers.add(port(row[1]) == port ? port(row[2]) : port(row[1]));
+        return peers;
+    }
+
+    long halfClosed(long pid) throws IOException {
+        return own(pid, CLOSE_WAIT).count();
+    }
+
+    private Stream<String[]> own(long pid, String state) throws IOException {
+        if (!Files.isReadable(proc.resolve(pid + "/fd"))) throw new IOException("its descriptors cannot be read");
+        Set<String> open = Set.copyOf(targets(pid));
+        return rows(proc.resolve(pid + "/net"), state, "").stream().filter(r -> open.contains("socket:[" + r[9] + "]"));
+    }
+
+    int established(String address) throws IOException {
+        int colon = address.lastIndexOf(':');
+        byte[] ip = InetAddress.getByName(address.substring(0, colon)).getAddress();
+        // as the kernel prints it: the address as a little-endian number, of IPv6 its last quarter
+        String local = "%02X%02X%02X%02X:%04X"
+                .formatted(ip[3], ip[2], ip[1], ip[0], Integer.parseInt(address.substring(colon + 1)));
+        return (int) rows(proc.resolve("self/net"), ESTABLISHED, local).stream()
+                .filter(columns -> columns[1].endsWith(local))
+                .count();
+    }
+
+    /** The columns of all sockets in a state whose line holds a text: sl, local, remote, state ... and as the tenth the inode. */
+    private static List<String[]> rows(Path net, String state, String text) throws IOException {
+        List<String[]> rows = new ArrayList<>();
+        for (String table : new String[] {"tcp", "tcp6"}) {
+            Path file = net.resolve(table);
+            if (!Files.exists(file)) continue;
+            for (String line : TextFile.lines(file)) {
+                if (!line.contains(" " + state + " ") || !line.contains(text))
+                    continue; // splitting every line costs more than reading all
+                String[] columns = line.strip().split("\\s+");
+                if (columns[3].equals(state)) rows.add(columns);
+            }
+        }
+        return rows;
+    }
+
+    /** The file or socket behind each descriptor; an empty name for one that was closed meanwhile. */
+    List<String> targets(long pid) {
+        return Leftovers.entries(proc.resolve(pid + "/fd")).stream()
+                .map(descriptor -> Unchecked.orElse(
+                        "", () -> Files.readSymbolicLink(descriptor).toString()))
+                .toList();
+    }
+}

@@ -1,0 +1,2 @@
+/** Processes, sockets, memory and file locks, as the operating system has them. Internal. */
+package kit.os;

@@ -1,0 +1,126 @@
+package kit.text;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import kit.TextFile;
+
+/**
+ * A value in a JSON or YAML file that people write. Texts are as they were typed, also where the format takes them for numbers, such as
+ * version {@code 1.20} or commit {@code 12e4567}; what is wrong is told by key and line.
+ *
+ * @param value a text, a list or a map of such values; null for none
+ */
+public record ConfigNode(int line, String key, Object value) {
+    /** Parsed files, by format and text. Each case reads its ledger, and Rimio's takes 20 ms to parse. */
+    private static final Map<String, ConfigNode> PARSED = new ConcurrentHashMap<>();
+
+    /** Of an empty file the value is none. */
+    public static ConfigNode read(Path file, JsonFactory format) throws IOException {
+        String text = TextFile.typed(file), both = format.getFormatName() + text;
+        if (PARSED.containsKey(both)) return PARSED.get(both);
+        try (JsonParser in = format.createParser(text)) {
+            if (in.nextToken() == null) return new ConfigNode(1, "the file", null);
+            ConfigNode all = next(in, in.currentTokenLocation().getLineNr(), "the file");
+            if (in.nextToken() != null)
+                throw new ConfigNode(in.currentTokenLocation().getLineNr(), "the file", null)
+                        .wrong("goes on after its end");
+            PARSED.put(both, all);
+            return all;
+        }
+    }
+
+    private static ConfigNode next(JsonParser in, int line, String key) throws IOException {
+        if (in.currentToken() == JsonToken.START_OBJECT) {
+            Map<String, ConfigNode> members = new LinkedHashMap<>();
+            while (in.nextToken() != JsonToken.END_OBJECT) {
+                String name = in.currentName();
+                int at = in.currentTokenLocation().getLineNr();
+                in.nextToken();
+                ConfigNode member = next(in, at, name);
+                if (members.put(name, member) != null) throw member.wrong("stands there twice");
+            }
+            return new ConfigNode(line, key, members);
+        }
+        if (in.currentToken() == JsonToken.START_ARRAY) {
+            List<ConfigNode> entries = new ArrayList<>();
+            while (in.nextToken() != JsonToken.END_ARRAY)
+                entries.add(next(in, in.currentTokenLocation().getLineNr(), "an entry of " + key));
+            return new ConfigNode(line, key, entries);
+        }
+        return new ConfigNode(line, key, in.currentToken() == JsonToken.VALUE_NULL ? null : in.getText());
+    }
+
+    /** What it has by its keys. @throws IOException when one of them is none of these */
+    public Map<String, ConfigNode> members(Set<String> known) throws IOException {
+        if (!(value instanceof Map<?, ?> map))
+            throw wrong("is " + kind() + " where keys belong: " + String.join(", ", known));
+        Map<String, ConfigNode> members = new LinkedHashMap<>();
+        for (Object member : map.values()) {
+            var m = (ConfigNode) member;
+            if (!known.contains(m.key)) throw m.wrong("is no key here; there are " + String.join(", ", known));
+            members.put(m.key, m);
+        }
+        return members;
+    }
+
+    /** Of a group of keys, as they stand there. */
+    public Set<String> keys() throws IOException {
+        if (!(value instanceof Map<?, ?> map)) throw wrong("is " + kind() + " where keys belong");
+        return map.keySet().stream().map(String.class::cast).collect(Collectors.toCollection(LinkedHashSet::new));
+    }
+
+    public List<ConfigNode> list() throws IOException {
+        if (!(value instanceof List<?> entries)) throw wrong("is " + kind() + " where a list belongs");
+        return entries.stream().map(ConfigNode.class::cast).toList();
+    }
+
+    /** As it was typed; empty for none. */
+    public String text() throws IOException {
+        if (value == null) return "";
+        if (!(value instanceof String text)) throw wrong("is " + kind() + " where a text belongs");
+        return text;
+    }
+
+    public long number() throws IOException {
+        try {
+            return Long.parseLong(text().strip());
+        } catch (NumberFormatException e) {
+            throw wrong("is '" + text() + "' where a whole number belongs");
+        }
+    }
+
+    public boolean flag() throws IOException {
+        if (!Set.of("true", "false").contains(text())) throw wrong("is '" + text() + "' where true or false belongs");
+        return text().equals("true");
+    }
+
+    public boolean isNone() {
+        return value == null;
+    }
+
+    public boolean isList() {
+        return value instanceof List;
+    }
+
+    /** Names line and key. */
+    public IOException wrong(String what) {
+        return new IOException("line " + line + ": " + key + " " + what);
+    }
+
+    private String kind() {
+        return value == null
+                ? "empty"
+                : value instanceof String ? "a text" : value instanceof List ? "a list" : "a group of keys";
+    }
+}

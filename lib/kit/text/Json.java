@@ -1,0 +1,22 @@
+package kit.text;
+
+import com.fasterxml.jackson.core.json.JsonWriteFeature;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import kit.Unchecked;
+
+/** The JSON mapper that the kit and the runner share. */
+public final class Json {
+    public static final ObjectMapper MAPPER = new ObjectMapper();
+
+    private Json() {}
+
+    /** One line in ASCII, which survives any encoding of the stream. */
+    public static String line(Object value) {
+        return Unchecked.get(
+                () -> MAPPER.writer().with(JsonWriteFeature.ESCAPE_NON_ASCII).writeValueAsString(value));
+    }
+
+    public static byte[] indented(Object value) {
+        return Unchecked.get(() -> MAPPER.writerWithDefaultPrettyPrinter().writeValueAsBytes(value));
+    }
+}

@@ -1,0 +1,78 @@
+package kit.text;
+
+import http.Percent;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import kit.cleanup.CommandEnd;
+
+/**
+ * Keeps secrets out of logs and reports: passwords in URLs, values of options whose name says so, and wherever they turn up
+ * the values of such environment variables and of {@link #keep}.
+ */
+public final class Secrets {
+    private static final String MASK = "***";
+    private static final int SHORTEST = 6; // a shorter value would blank out half of a report
+    /** A slash belongs to it unless a port comes before. */
+    private static final String PASSWORD = "([^\\s/@]+|(?!\\d{1,5}[/?#])[^\\s@\"]+)@";
+    private static final Pattern URL_PASSWORD = Pattern.compile("(\\b[a-z][a-z0-9+.-]*://[^\\s/@:]*):" + PASSWORD);
+    private static final Pattern PASSWORD_IN_URL = Pattern.compile("(?:^(?!.*://)|://)[^/@:]*:" + PASSWORD);
+    /**
+     * Parameters of JDBC URLs that are secret by the drivers' manuals: password, sslpassword (PostgreSQL); password1 to 3,
+     * keyStorePassword, keyPassword, trustStorePassword and their older names, secretKey (MariaDB, MySQL).
+     */
+    private static final Pattern PARAMETER = Pattern.compile(
+        "(?i)([?&][\\w.-]*(?:password\\d?|secretkey|token)=)([^&\\s,\"]+)");
+    private static final Pattern OPTION = Pattern.compile("(--[a-z0-9-]*(?:secret|password|token)[a-z0-9-]*)(=|\\s+)(\\S+)");
+    private static final Predicate<String> TELLING =
+        Pattern.compile("SECRET|PASSWORD|PASSPHRASE|TOKEN|_PWD$").asPredicate();
+    private static final List<String> VALUES = new CopyOnWriteArrayList<>(values(System.getenv()));
+
+    static { CommandEnd.thenForget(() -> VALUES.retainAll(values(System.getenv()))); }
+
+    private Secrets() {}
+
+    /** From now on, this value is masked, too, with and without the escapes of URLs. */
+    public static void keep(String value) { forms(value).filter(form -> !VALUES.contains(form)).forEach(VALUES::add); }
+
+    private static Stream<String> forms(String value) {
+        return Stream.of(value, Percent.plain(value), Percent.query(value)).distinct()
+            .filter(form -> form.length() >= SHORTEST);
+    }
+
+    /** The text with every secret replaced by three stars. */
+    public static String mask(String text) { return mask(text, VALUES); }
+
+    static String mask(String text, List<String> values) {
+        if (text == null) return null;
+        String masked = text;
+        for (String value : values) masked = masked.replace(value, MASK);
+        if (masked.contains("@")) masked = URL_PASSWORD.matcher(masked).replaceAll("$1:" + MASK + "@");
+        if (masked.contains("=")) masked = PARAMETER.matcher(masked).replaceAll("$1" + Matcher.quoteReplacement(MASK));
+        if (masked.contains("--")) masked = OPTION.matcher(masked).replaceAll("$1$2" + Matcher.quoteReplacement(MASK));
+        return masked;
+    }
+
+    /** A key, and what is secret in URLs. */
+    @SafeVarargs public static List<String> of(Optional<String> key, List<String> urls, Optional<String>... others) {
+        Stream<String> all = Stream.concat(urls.stream(), Stream.of(others).flatMap(Optional::stream));
+        return Stream.concat(key.stream(), all.map(Secrets::of).flatMap(List::stream)).toList();
+    }
+
+    /** The password of its user, and what its parameters have. */
+    public static List<String> of(String url) {
+        return Stream.concat(PASSWORD_IN_URL.matcher(url).results().map(found -> found.group(1)),
+            PARAMETER.matcher(url).results().map(found -> found.group(2))).toList();
+    }
+
+    static List<String> values(Map<String, String> environment) {
+        return environment.entrySet().stream().filter(e -> TELLING.test(e.getKey().toUpperCase(Locale.ROOT))).map(Map.Entry::getValue)
+            .flatMap(Secrets::forms).toList();
+    }
+}

@@ -1,0 +1,68 @@
+package kit.verdict;
+
+import http.NoAnswer;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import kit.CheckFailed;
+import kit.Inconclusive;
+import kit.SetupError;
+import kit.Skipped;
+import kit.UsageError;
+
+/** The promise of a server under test that was broken when a case could not go on. Nobody is blamed for what the machine or the user did. */
+public record Blame(String check, String expected, String got) {
+    private static final String CRASHED = "cluster.no-node-ends-by-itself";
+    private static final String ANSWERED = "request.gets-an-answer";
+    private static final String USABLE = "case.can-go-on";
+    private static final String ENDED = "case.ends-in-time";
+    /** What the system says when it has run out of something, and SQLite of the disk. */
+    private static final List<String> SHORTAGES = List.of(
+            "No space left on device",
+            "Disk quota exceeded",
+            "database or disk is full",
+            "Too many open files",
+            "Cannot allocate memory",
+            "Resource temporarily unavailable");
+
+    /** @param served whether a server under test has served before: until then a case can only say that its set-up broke */
+    public static Optional<Blame> of(Throwable e, boolean served) {
+        if (e instanceof NoAnswer) return Optional.of(new Blame(ANSWERED, "a whole HTTP answer", e.getMessage()));
+        if (!served) return Optional.empty();
+        for (Throwable cause = e; cause != null; cause = cause.getCause()) {
+            if (cause instanceof SetupError s)
+                return s.failedCheck()
+                        .map(owed -> new Blame(owed, "a server that goes on serving", s.messageWithoutLog()));
+            if (cause instanceof NoAnswer) return of(cause, true);
+            if (isOfMachineOrUser(cause)) return Optional.empty();
+        }
+        return isVerdict(e)
+                ? Optional.empty()
+                : Optional.of(new Blame(USABLE, "answers and files that the case can use", e + Ending.at(e)));
+    }
+
+    /** A deadline that passed while a server had the case wait. */
+    public static Blame late(Duration limit, String where) {
+        return new Blame(ENDED, "the end of the case within " + limit.toSeconds() + " s", where);
+    }
+
+    /** The type of the failure, given the exception that it was made from. */
+    public Diagnosis diagnosis(Throwable e, FailedRequests requests, boolean afterUnfinished) {
+        if (check.equals(CRASHED)) return Diagnosis.WRONG;
+        boolean late = TimingAdapter.isTimingId(check) || RequestOutcome.of(e) == RequestOutcome.TIMED_OUT;
+        return late ? Diagnosis.UNFINISHED : Diagnosis.undeclared(requests, afterUnfinished);
+    }
+
+    public static boolean isVerdict(Throwable e) {
+        return e instanceof CheckFailed || e instanceof Skipped || e instanceof Inconclusive;
+    }
+
+    private static boolean isOfMachineOrUser(Throwable e) {
+        String message = String.valueOf(e.getMessage());
+        return e instanceof UsageError
+                || e instanceof InterruptedException
+                || e instanceof VirtualMachineError
+                || e instanceof LinkageError
+                || SHORTAGES.stream().anyMatch(message::contains);
+    }
+}

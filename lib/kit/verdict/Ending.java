@@ -1,0 +1,54 @@
+package kit.verdict;
+
+import http.NoAnswer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import kit.CheckFailed;
+import kit.Inconclusive;
+import kit.SetupError;
+import kit.Skipped;
+import kit.UsageError;
+import kit.Verdict;
+import kit.text.Secrets;
+
+/** Why a case ended as it did, where its checks do not tell. */
+public record Ending(Verdict verdict, String reason, Cause cause) {
+    /** Causes that change how the checks count. */
+    public enum Cause { OTHER, STARVED, HOST_LOST }
+
+    public Ending(Verdict verdict, String reason) { this(verdict, reason, Cause.OTHER); }
+
+    public Ending {
+        reason = Secrets.mask(reason);
+    }
+
+    public static Ending by(Throwable e, String caseId) {
+        return switch (e) {
+            case CheckFailed stopped -> new Ending(Verdict.FAIL, "stopped at " + caseId + "/" + stopped.getMessage());
+            case Skipped s -> new Ending(Verdict.SKIP, s.getMessage());
+            case HostLost lost -> new Ending(Verdict.INCONCLUSIVE, lost.getMessage(), Cause.HOST_LOST);
+            case Inconclusive i -> new Ending(Verdict.INCONCLUSIVE, i.getMessage());
+            case SetupError s -> new Ending(Verdict.ERROR, s.getMessage());
+            case UsageError u -> new Ending(Verdict.ERROR, u.getMessage());
+            case NoAnswer n -> new Ending(Verdict.FAIL, "stopped: " + n.getMessage());
+            default -> new Ending(Verdict.ERROR, "the case itself broke: " + e + at(e));
+        };
+    }
+
+    /** The same, or undecided where the set-up took too long on a starved machine. */
+    public Ending on(double slowdown, Throwable e) {
+        boolean late = verdict == Verdict.ERROR && Starved.at(slowdown)
+            && RequestOutcome.of(e) == RequestOutcome.TIMED_OUT;
+        return late ? new Ending(Verdict.INCONCLUSIVE, reason + "; " + Starved.WORDS, Cause.STARVED) : this;
+    }
+
+    /** Where a thread is, a line for each frame. */
+    public static String stack(Thread thread) { return Stream.of(thread.getStackTrace()).map(frame -> "\n  at " + frame).collect(Collectors.joining()); }
+
+    public static String at(Throwable e) {
+        for (StackTraceElement frame : e.getStackTrace())
+            if (frame.getFileName() != null && !frame.getClassName().contains("."))
+                return " at " + frame.getFileName() + ":" + frame.getLineNumber();
+        return e.getStackTrace().length == 0 ? "" : " at " + e.getStackTrace()[0];
+    }
+}

@@ -1,0 +1,69 @@
+package runner;
+
+import java.io.PrintStream;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import kit.TestedSystem;
+import kit.TestedSystems;
+import kit.cli.TargetValidator;
+
+/** Of the selected cases, those that judge what {@code --target} and {@code --binary} name. A run must not tell of a target that it did not judge. */
+record CasesForTarget(RunOptions asked, TargetValidator judged, PrintStream out) {
+    /** Says how many are left out, and why. */
+    List<CaseFile> of(List<CaseFile> selected) {
+        if (!selected.isEmpty()
+                && selected.stream()
+                        .allMatch(f ->
+                                system(f).filter(s -> !judged.knowsTarget(s)).isPresent()))
+            throw judged.unknownTarget(systems(selected));
+        List<CaseFile> known = left(
+                selected,
+                judged::knowsTarget,
+                "do not know the target " + asked.options.targetGiven().orElse(""));
+        if (asked.options.binary().isEmpty()) return checked(known);
+        String owner = systems(known).stream()
+                .filter(s -> s.takesBinary(asked.options))
+                .findFirst()
+                .map(TestedSystem::name)
+                .orElse("");
+        if (!owner.isEmpty()) asked.options.binaryIsOf(owner);
+        boolean named = !asked.words.isEmpty() || !asked.systems.isEmpty();
+        return checked(named ? known : left(known, s -> s.name().equals(owner), "do not judge this binary"));
+    }
+
+    /** What is listed only need not make sense as a run. */
+    private List<CaseFile> checked(List<CaseFile> concerned) {
+        if (!asked.list && !asked.explain)
+            systems(concerned).forEach(system -> {
+                judged.requireReady(system);
+                system.announcement(asked.options).ifPresent(out::println);
+            });
+        return concerned;
+    }
+
+    /** Cases of no system that is known judge whatever they like. */
+    private List<CaseFile> left(List<CaseFile> files, Predicate<TestedSystem> judges, String why) {
+        List<CaseFile> left = files.stream()
+                .filter(f -> system(f).map(judges::test).orElse(true))
+                .toList();
+        int others = files.size() - left.size();
+        if (others > 0) out.println(others + " cases of other systems " + why + " and are left out.");
+        return left;
+    }
+
+    private static List<TestedSystem> systems(List<CaseFile> files) {
+        List<String> names = files.stream()
+                .flatMap(f -> system(f).stream())
+                .map(TestedSystem::name)
+                .distinct()
+                .toList();
+        return TestedSystems.all().stream()
+                .filter(s -> names.contains(s.name()))
+                .toList();
+    }
+
+    private static Optional<TestedSystem> system(CaseFile f) {
+        return f.header().flatMap(TestedSystems::of);
+    }
+}

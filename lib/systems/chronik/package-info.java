@@ -1,2 +1,0 @@
-/** Chronik Stream as a replicated log. Cases do not use it: they say {@code ReplicatedLog}. */
-package systems.chronik;

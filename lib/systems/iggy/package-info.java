@@ -1,2 +1,0 @@
-/** Apache Iggy as the log of a pipeline. Cases do not use it: {@code --iggy-binary} chooses it. */
-package systems.iggy;

@@ -1,2 +1,0 @@
-/** How MariaDB and MySQL are started. Cases do not use it. */
-package systems.mariadb;

@@ -1,2 +1,0 @@
-/** How PostgreSQL is started. Cases do not use it. */
-package systems.postgres;

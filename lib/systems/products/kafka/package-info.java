@@ -1,0 +1,2 @@
+/** Starts and queries Apache Kafka. Internal. */
+package systems.products.kafka;

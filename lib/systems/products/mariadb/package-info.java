@@ -1,0 +1,2 @@
+/** How MariaDB and MySQL are started. Cases do not use it. */
+package systems.products.mariadb;

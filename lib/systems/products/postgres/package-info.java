@@ -1,0 +1,2 @@
+/** How PostgreSQL is started. Cases do not use it. */
+package systems.products.postgres;

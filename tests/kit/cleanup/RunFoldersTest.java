@@ -1,0 +1,88 @@
+package kit.cleanup;
+
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.WRITE;
+import static org.hamcrest.MatcherAssert.assertThat;
+import static org.hamcrest.Matchers.*;
+
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.LocalDate;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.Executors;
+import java.util.concurrent.locks.LockSupport;
+import kit.Leftovers;
+import kit.text.ResultFile;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The results of a run stay for as long as it goes on, and until thirty others have come after it. */
+class RunFoldersTest {
+    @TempDir
+    Path runs;
+
+    private List<String> names() {
+        return List.of(runs.toFile().list());
+    }
+
+    private void thirtyOf(LocalDate day) throws IOException {
+        String date = day.format(DateTimeFormatter.BASIC_ISO_DATE);
+        for (int i = 10; i < 40; i++) Files.createDirectory(runs.resolve(date + "-0000" + i));
+    }
+
+    @Test
+    void aNewRunIsTheNewestWhateverTheClockSays() throws IOException {
+        thirtyOf(LocalDate.now().plusDays(1));
+        List<String> made = new ArrayList<>();
+        for (int i = 0; i < 3; i++)
+            made.add(RunFolders.begin(runs).getFileName().toString());
+        RunFolders.prune(runs);
+        assertThat(made, is(made.stream().sorted().toList()));
+        assertThat(names(), hasItems(made.toArray(String[]::new)));
+    }
+
+    @Test
+    void runsThatBeginTogetherHaveFoldersOfTheirOwn() throws Exception {
+        List<Callable<Path>> together = new ArrayList<>();
+        for (int i = 0; i < 8; i++) together.add(() -> RunFolders.begin(runs));
+        List<Path> made = new ArrayList<>();
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            for (var begun : threads.invokeAll(together)) made.add(begun.get());
+        }
+        assertThat(made.stream().distinct().toList(), hasSize(8));
+    }
+
+    @Test
+    void theOldestGoUnlessTheyGoOnOrAreNoRuns() throws IOException {
+        thirtyOf(LocalDate.of(2020, 2, 2));
+        Files.createDirectory(runs.resolve("20200101-000000"));
+        Path goesOn = Files.createDirectory(runs.resolve("20200101-000001"));
+        Files.createDirectory(runs.resolve("0-notes"));
+        try (var file = FileChannel.open(goesOn.resolve(".held"), CREATE, WRITE)) {
+            assertThat(file.lock().isValid(), is(true));
+            RunFolders.prune(runs);
+            assertThat(names(), allOf(hasItems("20200101-000001", "0-notes"), not(hasItem("20200101-000000"))));
+        }
+        RunFolders.prune(runs);
+        assertThat(Files.exists(goesOn), is(false));
+    }
+
+    /** A file in the place of its folder stands for a disk that cannot be written. */
+    @Test
+    void aResultWaitsUntilItsDiskCanBeWritten() throws Exception {
+        Path folder = Files.writeString(runs.resolve("disk"), "");
+        Thread owner = Thread.startVirtualThread(() -> {
+            LockSupport.parkNanos(500_000_000);
+            folder.toFile().delete();
+        });
+        ResultFile.keep(folder.resolve("result.json"), new byte[] {1, 2, 3});
+        owner.join();
+        assertThat(Files.readAllBytes(folder.resolve("result.json")), is(new byte[] {1, 2, 3}));
+        assertThat(Leftovers.entries(folder), hasSize(1));
+    }
+}

@@ -1,0 +1,111 @@
+package lint;
+
+import static com.tngtech.archunit.base.DescribedPredicate.alwaysTrue;
+import static com.tngtech.archunit.core.domain.JavaCall.Predicates.target;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.equivalentTo;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
+import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.With.owner;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+
+import cluster.Node;
+import com.tngtech.archunit.core.domain.JavaClasses;
+import http.Listener;
+import http.NoAnswer;
+import http.Percent;
+import http.Reply;
+import http.Tamper;
+import java.util.List;
+import kit.Case;
+import kit.Options;
+import kit.Result;
+import kit.TestedSystems;
+import org.junit.jupiter.api.Test;
+import systems.log.Breakable;
+import systems.log.LinkFaults;
+import systems.log.NodeView;
+
+/** The layers and packages of docs/architecture.md. */
+class ArchitectureTest {
+    /** The highest first. */
+    private static final List<List<String>> LAYERS = List.of(
+            List.of("install"),
+            List.of("runner", "report", "shell"),
+            List.of("systems"),
+            List.of("history", "load"),
+            List.of("nemesis"),
+            List.of("deploy", "driver"),
+            List.of("fault", "search", "links", "toxiproxy", "wire"),
+            List.of("cluster", "compile"),
+            List.of("kit", "http", "tls"));
+
+    private final JavaClasses kit = Bytecode.of(TestedSystems.kit());
+
+    private static String[] packages(List<List<String>> layers) {
+        return layers.stream().flatMap(List::stream).map(name -> name + "..").toArray(String[]::new);
+    }
+
+    @Test
+    void aLayerUsesOnlyWhatIsBelowIt() {
+        classes()
+                .that()
+                .doNotHaveSimpleName("Casebook")
+                .should()
+                .resideInAnyPackage(packages(LAYERS))
+                .check(kit);
+        for (int i = 1; i < LAYERS.size(); i++)
+            noClasses()
+                    .that()
+                    .resideInAnyPackage(packages(LAYERS.subList(i, i + 1)))
+                    .should()
+                    .dependOnClassesThat()
+                    .resideInAnyPackage(packages(LAYERS.subList(0, i)))
+                    .check(kit);
+    }
+
+    /** The exceptions come from released types, which cannot move. */
+    @Test
+    void packagesHaveNoCycles() {
+        slices().matching("(**)")
+                .should()
+                .beFreeOfCycles()
+                // both Case and the utilities below it are released in kit
+                .ignoreDependency(resideInAPackage("kit.."), resideInAPackage("kit.."))
+                // Trail is an http.Listener
+                .ignoreDependency(
+                        resideInAPackage("kit.."),
+                        belongToAnyOf(Listener.class, Reply.class, Tamper.class, NoAnswer.class, Percent.class))
+                // ElectingCluster is a Breakable
+                .ignoreDependency(
+                        resideInAPackage("systems.quorum"),
+                        belongToAnyOf(Breakable.class, LinkFaults.class, NodeView.class))
+                // a kind registers its released builder, which is in the package above
+                .ignoreDependency(nameMatching("systems\\..*\\.(ThisSystem|KeyValueByHand)"), alwaysTrue())
+                .check(kit);
+    }
+
+    @Test
+    void theUtilitiesOfTheKitKnowNoCase() {
+        noClasses()
+                .that()
+                .resideInAnyPackage("kit.os", "kit.text", "kit.cleanup")
+                .should()
+                .dependOnClassesThat(belongToAnyOf(Case.class, Options.class, Result.class)
+                        .or(resideInAPackage("kit.[cli|verdict]")))
+                .check(kit);
+    }
+
+    /** Toxiproxy and the shared Redis are tools of the kit, and never under test. */
+    @Test
+    void onlyADeploymentCreatesNodes() {
+        noClasses()
+                .that()
+                .resideOutsideOfPackages("deploy..", "cluster", "toxiproxy", "systems.redis")
+                .should()
+                .callConstructorWhere(target(owner(equivalentTo(Node.class))))
+                .check(kit);
+    }
+}
