@@ -4,7 +4,7 @@
 //RUNTIME_OPTIONS -XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED
 //MAIN S3SdkUploads
 //DEPS ../lib/Casebook.java
-//SYSTEM rimio
+//SYSTEM object-store
 //NEEDS redis
 //TAGS quick s3
 //CLAUSES 33 names.are-found 38 *.stores-the-body-as-it-is *.is-refused 39 *.changes-nothing 55 above-the-limit.* size-limit.answers-200 58 *.stores-the-body-as-it-is

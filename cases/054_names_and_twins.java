@@ -4,7 +4,7 @@
 //RUNTIME_OPTIONS -XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED
 //MAIN NamesAndTwins
 //DEPS ../lib/Casebook.java
-//SYSTEM rimio
+//SYSTEM object-store
 //NEEDS redis
 //TAGS native s3
 //CLAUSES 12 *.is-a-name-of-its-own *.path-is-echoed 33 *.is-the-s3-object bucket-*.lists-its-own-keys

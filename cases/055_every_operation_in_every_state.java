@@ -4,7 +4,7 @@
 //RUNTIME_OPTIONS -XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED
 //MAIN EveryOperationInEveryState
 //DEPS ../lib/Casebook.java
-//SYSTEM rimio
+//SYSTEM object-store
 //NEEDS redis
 //TAGS native healing faults
 //CLAUSES 1 *.delete-is-right *.get-is-right *.put-is-right 3 newer-elsewhere.get-is-right newer-elsewhere.put-is-right 6 refused-before.get-is-right refused-before.put-is-right 7 *.repeat-is-right 8 *.other-body-is-right 10 deleted.delete-is-right never-written.delete-is-right 14 *.list-is-right 19 damaged-there.repair-is-right 20 *.repair-is-right 28 only-on-one-peer.get-is-right

@@ -4,7 +4,7 @@
 //RUNTIME_OPTIONS -XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED
 //MAIN BesideAWrite
 //DEPS ../lib/Casebook.java
-//SYSTEM rimio
+//SYSTEM object-store
 //NEEDS redis
 //TAGS native concurrency
 //CLAUSES 1 get.is-right put.* 7 repeat.is-right 14 list.is-right 17 *.leaves-one-value 20 repair.is-right

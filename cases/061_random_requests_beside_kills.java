@@ -4,7 +4,7 @@
 //RUNTIME_OPTIONS -XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED
 //MAIN RandomRequestsBesideKills
 //DEPS ../lib/Casebook.java
-//SYSTEM rimio
+//SYSTEM object-store
 //NEEDS redis
 //TAGS native s3 quorum faults random
 //CLAUSES 1 *.read-is-right 3 missed.read-is-right 4 one-left.write-is-refused 6 sent-again.* 11 *.read-is-right 56 *.read-is-right

@@ -4,7 +4,7 @@
 //RUNTIME_OPTIONS -XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED
 //MAIN FailingPeer
 //DEPS ../lib/Casebook.java
-//SYSTEM rimio
+//SYSTEM object-store
 //NEEDS redis
 //TAGS native s3 quorum faults
 //CLAUSES 1 one-fails.* 3 back.get-is-right 4 both-fail.*-is-refused 6 back.refused-is-not-there again.* 11 one-fails.get-* one-fails.head-* 23 both-fail.get-lost-is-5xx 28 one-fails.get-lost-is-right

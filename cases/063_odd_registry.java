@@ -4,7 +4,7 @@
 //RUNTIME_OPTIONS -XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED
 //MAIN OddRegistry
 //DEPS ../lib/Casebook.java
-//SYSTEM rimio
+//SYSTEM object-store
 //NEEDS redis
 //TAGS native quorum registry
 //CLAUSES 1 *.put-is-read-everywhere 3 late.get-is-right 4 one-left.put-is-refused 5 *.put-has-its-quorum

@@ -4,7 +4,7 @@
 //RUNTIME_OPTIONS -XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED
 //MAIN RandomReads
 //DEPS ../lib/Casebook.java
-//SYSTEM rimio
+//SYSTEM object-store
 //NEEDS redis
 //TAGS native s3 random
 //CLAUSES 33 *.is-right 35 s3-get.is-right 36 s3-get.is-right

@@ -4,7 +4,7 @@
 //RUNTIME_OPTIONS -XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED
 //MAIN FullDiskOfAnObjectStore
 //DEPS ../lib/Casebook.java
-//SYSTEM rimio
+//SYSTEM object-store
 //NEEDS redis
 //TAGS native faults disk power
 //CLAUSES 1 full.* room.* half.*

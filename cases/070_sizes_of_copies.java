@@ -4,7 +4,7 @@
 //RUNTIME_OPTIONS -XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED
 //MAIN SizesOfCopies
 //DEPS ../lib/Casebook.java
-//SYSTEM rimio
+//SYSTEM object-store
 //NEEDS redis
 //TAGS archive healing disk
 //CLAUSES 19 repair.* 22 *.ranges-are-right 27 *archive.* 28 peer.* 36 s3.*

@@ -4,7 +4,7 @@
 //RUNTIME_OPTIONS -XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED
 //MAIN EveryWriteInTrouble
 //DEPS ../lib/Casebook.java
-//SYSTEM rimio
+//SYSTEM object-store
 //NEEDS redis
 //TAGS native s3 quorum archive faults random
 //CLAUSES 1 *.is-read-everywhere one-fails.* 4 both-fail.* *.counts-no-more-replicas-than-have-it 6 again.*

@@ -4,7 +4,7 @@
 //RUNTIME_OPTIONS -XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED
 //MAIN EveryReadInTrouble
 //DEPS ../lib/Casebook.java
-//SYSTEM rimio
+//SYSTEM object-store
 //NEEDS redis
 //TAGS native s3 healing archive disk faults random
 //CLAUSES 11 find.* 14 then.list-* 19 *.keeps-no-wrong-bytes *.repair-brings-* 20 *.repair-tells-*

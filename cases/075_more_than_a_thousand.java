@@ -4,7 +4,7 @@
 //RUNTIME_OPTIONS -XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED
 //MAIN MoreThanAThousand
 //DEPS ../lib/Casebook.java
-//SYSTEM rimio
+//SYSTEM object-store
 //NEEDS redis
 //TAGS archive list
 //CLAUSES 7 repeat.* 14 list.* 16 digests.* 25 import.* 41 s3-list.*

@@ -4,7 +4,7 @@
 //RUNTIME_OPTIONS -XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED
 //MAIN LogPowerLoss
 //DEPS ../lib/Casebook.java
-//SYSTEM kafka
+//SYSTEM log
 //TAGS durability faults power
 //CLAUSES 10 *.every-record-once-in-order 27 *.all-acked 31 32 as-it-comes.*
 //TIMEOUT 600

@@ -4,7 +4,7 @@
 //RUNTIME_OPTIONS -XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED
 //MAIN LogUpgrade
 //DEPS ../lib/Casebook.java
-//SYSTEM kafka
+//SYSTEM log
 //TAGS upgrade faults
 //CLAUSES 33
 //TIMEOUT 600

@@ -4,7 +4,7 @@
 //RUNTIME_OPTIONS -XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED
 //MAIN Transactions
 //DEPS ../lib/Casebook.java
-//SYSTEM kafka
+//SYSTEM log
 //TAGS transactions faults
 //CLAUSES 34 committed.* rolled-back.* 35 seen.* 36 settled.*
 //TIMEOUT 420

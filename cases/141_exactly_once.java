@@ -4,7 +4,7 @@
 //RUNTIME_OPTIONS -XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED
 //MAIN ExactlyOnce
 //DEPS ../lib/Casebook.java
-//SYSTEM kafka
+//SYSTEM log
 //TAGS transactions faults
 //CLAUSES 37 *.copied-once *.offset-* 38 zombie.*
 //TIMEOUT 420

@@ -4,7 +4,7 @@
 //RUNTIME_OPTIONS -XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED
 //MAIN LogClocks
 //DEPS ../lib/Casebook.java
-//SYSTEM kafka
+//SYSTEM log
 //TAGS faults clock
 //CLAUSES 39 confirmed.* 40 *.confirms-on
 //TIMEOUT 420

@@ -4,7 +4,7 @@
 //RUNTIME_OPTIONS -XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED
 //MAIN LogLeaks
 //DEPS ../lib/Casebook.java
-//SYSTEM kafka
+//SYSTEM log
 //TAGS leaks
 //CLAUSES 41 equal-work.*
 //TIMEOUT 420

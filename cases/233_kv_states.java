@@ -4,7 +4,7 @@
 //RUNTIME_OPTIONS -XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow
 //MAIN KvStates
 //DEPS ../lib/Casebook.java
-//SYSTEM ferrium
+//SYSTEM key-value
 //TAGS quick faults
 //CLAUSES 1 *.reads-what-follows 2 *.answers-as-it-should 5 *.still-reads-it 7 *.is-brought-about 12 *.delete-says-whether-there-was-a-value 13 *.reads-what-follows
 //TIMEOUT 240

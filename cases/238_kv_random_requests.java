@@ -4,7 +4,7 @@
 //RUNTIME_OPTIONS -XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow
 //MAIN KvRandomRequests
 //DEPS ../lib/Casebook.java
-//SYSTEM ferrium
+//SYSTEM key-value
 //TAGS faults random
 //CLAUSES 1 get.is-right 2 get.is-right 3 get.is-right 5 get.is-right 13 get.is-right 15 get.is-right
 //TIMEOUT 300

@@ -4,7 +4,7 @@
 //RUNTIME_OPTIONS -XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow
 //MAIN KvBackup
 //DEPS ../lib/Casebook.java
-//SYSTEM ferrium
+//SYSTEM key-value
 //TAGS backups durability
 //CLAUSES 7 before.acked 43 restored.has-* 44 cluster.ready-in-time restored.takes-* grown.*
 //TIMEOUT 400

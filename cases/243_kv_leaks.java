@@ -4,7 +4,7 @@
 //RUNTIME_OPTIONS -XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow
 //MAIN KvLeaks
 //DEPS ../lib/Casebook.java
-//SYSTEM ferrium
+//SYSTEM key-value
 //TAGS leaks
 //CLAUSES 45 equal-work.*
 //TIMEOUT 420

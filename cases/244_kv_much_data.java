@@ -4,7 +4,7 @@
 //RUNTIME_OPTIONS -XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow
 //MAIN KvMuchData
 //DEPS ../lib/Casebook.java
-//SYSTEM ferrium
+//SYSTEM key-value
 //TAGS faults
 //CLAUSES 3 fill.* 5 restarted.* 10 *.batches-are-whole 15 *.large-values-are-whole 18 returned.*
 //TIMEOUT 420

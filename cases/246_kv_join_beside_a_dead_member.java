@@ -4,7 +4,7 @@
 //RUNTIME_OPTIONS -XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow
 //MAIN KvJoinBesideADeadMember
 //DEPS ../lib/Casebook.java
-//SYSTEM ferrium
+//SYSTEM key-value
 //TAGS faults membership
 //CLAUSES 7 before.acked 19 joined.*
 //TIMEOUT 420

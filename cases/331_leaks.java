@@ -4,7 +4,7 @@
 //RUNTIME_OPTIONS -XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED
 //MAIN PipelineLeaks
 //DEPS ../lib/Casebook.java
-//SYSTEM fetchbox
+//SYSTEM pipeline
 //TAGS leaks
 //CLAUSES 47 equal-work.*
 //TIMEOUT 420

@@ -9,6 +9,7 @@
 //FILES history/TraceReplay.tla=history/TraceReplay.tla history/pictures.css=history/pictures.css
 //FILES report/=report/report.*
 //FILES deploy/remote/host.sh=deploy/remote/host.sh
+//FILES systems/names.properties=systems/names.properties
 //FILES runner/=runner/*.txt
 // Every version that cases share is pinned here; a case names a library by itself only where no other needs it.
 //DEPS io.netty:netty-bom:4.2.7.Final@pom

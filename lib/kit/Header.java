@@ -12,6 +12,7 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import kit.cli.CommandText;
+import kit.cli.SystemNames;
 
 /**
  * What a case says of itself before it is compiled: the leading comment lines of its file (docs/writing-cases.md#the-header).
@@ -85,7 +86,7 @@ public record Header(Path file, int number, String name, String description, Str
             throw new Broken(file, "no line //DEPS ../lib/Casebook.java");
         int number = name.group(1) == null ? 0 : Integer.parseInt(name.group(1));
         return new Header(file, number, name.group().replaceFirst("\\.java$", ""), description, main,
-            one(file, keys, "SYSTEM"), words(keys, "NEEDS"), words(keys, "GATE").stream().findFirst(), words(keys, "TAGS"),
+            SystemNames.folder(one(file, keys, "SYSTEM")), words(keys, "NEEDS"), words(keys, "GATE").stream().findFirst(), words(keys, "TAGS"),
             List.copyOf(judged(file, keys).keySet()), keys.getOrDefault("DEPS", List.of()),
             numbers(file, keys, "TIMEOUT").stream().findFirst(), weight(file, keys), numbers(file, keys, "MEMORY_MIB").stream().findFirst().orElse(0),
             keys.getOrDefault("LONG", List.of()).stream().findFirst(),

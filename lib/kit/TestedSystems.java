@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import kit.cli.SystemNames;
 import kit.os.ClassPath;
 
 /** Finds every {@link TestedSystem} by the folder that it is. */
@@ -55,11 +56,13 @@ public final class TestedSystems {
     /** As {@link #named}, or by the name of a product; {@link UsageError} that lists them for an unknown one. */
     public static TestedSystem called(String word) {
         return all().stream()
-                .filter(s -> s.name().equals(word) || s.products().contains(word))
+                .filter(s -> s.name().equals(SystemNames.folder(word))
+                        || s.products().contains(word))
                 .findFirst()
                 .orElseThrow(() -> new UsageError("no system " + word + "; there is "
                         + all().stream()
-                                .flatMap(s -> Stream.concat(Stream.of(s.name()), s.products().stream()))
+                                .flatMap(s -> Stream.concat(
+                                        Stream.of(SystemNames.documented(s.name())), s.products().stream()))
                                 .toList()));
     }
 

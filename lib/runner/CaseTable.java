@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import kit.Header;
+import kit.cli.SystemNames;
 
 /** What {@code --list} shows: one line per case with number, name, system, tags, gate and description. */
 final class CaseTable {
@@ -22,6 +23,6 @@ final class CaseTable {
     private static List<String> row(CaseFile f) {
         if (f.problem().isPresent()) return List.of(f.id(), f.name(), "", "", "", "ERROR " + f.problem().get());
         Header h = f.header().orElseThrow();
-        return List.of(h.id(), f.name().replaceFirst("^\\d+_", ""), h.system(), String.join(",", h.tags()), h.gate().orElse(""), h.description());
+        return List.of(h.id(), f.name().replaceFirst("^\\d+_", ""), SystemNames.documented(h.system()), String.join(",", h.tags()), h.gate().orElse(""), h.description());
     }
 }

@@ -11,6 +11,7 @@ import kit.Header;
 import kit.Ledger;
 import kit.Options;
 import kit.Repository;
+import kit.cli.SystemNames;
 
 /** What {@code --explain} tells of a case: its claim, what it needs, what is known of it, and what it came to before. */
 record Explanation(Repository repository, Options options, List<PastRuns> pasts, List<Contract> contracts) {
@@ -22,7 +23,7 @@ record Explanation(Repository repository, Options options, List<PastRuns> pasts,
         if (f.problem().isPresent()) return List.of(f.name(), row("broken", f.problem().get()));
         Header h = f.header().orElseThrow();
         List<String> lines = new ArrayList<>(List.of(f.name() + ": " + h.description()));
-        lines.add(row("system", h.system() + (h.needs().isEmpty() ? "" : ", needs " + String.join(", ", h.needs()))));
+        lines.add(row("system", SystemNames.documented(h.system()) + (h.needs().isEmpty() ? "" : ", needs " + String.join(", ", h.needs()))));
         h.gate().ifPresent(name -> lines.add(row("gate", gate(name))));
         if (!h.tags().isEmpty()) lines.add(row("tags", String.join(" ", h.tags())));
         clauses(h).forEach(text -> lines.add(row("clause", text)));

@@ -17,6 +17,7 @@ import kit.Unchecked;
 import kit.UsageError;
 import kit.cli.CommandText;
 import kit.cli.Commands;
+import kit.cli.SystemNames;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -30,7 +31,7 @@ public final class NewCase {
     /** Whichever the system. */
     static final NumberRange FAULTS = new NumberRange(521, 599);
     static final NumberRange LOAD = new NumberRange(601, 699);
-    @Parameters(index = "0", arity = "0..1", paramLabel = "SYSTEM", description = "what the case is about: rimio, kafka, etcd, ...; service for any server of your own")
+    @Parameters(index = "0", arity = "0..1", paramLabel = "SYSTEM", description = "what the case is about: key-value, log, object-store, ...; service for any server of your own")
     String system;
     @Parameters(index = "1", arity = "0..1", paramLabel = "NAME", description = "lower case words joined by underscores")
     String name;
@@ -109,7 +110,7 @@ public final class NewCase {
     private String className() { return Arrays.stream(name.split("_")).map(w -> Character.toUpperCase(w.charAt(0)) + w.substring(1)).collect(Collectors.joining()); }
 
     private String skeleton(String mainClass, TestedSystem about) {
-        return (HEAD + about.skeleton()).replace("$CLASS", mainClass).replace("$SYSTEM", about.name()).replace("$DESCRIPTION", description.strip().replaceAll("\\s+", " "));
+        return (HEAD + about.skeleton()).replace("$CLASS", mainClass).replace("$SYSTEM", SystemNames.documented(about.name())).replace("$DESCRIPTION", description.strip().replaceAll("\\s+", " "));
     }
 
     private static final String HEAD = """

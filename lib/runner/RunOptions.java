@@ -8,6 +8,7 @@ import kit.Options;
 import kit.TestedSystems;
 import kit.UsageError;
 import kit.cli.OptionsShown;
+import kit.cli.SystemNames;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -16,7 +17,7 @@ import picocli.CommandLine.Parameters;
 
 /** The command line of run_all.java: which cases, how to run them, and the options that every case takes. */
 @Command(name = "./jbang run_all.java", sortOptions = false, description = "Runs cases against a target and reports what it broke.",
-    footer = {"", "Cases take further options: --system kafka --help shows those of one system, --tags load --help those of loads.", "Exit code: 0 all good, 1 a case failed, 2 wrong command line, 3 only set-ups broke, 4 nothing selected."})
+    footer = {"", "Cases take further options: --system log --help shows those of one system, --tags load --help those of loads.", "Exit code: 0 all good, 1 a case failed, 2 wrong command line, 3 only set-ups broke, 4 nothing selected."})
 public final class RunOptions {
     private static final int FURTHER_PER_CORE = 2;
     private static final int ATTEMPTS_TO_ACCEPT = 3;
@@ -26,7 +27,7 @@ public final class RunOptions {
     String casePrefix;
     @Option(names = "--tags", paramLabel = "A,B", split = ",", description = "only cases with one of these tags")
     List<String> tags = new ArrayList<>();
-    @Option(names = "--system", paramLabel = "A,B", split = ",", description = "only cases of these systems, such as rimio or kafka")
+    @Option(names = "--system", paramLabel = "A,B", split = ",", description = "only cases of these systems, such as key-value or log")
     List<String> systems = new ArrayList<>();
     @Option(names = "--failed", description = "only cases whose last verdict was bad, and those that were not run yet")
     boolean failed;
@@ -73,8 +74,12 @@ public final class RunOptions {
         return line;
     }
 
+    private List<String> systemFolders() {
+        return systems.stream().map(String::strip).map(SystemNames::folder).toList();
+    }
+
     /** The options that {@code --help} shows: those of all cases, and of the systems that {@code --system} names. */
-    OptionsShown shown() { return OptionsShown.of(TestedSystems.all().stream().filter(s -> systems.contains(s.name())).toList(), tags.contains("load")); }
+    OptionsShown shown() { return OptionsShown.of(TestedSystems.all().stream().filter(s -> systemFolders().contains(s.name())).toList(), tags.contains("load")); }
 
     int lanes() { return jobs != null ? jobs : sharesNodes() ? 1 : Runtime.getRuntime().availableProcessors(); }
 
@@ -107,6 +112,6 @@ public final class RunOptions {
     }
 
     Selection selection() {
-        return new Selection(Selector.parse(words), Optional.ofNullable(casePrefix), tags.stream().map(String::strip).toList(), systems.stream().map(String::strip).toList());
+        return new Selection(Selector.parse(words), Optional.ofNullable(casePrefix), tags.stream().map(String::strip).toList(), systemFolders());
     }
 }

@@ -22,6 +22,7 @@ import kit.UsageError;
 import kit.cleanup.Lifeline;
 import kit.cleanup.SharedProcesses;
 import kit.cli.Ink;
+import kit.cli.SystemNames;
 import kit.cli.TargetValidator;
 import kit.os.ClassPath;
 
@@ -71,9 +72,9 @@ public final class Shell {
     private static TestedSystem system(String name, Options options) {
         List<TestedSystem> all = TestedSystems.all().stream().filter(s -> s.byHand().isPresent()).toList();
         var judged = new TargetValidator(options, Repository.find());
-        Optional<TestedSystem> found = all.stream().filter(s -> name.isEmpty() ? options.driver().isPresent() && judged.knowsTarget(s) : s.name().equals(name)).findFirst();
+        Optional<TestedSystem> found = all.stream().filter(s -> name.isEmpty() ? options.driver().isPresent() && judged.knowsTarget(s) : s.name().equals(SystemNames.folder(name))).findFirst();
         if (found.isEmpty() && name.isEmpty() && options.driver().isPresent()) throw judged.unknownTarget(all);
-        if (found.isEmpty()) throw new UsageError("--shell " + name + ": there is " + all.stream().map(TestedSystem::name).collect(Collectors.joining(", ")));
+        if (found.isEmpty()) throw new UsageError("--shell " + name + ": there is " + all.stream().map(TestedSystem::name).map(SystemNames::documented).collect(Collectors.joining(", ")));
         judged.requireReady(found.get());
         return found.get();
     }
