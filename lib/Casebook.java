@@ -26,7 +26,12 @@
 //DEPS eu.rekawek.toxiproxy:toxiproxy-java:2.1.11
 //DEPS org.apache.kafka:kafka-clients:4.3.1
 //DEPS org.apache.iggy:iggy:0.8.0
-//DEPS org.apache.ratis:ratis-thirdparty-misc:1.1.0
+//DEPS io.grpc:grpc-netty-shaded:1.85.1
+//DEPS io.grpc:grpc-protobuf:1.85.1
+//DEPS io.grpc:grpc-stub:1.85.1
+//DEPS io.grpc:grpc-util:1.85.1
+//DEPS com.google.protobuf:protobuf-java:4.36.2
+//DEPS com.google.guava:guava:33.7.2-jre
 //DEPS org.bouncycastle:bcpkix-jdk18on:1.84
 //DEPS org.hdrhistogram:HdrHistogram:2.2.2
 //DEPS software.amazon.awssdk:s3:2.56.0

@@ -3,6 +3,7 @@
 //JAVA 25+
 //DEPS com.fasterxml.jackson.core:jackson-databind:2.22.1
 //DEPS com.fasterxml.jackson.dataformat:jackson-dataformat-toml:2.22.1
+//DEPS com.google.protobuf:protobuf-java:4.36.2
 //DEPS org.apache.kafka:kafka-clients:4.3.1
 //DEPS org.apache.iggy:iggy:0.8.0
 //DEPS org.xerial:sqlite-jdbc:3.54.1.0

@@ -1,11 +1,11 @@
 package load;
 
+import com.google.common.math.IntMath;
 import java.net.InetSocketAddress;
 import java.nio.channels.Selector;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
-import org.apache.ratis.thirdparty.com.google.common.math.IntMath;
 
 /** What a loop sends to one of its servers: every so manieth request of the plan, over connections of their own. So a slow server holds up none but its own requests, and is not asked less often. */
 final class HttpLane {

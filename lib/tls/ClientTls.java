@@ -1,5 +1,8 @@
 package tls;
 
+import io.grpc.util.AdvancedTlsX509KeyManager;
+import io.grpc.util.AdvancedTlsX509TrustManager;
+import io.grpc.util.AdvancedTlsX509TrustManager.Verification;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.file.Path;
@@ -14,9 +17,6 @@ import javax.net.ssl.SSLSocket;
 import javax.net.ssl.X509ExtendedKeyManager;
 import javax.net.ssl.X509ExtendedTrustManager;
 import kit.Unchecked;
-import org.apache.ratis.thirdparty.io.grpc.util.AdvancedTlsX509KeyManager;
-import org.apache.ratis.thirdparty.io.grpc.util.AdvancedTlsX509TrustManager;
-import org.apache.ratis.thirdparty.io.grpc.util.AdvancedTlsX509TrustManager.Verification;
 
 /**
  * How a client talks: in plain text, or by TLS, whom it believes and what it shows. It may learn to believe others and to show something

@@ -32,6 +32,6 @@ public final class ClassPath {
 
     public static URLClassLoader loader(List<Path> paths, ClassLoader parent) {
         var urls = paths.stream().map(path -> Unchecked.get(() -> path.toUri().toURL()));
-        return new URLClassLoader(urls.toArray(URL[]::new), parent);
+        return new ScriptClassLoader(urls.toArray(URL[]::new), parent);
     }
 }

@@ -1,13 +1,13 @@
 package systems.fetchbox;
 
+import com.google.protobuf.ByteString;
+import com.google.protobuf.UnknownFieldSet;
+import com.google.protobuf.UnknownFieldSet.Field;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import kit.Unchecked;
-import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
-import org.apache.ratis.thirdparty.com.google.protobuf.UnknownFieldSet;
-import org.apache.ratis.thirdparty.com.google.protobuf.UnknownFieldSet.Field;
 
 /** A message of proto3's wire format: its fields by number. A text that is no message has none. */
 record Proto(UnknownFieldSet fields) {

@@ -1,11 +1,11 @@
 package systems.s3;
 
+import com.google.common.collect.Iterators;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.io.SequenceInputStream;
 import java.nio.ByteBuffer;
 import java.util.stream.LongStream;
-import org.apache.ratis.thirdparty.com.google.common.collect.Iterators;
 
 /** Bytes of an object that no memory holds: the same block again and again, each time with its number at its beginning. */
 public final class LargeBody {

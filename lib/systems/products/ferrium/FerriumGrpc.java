@@ -2,8 +2,20 @@ package systems.products.ferrium;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.DynamicMessage;
 import http.Listener;
 import http.Reply;
+import io.grpc.CallOptions;
+import io.grpc.ManagedChannel;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import io.grpc.netty.shaded.io.grpc.netty.GrpcSslContexts;
+import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
+import io.grpc.netty.shaded.io.netty.handler.ssl.SslContext;
+import io.grpc.netty.shaded.io.netty.handler.ssl.SslContextBuilder;
+import io.grpc.netty.shaded.io.netty.handler.ssl.SslProvider;
+import io.grpc.stub.ClientCalls;
 import java.net.ConnectException;
 import java.net.http.HttpHeaders;
 import java.nio.charset.StandardCharsets;
@@ -20,18 +32,6 @@ import kit.Processors;
 import kit.Unchecked;
 import kit.text.Json;
 import kit.verdict.RequestOutcome;
-import org.apache.ratis.thirdparty.com.google.protobuf.Descriptors.FieldDescriptor;
-import org.apache.ratis.thirdparty.com.google.protobuf.DynamicMessage;
-import org.apache.ratis.thirdparty.io.grpc.CallOptions;
-import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
-import org.apache.ratis.thirdparty.io.grpc.Status;
-import org.apache.ratis.thirdparty.io.grpc.StatusRuntimeException;
-import org.apache.ratis.thirdparty.io.grpc.netty.GrpcSslContexts;
-import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
-import org.apache.ratis.thirdparty.io.grpc.stub.ClientCalls;
-import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContext;
-import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContextBuilder;
-import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslProvider;
 import systems.kv.Answer;
 import systems.kv.Request;
 import tls.ClientTls;
@@ -45,11 +45,11 @@ record FerriumGrpc(String name, ManagedChannel channel, Listener listener, Strin
     private static final Duration CLOSE_LIMIT = Duration.ofSeconds(2);
     private static final int MOST_BYTES = 16 << 20;
     /** What the gRPC library logs on the console of a case; kept, lest the setting is collected with it. */
-    private static final Logger LIBRARY = Logger.getLogger("org.apache.ratis.thirdparty");
+    private static final Logger LIBRARY = Logger.getLogger("io.grpc");
 
     static {
         LIBRARY.setLevel(Level.WARNING);
-        System.setProperty("org.apache.ratis.thirdparty.io.netty.noUnsafe", "true"); // else newer JDKs warn there, too
+        System.setProperty("io.grpc.netty.shaded.io.netty.noUnsafe", "true"); // else newer JDKs warn there, too
     }
 
     /** A client of the node at this address. */

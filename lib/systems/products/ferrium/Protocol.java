@@ -1,18 +1,18 @@
 package systems.products.ferrium;
 
+import com.google.protobuf.DescriptorProtos.DescriptorProto;
+import com.google.protobuf.DescriptorProtos.FieldDescriptorProto.Label;
+import com.google.protobuf.DescriptorProtos.FieldDescriptorProto.Type;
+import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
+import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Descriptors.FileDescriptor;
+import com.google.protobuf.DynamicMessage;
+import io.grpc.MethodDescriptor;
+import io.grpc.protobuf.ProtoUtils;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import kit.Unchecked;
-import org.apache.ratis.thirdparty.com.google.protobuf.DescriptorProtos.DescriptorProto;
-import org.apache.ratis.thirdparty.com.google.protobuf.DescriptorProtos.FieldDescriptorProto.Label;
-import org.apache.ratis.thirdparty.com.google.protobuf.DescriptorProtos.FieldDescriptorProto.Type;
-import org.apache.ratis.thirdparty.com.google.protobuf.DescriptorProtos.FileDescriptorProto;
-import org.apache.ratis.thirdparty.com.google.protobuf.Descriptors.Descriptor;
-import org.apache.ratis.thirdparty.com.google.protobuf.Descriptors.FileDescriptor;
-import org.apache.ratis.thirdparty.com.google.protobuf.DynamicMessage;
-import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
-import org.apache.ratis.thirdparty.io.grpc.protobuf.ProtoUtils;
 
 /** The messages and methods of ferrium's gRPC interface, built in code (docs/contracts/key-value.md#grpc). A field's type stands behind its name. */
 final class Protocol {
