@@ -6,6 +6,9 @@ import org.sqlite.SQLiteJDBCLoader;
 
 /** Loads the driver's native library and leaves no copy of it behind, also when this process is killed later. */
 public final class SqliteLibrary {
+    /** Read once: a failed attempt, as on a full disk, leaves the property pointing at the disk. */
+    private static final String GIVEN = System.getProperty("org.sqlite.tmpdir");
+
     private static boolean loaded;
 
     private SqliteLibrary() {}
@@ -19,17 +22,16 @@ public final class SqliteLibrary {
     public static synchronized void load(Path disk) {
         if (loaded) return;
         try {
-            var given = System.getProperty("org.sqlite.tmpdir");
             var dir = Files.createDirectories(
-                    given == null
+                    GIVEN == null
                             ? disk
-                            : Path.of(given, "of-" + ProcessHandle.current().pid()));
+                            : Path.of(GIVEN, "of-" + ProcessHandle.current().pid()));
             System.setProperty("org.sqlite.tmpdir", dir.toString());
             SQLiteJDBCLoader.initialize();
             try (var copies = Files.newDirectoryStream(dir, "sqlite-*")) {
                 for (var copy : copies) Files.deleteIfExists(copy);
             }
-            if (given != null) Files.delete(dir);
+            if (GIVEN != null) Files.delete(dir);
         } catch (Exception e) {
             throw new IllegalStateException("sqlite cannot be loaded: " + e, e);
         }
