@@ -13,6 +13,7 @@
 import static org.hamcrest.Matchers.*;
 
 import history.Append;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import kit.Case;
@@ -79,7 +80,7 @@ class SlowLinks {
     }
 
     void slow(String when, int node) {
-        cluster.network().addLatency(node, LATENCY_MS);
+        cluster.network().delay(Duration.ofMillis(LATENCY_MS), node);
         long slowMs = acknowledged(when);
         c.witness(when + ", milliseconds by which it became slower", slowMs - wholeMs, greaterThanOrEqualTo(200L));
         c.check(when + ".slow-ms", slowMs, lessThan(cluster.bounds().slowAck().toMillis()));

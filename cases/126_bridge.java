@@ -56,7 +56,7 @@ class Bridge {
 
     void cut() {
         cluster.waitForAcks(cluster.bounds().write(), load, PER_SECOND);
-        cluster.network().cut(leader, cluster.others(leader).iterator().next());
+        cluster.network().cutBetween(leader, cluster.others(leader).iterator().next());
         List<LeaderSample> claims = cluster.observe(OBSERVED).stream().filter(LeaderSample::claims).toList();
         List<Integer> terms = claims.stream().filter(s -> s.term().isPresent()).map(s -> s.term().getAsInt()).distinct().toList();
         c.check("bridge.terms-with-a-leader", terms.size(), both(greaterThanOrEqualTo(1)).and(lessThanOrEqualTo(1 + MOST_CHANGES)));

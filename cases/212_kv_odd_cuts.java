@@ -86,7 +86,7 @@ class KvOddCuts {
         int third = others.next();
         int fourth = others.next();
         int bridge = others.next(); // which alone reaches whoever leads
-        for (int here : Set.of(leader, partner)) for (int there : Set.of(third, fourth)) cluster.network().cut(here, there);
+        for (int here : Set.of(leader, partner)) for (int there : Set.of(third, fourth)) cluster.network().cutBetween(here, there);
         cluster.waitForWrite(cluster.bounds().quorumBack(), cluster.clientFrom(bridge));
         write("bridge.acked", cluster.clientFrom(bridge), "bridge", "served");
         c.check("bridge.read-back", cluster.clientFrom(bridge).get(cluster.key("bridge")).said(), is(value("served")));

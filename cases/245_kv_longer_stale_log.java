@@ -52,7 +52,7 @@ class KvLongerStaleLog {
                 "majority.acks",
                 () -> cluster.clientAmong(majority).set(key, "confirmed").said(),
                 is(ACKED));
-        cluster.network().cut(old, elected);
+        cluster.network().cutBetween(old, elected);
         isolation.undo(); // the former leader reaches the follower already when that loses its leader
         cluster.pass(brief);
         cluster.kill(elected);

@@ -9,6 +9,7 @@
 //CLAUSES 138 *.are-linearizable resumed.* mended.*
 //TIMEOUT 240
 
+import fault.CutMode;
 import fault.Pause;
 import kit.Case;
 import systems.s3.JudgedBucket;
@@ -29,6 +30,11 @@ class S3Paused {
         var linked = LinkedBucket.of(c, s3);
         c.step(
                 "it is cut off from its clients, and found again",
-                () -> ObjectClients.judgeAcross(c, linked.bucket(), "cut-off", "mended", linked::cut));
+                () -> ObjectClients.judgeAcross(
+                        c,
+                        linked.bucket(),
+                        "cut-off",
+                        "mended",
+                        () -> linked.network().isolate(CutMode.BLACKHOLE, 1)));
     }
 }

@@ -12,6 +12,7 @@
 import static history.linear.Linearizable.linearizable;
 import static org.hamcrest.Matchers.*;
 
+import fault.CutMode;
 import java.time.Duration;
 import kit.Case;
 import systems.s3.ObjectClients;
@@ -31,19 +32,20 @@ class S3Nodes {
         c.step("a node is killed, and clients are served without it", () -> {
             try (var clients = ObjectClients.on(c, s3, "killed", false)) {
                 c.checkWithin(LIMIT, "all.serve", clients::answered, greaterThan(SOME));
-                spread.other(2).kill();
+                spread.node(2).kill();
                 int before = clients.answered();
                 c.checkWithin(LIMIT, "killed.others-serve-on", clients::answered, greaterThan(before + SOME));
                 c.check("killed.are-linearizable", clients.judge(), linearizable());
             }
-            spread.other(2).relaunch();
-            spread.other(2).awaitAnswer(LIMIT);
+            spread.node(2).relaunch();
+            spread.node(2).awaitAnswer(LIMIT);
         });
         c.step(
                 "a node stands still",
-                () -> ObjectClients.judgeAcross(c, s3, "paused", "resumed", spread.other(3)::pause));
+                () -> ObjectClients.judgeAcross(c, s3, "paused", "resumed", spread.node(3)::pause));
         c.step(
                 "a node is reached by nobody",
-                () -> ObjectClients.judgeAcross(c, s3, "hidden", "found", () -> spread.hide(2)));
+                () -> ObjectClients.judgeAcross(
+                        c, s3, "hidden", "found", () -> spread.network().isolate(CutMode.BLACKHOLE, 2)));
     }
 }

@@ -26,7 +26,7 @@ class QueuePartition {
         for (var node : queues.nodes())
             c.step(node + " is cut off, and joins again", () -> {
                 CutMode mode = c.random().nextBoolean() ? CutMode.BLACKHOLE : CutMode.REFUSE;
-                try (var _ = node.cut(mode)) {
+                try (var _ = queues.network().isolate(mode, node.id())) {
                     queues.carriesOnWithout(node);
                 }
                 queues.carriesOn();

@@ -29,7 +29,7 @@ class LockPartition {
         for (var node : cluster.nodes())
             c.step(node + " is cut off, and joins again", () -> {
                 CutMode mode = c.random().nextBoolean() ? CutMode.BLACKHOLE : CutMode.REFUSE;
-                try (var _ = node.cut(mode)) {
+                try (var _ = cluster.network().isolate(mode, node.id())) {
                     cluster.carriesOnWithout(node);
                 }
                 cluster.carriesOn();

@@ -12,6 +12,7 @@ jobs:
     timeout-minutes: 30
     steps:
       - uses: actions/checkout@v7
+        with: {fetch-depth: 0} # the released API comes from the history
       - uses: actions/setup-java@v6
         with: {distribution: temurin, java-version: 25}
       - uses: actions/cache@v6

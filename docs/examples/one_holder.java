@@ -30,7 +30,7 @@ class OneHolder {
             held.ask(node, new Lock.Release(lock, me), () -> node.delete(path).either(200, 409));
         });
         c.step("node 1 is cut off from the others", () -> {
-            try (var cut = locks.cut(1)) { locks.pass(Duration.ofSeconds(2)); }
+            try (var cut = locks.network().isolate(1)) { locks.pass(Duration.ofSeconds(2)); }
         });
         c.check("lock.held-by-one", held.judge(), linearizable());
     }

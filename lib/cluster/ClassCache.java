@@ -3,6 +3,7 @@ package cluster;
 import static java.nio.file.StandardOpenOption.APPEND;
 import static java.nio.file.StandardOpenOption.CREATE;
 
+import compile.FileGuard;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,7 +17,6 @@ import kit.Unchecked;
 import kit.cleanup.Lifeline;
 import kit.cleanup.SharedProcesses;
 import kit.os.ClassPath;
-import kit.os.FileGuard;
 
 /**
  * An archive of the classes that a JVM loaded, from which later JVMs of the same program start sooner. It is made from

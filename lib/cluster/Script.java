@@ -1,5 +1,6 @@
 package cluster;
 
+import compile.FileGuard;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,7 +14,6 @@ import kit.Leftovers;
 import kit.Repository;
 import kit.Unchecked;
 import kit.os.ClassPath;
-import kit.os.FileGuard;
 import kit.text.Json;
 
 /**

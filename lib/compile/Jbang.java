@@ -15,7 +15,6 @@ import kit.Repository;
 import kit.TextFile;
 import kit.Unchecked;
 import kit.os.ClassPath;
-import kit.os.FileGuard;
 import kit.text.ResultFile;
 
 /** The JBang of a checkout, which fetches the libraries that a file names. Each question costs seconds. */

@@ -87,8 +87,8 @@ class ImpactTest {
         """)
     void linksMustCarryTheTraffic(String statement, String reason) {
         List<Function<ServiceCluster, Injected>> faults = List.of(
-                service -> service.cut(2),
-                service -> service.cut(CutMode.BLACKHOLE, 2),
+                service -> service.network().isolate(2),
+                service -> service.network().isolate(CutMode.BLACKHOLE, 2),
                 service -> service.delay(Duration.ofMillis(20), 2));
         faults.forEach(fault -> assertMiss(reason, c -> {
             var service = running(c, statement).nodes(2).start();

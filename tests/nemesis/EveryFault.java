@@ -73,6 +73,13 @@ final class EveryFault {
 
     static void assertPasses(Result result) {
         assumeTrue(result.verdict() != Verdict.SKIP, result.reason());
-        assertThat(result.reason() + "\n" + result.checksWith(Verdict.FAIL), result.verdict(), is(Verdict.PASS));
+        assertThat(
+                result.reason() + "\n"
+                        + result.checksWith(Verdict.FAIL).stream()
+                                .map(check -> check.failures().getFirst())
+                                .map(failure -> failure.step() + ": " + failure.got())
+                                .toList(),
+                result.verdict(),
+                is(Verdict.PASS));
     }
 }

@@ -8,6 +8,7 @@ import cluster.Script;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -44,8 +45,6 @@ import systems.s3.ObjectClients;
 class FaultMatrixTest {
     /** A server without peers has only the link from its clients. */
     private static final String NO_PEERS = "cut-one-way";
-    /** The server allocates its log in advance, so that a light workload never meets a full disk. */
-    private static final String PREALLOCATES = "full-disk";
 
     @TempDir
     private Path folder;
@@ -102,12 +101,16 @@ class FaultMatrixTest {
         Optional<Path> etcd = OperatingSystem.onPath("etcd");
         assumeTrue(etcd.isPresent(), "no etcd on the PATH");
         List<String> flags = new ArrayList<>(EveryFault.twoReleases(folder, etcd.get()));
-        flags.addAll(List.of("--target", "etcd"));
-        run("ferrium", flags, c -> {
-            var cluster =
-                    KeyValue.cluster(c).links().onLossyDisks().upgradable().start();
+        flags.addAll(List.of("--driver", "tests/deploy/remote/EtcdByJson.java"));
+        // the built-in driver asks etcd for its version, which is the same for two copies
+        run(
+                "ferrium",
+                flags,
+                c -> KeyValue.cluster(c).upgradable().start().node(1).upgrade());
+        run("ferrium", List.of("--target", "etcd"), c -> {
+            var cluster = KeyValue.cluster(c).links().onLossyDisks().start();
             var load = cluster.load(2, 1);
-            EveryFault.apply(c, cluster);
+            EveryFault.apply(c, cluster, "upgrade");
             cluster.waitForAcks(cluster.bounds().quorumBack(), load, 1);
         });
     }
@@ -130,7 +133,7 @@ class FaultMatrixTest {
             JudgedBucket.upgradable(c).node(1).upgrade();
             var linked = LinkedBucket.of(c, JudgedBucket.onLossyDisk(c));
             try (var _ = ObjectClients.on(c, linked.bucket(), "objects", false)) {
-                EveryFault.apply(c, linked, NO_PEERS, "upgrade");
+                EveryFault.apply(c, linked, NO_PEERS, "upgrade", "slow-disk"); // S3Proxy never calls fsync
             }
         });
     }
@@ -171,7 +174,12 @@ class FaultMatrixTest {
         run("coordination", List.of("--target", "zookeeper@3.9.4,3.9.5"), c -> {
             var cluster = Coordination.start(c, Need.LINKS, Need.LOSSY_DISKS, Need.TWO_RELEASES);
             cluster.work();
-            EveryFault.apply(c, cluster);
+            EveryFault.apply(c, cluster, "full-disk");
+            // without a restart: ZooKeeper may refuse the log that it wrote on a full disk
+            cluster.node(1).process().mayExit();
+            try (var _ = cluster.node(1).fillDisk()) {
+                cluster.pass(Duration.ofSeconds(5));
+            }
         });
     }
 }

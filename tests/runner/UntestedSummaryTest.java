@@ -47,7 +47,7 @@ class UntestedSummaryTest {
             repository.with("801_kills", "", "c.faultBegins(\"kill\", \"n1\").tookEffect(\"gone\");" + HOLDS);
             Path file = repository.root.resolve("cases/801_kills.java");
             Files.writeString(file, Files.readString(file).replaceFirst("//SYSTEM .*", "//SYSTEM service"));
-            var listed = stringContainsInOrder("applied", "kill", "partition", "cluster.cut()");
+            var listed = stringContainsInOrder("applied", "kill", "partition", "network().isolate()");
             assertThat(repository.run().output(), listed);
             for (String report : List.of("run.json", "report.html", "summary.md"))
                 assertThat(Files.readString(repository.root.resolve("runs/latest/" + report)), listed);

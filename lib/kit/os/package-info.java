@@ -1,2 +1,2 @@
-/** Processes, sockets, memory and file locks, as the operating system has them. Internal. */
+/** Processes, sockets, memory and class paths, as the operating system and the JVM have them. Internal. */
 package kit.os;

@@ -1,5 +1,6 @@
 package systems.redis;
 
+import compile.FileGuard;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -7,7 +8,6 @@ import java.util.Optional;
 import kit.Case;
 import kit.TextFile;
 import kit.Unchecked;
-import kit.os.FileGuard;
 
 /**
  * A Redis that nobody named and that may answer at its usual address. It is used if it is nearly empty and as others are; the

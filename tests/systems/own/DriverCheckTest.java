@@ -3,6 +3,7 @@ package systems.own;
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.*;
 
+import compile.FileGuard;
 import driver.KeyValueServer;
 import driver.LogServer;
 import java.io.IOException;
@@ -17,7 +18,6 @@ import kit.Repository;
 import kit.Result;
 import kit.TestCase;
 import kit.Verdict;
-import kit.os.FileGuard;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -1,4 +1,4 @@
-package kit.os;
+package compile;
 
 import java.io.IOException;
 import java.nio.channels.FileChannel;

@@ -1,4 +1,4 @@
-package kit.os;
+package compile;
 
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.*;
