@@ -274,6 +274,10 @@ final class CaseRun {
     private String inStep() { return currentStep.isEmpty() ? "" : " in step '" + currentStep + "'"; }
 
     void step(String title, Case.Work work) {
+        if (rehearsing) {
+            rehearseStep(title, work);
+            return;
+        }
         long from = elapsedMs();
         int failedBefore = recorder.failed();
         int evaluatedBefore = recorder.evaluations();
@@ -298,6 +302,12 @@ final class CaseRun {
             steps.add(result);
             console.stepDone(result, recorder.evaluations() - evaluatedBefore);
         }
+    }
+
+    /** A step of a rehearsal is no step of the case, and its exception does not end the case. */
+    private void rehearseStep(String title, Case.Work work) {
+        trail.note("step of a rehearsal: " + title);
+        Unchecked.run(work::run);
     }
 
     boolean passed(String id, Claim claim) {

@@ -115,6 +115,28 @@ class NemesisTest {
     }
 
     @Test
+    void aServerThatDoesNotComeBackIsShrunkWithoutStepsInTheResult() {
+        Result result = TestCase.run(
+                folder,
+                List.of("--timeout", "900"),
+                c -> Nemesis.of(c).faults("kill").each(run -> {
+                    var service = Journal.service(c, "fsync")
+                            .restartCommand(_ -> List.of("false"))
+                            .start();
+                    c.step("faults", () -> run.applyTo(service));
+                }));
+        assertThat(result.verdict(), is(Verdict.FAIL));
+        assertThat(
+                result.steps().stream()
+                        .filter(step -> step.title().equals("faults"))
+                        .count(),
+                is(1L));
+        assertThat(
+                FaultSchedule.read(folder.resolve("999_test/schedule.json")).steps(),
+                contains(ScheduleStep.of("kill", 1)));
+    }
+
+    @Test
     void faultsAimAtARole() {
         Result result = TestCase.run(
                 folder, c -> Nemesis.of(c).faults("kill").targeting("leader").each(run -> run.applyTo(idle(c, 4))));
