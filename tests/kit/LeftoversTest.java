@@ -5,6 +5,8 @@ import static org.hamcrest.Matchers.is;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import kit.os.ClassPath;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -34,7 +36,8 @@ class LeftoversTest {
                         "-XX:+UseSerialGC",
                         "-Xmx10m",
                         "-cp",
-                        System.getProperty("java.class.path"),
+                        // without the libraries, whose jar directories alone would fill this heap
+                        ClassPath.of(List.of(ClassPath.paths(ClassPath.OWN).getFirst(), TestedSystems.kit())),
                         Deleter.class.getName(),
                         temp.resolve("held").toString())
                 .inheritIO()

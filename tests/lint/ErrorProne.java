@@ -25,6 +25,7 @@ final class ErrorProne {
             "EnumOrdinal",
             "FutureReturnValueIgnored",
             "ImmutableEnumChecker",
+            "InlineMeSuggester",
             "InvalidInlineTag",
             "InvalidLink",
             "InvalidParam",

@@ -50,7 +50,7 @@ public final class RandomKills {
         List<Integer> turns = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             if (turns.isEmpty()) turns.addAll(deployment.ids());
-            int part = turns.remove(random.nextInt(turns.size()));
+            int part = turns.remove(/* index */ random.nextInt(turns.size()));
             steps.add(ScheduleStep.waiting(random.nextInt(LATEST_MS)));
             steps.add(ScheduleStep.of("kill", part));
             steps.add(ScheduleStep.waiting(random.nextInt(LONGEST_MS)));
