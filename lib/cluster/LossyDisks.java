@@ -85,6 +85,11 @@ public final class LossyDisks implements AutoCloseable {
         if (c.options().on().filter(on -> !on.way().equals("compose")).isPresent()
                 || !c.options().at().isEmpty())
             return Optional.of("a disk that loses power needs local processes, or a new Compose project");
+        return unavailableOnMachine();
+    }
+
+    /** As {@link #unavailable}, whatever the case. */
+    public static Optional<String> unavailableOnMachine() {
         if (!Files.exists(DEVICE)
                 || OperatingSystem.onPath(Leftovers.FUSERMOUNT).isEmpty()) return Optional.of(INSTALL);
         if (!Files.isWritable(DEVICE))

@@ -13,6 +13,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import kit.Case;
 import kit.ChildProcess;
 import kit.Result.NodeState;
@@ -21,6 +22,7 @@ import kit.SetupError;
 import kit.Trail;
 import kit.Unchecked;
 import kit.cleanup.Lifeline;
+import kit.os.Namespaces;
 import kit.os.OperatingSystem;
 import kit.os.ProcessTable;
 import kit.os.Sockets;
@@ -45,6 +47,7 @@ public class Node implements AutoCloseable, Running, Wait.Server {
     private final Path log;
     /** Its working directory; null for that of this process. */
     private Path folder;
+    private List<String> enterHost = List.of();
     private volatile Trail trail;
     private ServerProcess process;
     private volatile boolean wanted;
@@ -108,6 +111,9 @@ public class Node implements AutoCloseable, Running, Wait.Server {
     public void afterEachStart(Runnable step) { afterStart.add(step); }
 
     protected final void runStepsAfterStart() { afterStart.forEach(Runnable::run); }
+
+    /** Its programs run on a host of a private network, which these words before a command enter. */
+    public void runsOn(List<String> words) { enterHost = List.copyOf(words); }
 
     /** Each start runs in this folder, where whatever a server writes beside itself goes with the case. */
     public void worksIn(Path ownFolder) { folder = ownFolder; }
@@ -250,6 +256,8 @@ public class Node implements AutoCloseable, Running, Wait.Server {
     /** @param folder its working directory; null for that of this process */
     private ServerProcess spawn(List<String> line, Path folder, Path log) {
         var builder = ChildProcess.of(line).redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
+        builder.command(
+            Stream.of(enterHost, Namespaces.withoutCapabilities(), builder.command()).flatMap(List::stream).toList());
         if (folder != null) builder.directory(folder.toFile());
         environment.forEach((k, v) -> {
             if (v == null) builder.environment().remove(k);

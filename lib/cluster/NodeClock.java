@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
+import kit.ChildProcess;
 import kit.Skipped;
 import kit.Unchecked;
 import kit.os.ProcessTable;
@@ -47,6 +48,18 @@ public final class NodeClock {
         return before;
     }
 
+    /** Sets the clock of a process that it starts for this purpose. @throws Skipped where that is impossible */
+    public static void tryOut() {
+        Process idle = Unchecked.get(
+                () -> ChildProcess.of("sh", "-c", "echo; read -r never").start());
+        try {
+            Unchecked.run(() -> idle.getInputStream().readNBytes(1));
+            new NodeClock(() -> List.of(idle.toHandle())).set(ClockSetting.RIGHT);
+        } finally {
+            idle.destroyForcibly();
+        }
+    }
+
     /** Once it is right, processes read that of the machine as if there had been no other. */
     public synchronized void restore() {
         if (setting.equals(ClockSetting.RIGHT)) each(ProcessClock::restore);
@@ -60,7 +73,8 @@ public final class NodeClock {
                     change.accept(new ProcessClock(p, code));
                 } catch (IOException e) {
                     if (ProcessTable.isGone(p)) continue;
-                    throw new Skipped("the kernel lets no case set the clock of its own process: " + e.getMessage());
+                    throw new Skipped("the kernel lets no case set the clock of its own process: " + e.getMessage()
+                            + "; it needs kernel.yama.ptrace_scope below 2, and a writable /proc/PID/mem");
                 }
             }
     }

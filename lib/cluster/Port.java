@@ -84,6 +84,11 @@ public final class Port implements AutoCloseable {
         return Unchecked.get("port " + number + " of " + loopback + " is taken", () -> claimed(host, number));
     }
 
+    /** A port of a host that one node has for itself, so that nobody else can take it. */
+    public static Port onOwnHost(String address, int number) {
+        return new Port(InetAddress.ofLiteral(address), number, null, null);
+    }
+
     /** This very port; {@link SetupError} at once when somebody has it. */
     public static Port fixed(int number) {
         try (var probe = new ServerSocket()) {
@@ -107,7 +112,7 @@ public final class Port implements AutoCloseable {
     }
 
     /** Whether somebody else listens on it, though it is to be held. */
-    synchronized boolean isTaken() { return holder == null && answers(address(), LOOK_LIMIT); }
+    synchronized boolean isTaken() { return host.isLoopbackAddress() && holder == null && answers(address(), LOOK_LIMIT); }
 
     public int number() { return number; }
 
@@ -115,6 +120,7 @@ public final class Port implements AutoCloseable {
 
     /** Keeps the port from others while no server listens on it. The next start reports a port that was lost. */
     public synchronized void hold() {
+        if (!host.isLoopbackAddress()) return;
         // where connections of a dead server linger, it is held only as far as the system allows
         for (boolean reuse : List.of(false, true))
             if (holder == null) holder = Unchecked.orElse(null, () -> bound(host, number, reuse));

@@ -15,6 +15,7 @@ import kit.Repository;
 import kit.TextFile;
 import kit.Unchecked;
 import kit.os.ClassPath;
+import kit.os.OuterCommands;
 import kit.text.ResultFile;
 
 /** The JBang of a checkout, which fetches the libraries that a file names. Each question costs seconds. */
@@ -50,7 +51,7 @@ public record Jbang(Repository repository) {
                 .directory(repository.root().toFile());
         try (var _ = FileGuard.hold(folder.resolve("lock"), LIMIT, "fetches libraries")) {
             Case.prepares("fetching the libraries of " + file.getFileName());
-            if (BoundedRun.of(jbang.redirectOutput(out.toFile()).redirectError(log.toFile()), LIMIT)
+            if (OuterCommands.run(jbang.redirectOutput(out.toFile()).redirectError(log.toFile()), LIMIT)
                             .orElse(-1)
                     == 0) return TextFile.of(out).strip();
             throw new IOException("jbang " + String.join(" ", words) + " failed: "

@@ -8,18 +8,27 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
+import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import kit.SetupError;
 import kit.Unchecked;
 import links.Link;
 import links.Question;
+import netns.VirtualHost;
 
 /**
  * The ports of a cluster, and the links between them. Nodes listen at 127.0.0.1. With links, node d listens for its
  * peers at 127.1.d.d, and node s finds it at 127.1.s.d and the same port (docs/contracts/log.md#how-kafka-is-run).
  */
 public final class Addresses implements AutoCloseable {
+    private static final AtomicInteger PORTS_ON_HOSTS = new AtomicInteger();
+    private static final int FIRST_PORT_ON_HOSTS = 20_000;
+    /** Some servers derive a second port by adding 10000, which shall stay below those of connections. */
+    private static final int RANGE_ON_HOSTS = 2000;
+
     private final List<Integer> ids;
     private final boolean linked;
     private final String prefix;
@@ -27,6 +36,7 @@ public final class Addresses implements AutoCloseable {
     private final List<Port> held = new ArrayList<>();
     private final List<Port> fronts = new ArrayList<>();
     private final List<Link> wanted = new ArrayList<>();
+    private Optional<IntFunction<String>> ownHosts = Optional.empty();
 
     /** One port of each node. */
     public record Ports(Map<Integer, Port> byNode, boolean linked) {
@@ -41,7 +51,7 @@ public final class Addresses implements AutoCloseable {
 
         /** Where node s finds node d: itself, or the link to it. */
         public String told(int s, int d) {
-            return host(linked, s, d) + ":" + number(d);
+            return linked ? host(true, s, d) + ":" + number(d) : byNode.get(d).address();
         }
     }
 
@@ -50,6 +60,26 @@ public final class Addresses implements AutoCloseable {
         this.ids = List.copyOf(ids);
         this.linked = linked;
         this.prefix = prefix;
+    }
+
+    /** For nodes that have a host each, by its address. They need no proxies. */
+    static Addresses onHosts(Collection<Integer> ids, IntFunction<String> address) {
+        var addresses = new Addresses(ids, false, "");
+        addresses.ownHosts = Optional.of(address);
+        return addresses;
+    }
+
+    /** The same number for all nodes, which have a host each. */
+    Ports onEachHost(int number) {
+        return add(false, d -> newPort(d, Optional.of(number)));
+    }
+
+    /** A port of one node that the caller closes. A given number needs a host of its own. */
+    Port newPort(int d, Optional<Integer> number) {
+        if (ownHosts.isEmpty()) return Port.free();
+        return Port.onOwnHost(
+                ownHosts.get().apply(d),
+                number.orElseGet(() -> FIRST_PORT_ON_HOSTS + PORTS_ON_HOSTS.getAndIncrement() % RANGE_ON_HOSTS));
     }
 
     public List<Integer> ids() {
@@ -103,6 +133,7 @@ public final class Addresses implements AutoCloseable {
 
     /** Of another number than the node's other ports: Kafka refuses two listeners of one number, on any addresses. */
     private Port free(int d, boolean behindLinks) {
+        if (ownHosts.isPresent()) return newPort(d, Optional.empty());
         Port port = hold(Port.freeOn(host(behindLinks, d, d)));
         if (bound.stream().anyMatch(other -> other.number(d) == port.number())) return free(d, behindLinks);
         try {
@@ -145,10 +176,12 @@ public final class Addresses implements AutoCloseable {
 
     /** Writes a file for {@code -Djdk.net.hosts.file} of node s, in which each node d is {@code n<d>}. */
     public Path writeHosts(int s, Path file) {
-        String nodes =
-                ids.stream().map(d -> host(linked, s, d) + " n" + d + "\n").collect(Collectors.joining());
+        String nodes = ids.stream()
+                .map(d -> ownHosts.map(address -> address.apply(d)).orElse(host(linked, s, d)) + " n" + d + "\n")
+                .collect(Collectors.joining());
         String machine = Unchecked.orElse("", () -> InetAddress.getLocalHost().getHostName());
-        return Unchecked.get(() -> Files.writeString(file, "127.0.0.1 localhost " + machine + "\n" + nodes));
+        return Unchecked.get(() ->
+                Files.writeString(file, "127.0.0.1 localhost " + machine + "\n" + nodes + VirtualHost.hostsFile()));
     }
 
     @Override

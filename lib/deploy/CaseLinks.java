@@ -73,6 +73,10 @@ final class CaseLinks implements AutoCloseable {
         ended.forEach(Port::hold);
     }
 
+    synchronized boolean exist() {
+        return links != null;
+    }
+
     synchronized Links links() {
         if (links == null)
             throw new NoWitness(

@@ -5,6 +5,7 @@ import cluster.Node;
 import cluster.OlderRelease;
 import deploy.NodeGroup.Member;
 import fault.BreakableNode;
+import fault.MissedFaults;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.Collections;
@@ -12,14 +13,18 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Supplier;
 import kit.Case;
+import kit.NetworkChoice;
 import kit.SetupError;
 import kit.Skipped;
 import kit.Together;
 import kit.UsageError;
+import kit.os.Namespaces;
+import kit.os.Sockets;
 import links.Links;
 
 /**
@@ -43,6 +48,8 @@ public final class Deployment implements Deployed, AutoCloseable {
     private final Map<Integer, Site.Placed> placed = new ConcurrentSkipListMap<>();
 
     private boolean linked;
+    private boolean movable;
+    private Optional<PrivateNetwork> privateNetwork = Optional.empty();
     private Network network;
     private boolean closed;
 
@@ -51,7 +58,7 @@ public final class Deployment implements Deployed, AutoCloseable {
         this.site = site;
         folders = new NodeFolders(c);
         caseLinks = CaseLinks.of(c);
-        network = new Network(c, caseLinks::links, id -> node(id).process().id());
+        useNetwork(new Network(c, this::sharedLinks, id -> node(id).process().id()));
         c.closeAtEnd(this);
     }
 
@@ -70,6 +77,93 @@ public final class Deployment implements Deployed, AutoCloseable {
     public Deployment onLossyDisks(boolean wanted) {
         folders.makeLossy(wanted);
         return this;
+    }
+
+    /**
+     * Declares that the server takes its addresses from its {@link NodeContext}. It then gets a private network under
+     * {@code --network private}, or once it turns out to need one. To be called before nodes are added.
+     */
+    public Deployment allowPrivateNetwork() {
+        movable = site.isLocal();
+        if (!movable) return this;
+        boolean asked = c.options().network() == NetworkChoice.PRIVATE;
+        return asked || Namespaces.isInside() ? requirePrivateNetwork("--network private was given") : this;
+    }
+
+    /** Gives each local node a host of its own, for which the case may start again. It is skipped if that is impossible. */
+    public Deployment requirePrivateNetwork(String reason) {
+        if (!site.isLocal() || isOnPrivateNetwork()) return this;
+        PrivateNetwork.unavailable(c).ifPresent(why -> {
+            throw new Skipped(reason + ", and there is no private network: " + why);
+        });
+        if (!Namespaces.isInside()) throw c.relaunchOnPrivateNetwork(reason);
+        if (!nodes.isEmpty()) throw new SetupError("a private network is asked for before nodes are added");
+        var own = new PrivateNetwork(c);
+        privateNetwork = Optional.of(own);
+        connectBy(() -> own.links().requiringTraffic());
+        return this;
+    }
+
+    /** In a random schedule, an idle link alone is no sign that the nodes go around the proxies. */
+    void faultMissed(Optional<String> bypass) {
+        if (bypass.isPresent() || !MissedFaults.areTolerated(c))
+            proxiesAreBypassed(bypass.orElse("no node used the proxies during a fault"));
+    }
+
+    /** Starts the case again on a private network if this server can have one, and else notes why not. */
+    private void proxiesAreBypassed(String how) {
+        if (!movable || closed || Namespaces.isInside()) return;
+        c.note("no private network: "
+                + PrivateNetwork.unavailable(c).orElseThrow(() -> c.relaunchOnPrivateNetwork(how)));
+    }
+
+    public boolean isOnPrivateNetwork() {
+        return privateNetwork.isPresent();
+    }
+
+    Optional<PrivateNetwork> privateNetwork() {
+        return privateNetwork;
+    }
+
+    /** The links between its nodes, for a cluster that proves by itself that they carry its traffic. */
+    public Links links() {
+        return privateNetwork.map(PrivateNetwork::links).orElseGet(network::links);
+    }
+
+    private Links sharedLinks() {
+        if (!caseLinks.exist() && nodes.size() > 1) proxiesAreBypassed("the nodes find each other without proxies");
+        Links links = caseLinks.links();
+        links.onBypass(this::faultMissed);
+        return links;
+    }
+
+    private Packets packets() {
+        if (!movable && !isOnPrivateNetwork())
+            throw new Skipped(
+                    "faults on packets need a private network, which local services, drivers and etcd can have");
+        requirePrivateNetwork("the case has faults on packets");
+        return new Packets(c, this);
+    }
+
+    /** The ports of these nodes: on their own hosts, or on loopback addresses, there behind proxies if they are linked. */
+    public Addresses addresses(NodeGroup group, boolean behindProxies) {
+        privateNetwork.ifPresent(own -> own.add(group));
+        return c.closeAtEnd(privateNetwork
+                .map(own ->
+                        Addresses.onHosts(group.ids(), id -> own.endpoint(id).address()))
+                .orElseGet(() -> new Addresses(group.ids(), behindProxies, group.prefix())));
+    }
+
+    /** Explains why nobody reaches a node on its private host, if it has bound its first port to loopback. */
+    public Optional<String> boundToLoopback(int id) {
+        Node process = node(id).process();
+        return privateNetwork
+                .filter(own -> own.host(id)
+                        .loopbackOnlyPorts()
+                        .contains(Sockets.address(process.address()).getPort()))
+                .map(_ -> "on the private network " + process
+                        + " listens on loopback only. Let it bind and advertise the host of its address, "
+                        + process.address() + ", in place of 127.0.0.1");
     }
 
     public boolean hasLinks() {
@@ -202,6 +296,7 @@ public final class Deployment implements Deployed, AutoCloseable {
 
     public <N extends Network> N useNetwork(N own) {
         network = own;
+        own.selectPacketsBy(this::packets);
         return own;
     }
 
@@ -212,6 +307,7 @@ public final class Deployment implements Deployed, AutoCloseable {
 
     /** The address by which one local node or client reaches a port of another: that of a link, if links are wanted. */
     public String link(String from, String to, String port, String upstream) {
+        if (isOnPrivateNetwork()) return privateNetwork.get().route(upstream);
         return linked ? caseLinks.between(from, to, port, upstream) : upstream;
     }
 
@@ -239,5 +335,6 @@ public final class Deployment implements Deployed, AutoCloseable {
         List<Node> own = placed.values().stream().map(Site.Placed::process).toList();
         new Cluster(own, false).close();
         caseLinks.end(own);
+        privateNetwork.ifPresent(PrivateNetwork::close);
     }
 }

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import kit.ChildProcess;
 import kit.os.ClassPath;
@@ -78,7 +79,10 @@ final class LocalContext implements NodeContext, AutoCloseable {
     }
 
     private synchronized Port allocated(String port) {
-        return furtherPorts.computeIfAbsent(port, _ -> Port.free());
+        return furtherPorts.computeIfAbsent(
+                port,
+                _ -> addresses.newPort(
+                        id, Optional.ofNullable(plan.server().fixedPorts().get(port))));
     }
 
     /** All its ports, that for clients first. */
@@ -103,6 +107,14 @@ final class LocalContext implements NodeContext, AutoCloseable {
         if (other == id) return at(port);
         return plan.deployment()
                 .link(name(), member(other).name(), port, member(other).at(port));
+    }
+
+    @Override
+    public String hostName() {
+        return plan.deployment()
+                .privateNetwork()
+                .map(own -> own.host(id).name())
+                .orElse("localhost");
     }
 
     @Override

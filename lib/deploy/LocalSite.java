@@ -18,7 +18,7 @@ import links.Links;
 import links.Question;
 import wire.Wire;
 
-/** Runs the nodes of one deployment as child processes, on loopback addresses. */
+/** Runs the nodes of one deployment as child processes, on loopback or on a private network. */
 public final class LocalSite implements Site {
     private final Map<Integer, LocalContext> contexts = new TreeMap<>();
 
@@ -39,14 +39,23 @@ public final class LocalSite implements Site {
 
     @Override
     public List<Placed> place(Plan plan) {
-        boolean linked =
-                plan.deployment().hasLinks() && !plan.server().peerPorts().isEmpty();
-        var addresses = plan.c()
-                .closeAtEnd(new Addresses(plan.ids(), linked, plan.group().prefix()));
+        Deployment deployment = plan.deployment();
+        Map<String, Integer> fixed = plan.server().fixedPorts();
+        if (!fixed.isEmpty()) deployment.requirePrivateNetwork("its nodes use the same port numbers");
+        boolean linked = deployment.hasLinks()
+                && !deployment.isOnPrivateNetwork()
+                && !plan.server().peerPorts().isEmpty();
+        Addresses addresses = deployment.addresses(plan.group(), linked);
         Map<String, Addresses.Ports> ports = new LinkedHashMap<>();
         Map<String, Addresses.Ports> peerPorts = new LinkedHashMap<>();
-        plan.server().ports().forEach(port -> ports.put(port, addresses.forClients(0)));
-        plan.server().peerPorts().forEach(port -> peerPorts.put(port, addresses.forPeers(port, Question.HTTP, 0)));
+        for (String port : plan.server().ports())
+            ports.put(port, fixed.containsKey(port) ? addresses.onEachHost(fixed.get(port)) : addresses.forClients(0));
+        for (String port : plan.server().peerPorts())
+            peerPorts.put(
+                    port,
+                    fixed.containsKey(port)
+                            ? addresses.onEachHost(fixed.get(port))
+                            : addresses.forPeers(port, Question.HTTP, 0));
         if (linked) openLinks(plan, addresses.between());
         for (int id : plan.ids())
             contexts.put(id, plan.c().closeAtEnd(new LocalContext(plan, id, addresses, ports, peerPorts, contexts)));
@@ -56,6 +65,11 @@ public final class LocalSite implements Site {
         List<Placed> placed = plan.ids().stream()
                 .map(id -> prepare(plan.c(), contexts.get(id), launches.get(id)))
                 .toList();
+        for (Placed node : placed)
+            deployment
+                    .privateNetwork()
+                    .ifPresent(own ->
+                            node.process().runsOn(own.host(node.context().id()).enter()));
         CaseLinks.of(plan.c()).open();
         return placed;
     }
@@ -104,7 +118,7 @@ public final class LocalSite implements Site {
                 between.stream()
                         .map(link -> link.leadingTo(relays.get(link.upstream())))
                         .toList());
-        links.connecting(process);
+        links.connecting(process).onBypass(plan.deployment()::faultMissed);
         plan.deployment().connectBy(() -> links);
     }
 }

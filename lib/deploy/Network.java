@@ -19,6 +19,7 @@ import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import kit.Case;
+import kit.Skipped;
 import links.Link;
 import links.Links;
 
@@ -31,6 +32,9 @@ public class Network {
     private final Supplier<Links> links;
     private final IntFunction<String> endpoint;
     private final Deque<Injected> faults = new ArrayDeque<>();
+    private Supplier<Packets> packets = () -> {
+        throw new Skipped("these links belong to no deployment, and carry no packets");
+    };
 
     /**
      * @param links throws where there are none
@@ -85,6 +89,15 @@ public class Network {
     public void flap(int times, Duration cutFor, Duration wholeFor, Integer... nodes) {
         begin(new Flapping(new Cut(links(), linksAround(List.of(nodes)), CutMode.REFUSE), times, cutFor, wholeFor))
                 .undo();
+    }
+
+    /** Faults on single packets, TCP and UDP. The case moves to a private network for them, or is skipped. */
+    public Packets packets() {
+        return packets.get();
+    }
+
+    void selectPacketsBy(Supplier<Packets> source) {
+        packets = source;
     }
 
     /** Undoes everything. Where nodes elect a leader, it also waits until they are connected to it again. */

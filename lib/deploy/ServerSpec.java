@@ -6,6 +6,7 @@ import driver.Order;
 import driver.Place;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import kit.Skipped;
 import kit.os.ClassPath;
 
@@ -28,6 +29,11 @@ public interface ServerSpec {
     /** The names of the ports for {@link NodeContext#peer}, which have the same number for every peer. */
     default List<String> peerPorts() {
         return List.of();
+    }
+
+    /** The numbers of those ports that are the same on every node, by their names. Such nodes need a host each. */
+    default Map<String, Integer> fixedPorts() {
+        return Map.of();
     }
 
     /** The class path of {@link NodeContext#java}. */

@@ -35,6 +35,19 @@ public interface KeyValueServer extends Server {
         return Set.of();
     }
 
+    /**
+     * Whether one node leads all keys. A sharded or leaderless store says no, and {@link #tell} gives {@code Told.noLeader()}.
+     * Cases about a leader are then skipped.
+     */
+    default boolean hasSingleLeader() {
+        return true;
+    }
+
+    /** The number of nodes of a store without a single leader, unless {@code --nodes} gives another. */
+    default int clusterSize() {
+        return 3;
+    }
+
     /** Writes a backup of the running cluster to a new file, by way of this node, which leads. */
     default void backup(Place node, Path file) throws Exception {
         throw new UnsupportedOperationException("backup");

@@ -40,9 +40,14 @@ public interface Place {
     /** What this variable of the environment holds, such as a password. No log or report shows it. */
     String secret(String variable);
 
-    /** The address on which the node has to listen at this port: loopback, unless it runs on another host. */
+    /** The address on which the node has to listen at this port: loopback, unless it has a host of its own. */
     default String hostOf(String port) {
         return at(port).substring(0, at(port).lastIndexOf(':'));
+    }
+
+    /** A name by which the other nodes and the clients reach this node. */
+    default String hostName() {
+        return "localhost";
     }
 
     default int portOf(String port) {

@@ -16,6 +16,11 @@ public interface Server {
         return List.of("peer");
     }
 
+    /** The numbers of ports that are the same on every node, by their names. Local nodes then run on a private network. */
+    default Map<String, Integer> fixedPorts() {
+        return Map.of();
+    }
+
     /**
      * Writes what the node needs into its folder, and returns its command line. Called once for each node; every start uses what it returned. Servers that
      * run already, named by {@code --at}, need none.

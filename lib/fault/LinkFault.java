@@ -23,11 +23,13 @@ interface LinkFault extends Fault {
     /** @param words of what the links do under it, such as "refuse" */
     static Witness inject(Links links, List<Link> over, Impairment impairment, String words) {
         inOrder(links, "before it");
+        long packetsBefore = links.affectedPackets(over).orElse(0);
         Links.Impaired impaired = links.impair(over, impairment);
         inOrder(links, "while they " + words);
         return new Witness(names(over) + " " + words + ", and the " + (links.all().size() - over.size()) + " others are as before", () -> {
             impaired.release();
-            return restored(links, over);
+            return restored(links, over) + links.affectedPackets(over).stream()
+                .mapToObj(now -> "; " + (now - packetsBefore) + " packets were affected").findFirst().orElse("");
         });
     }
 

@@ -16,6 +16,11 @@ public final class MissedFaults implements AutoCloseable {
         c.closeAtEnd(this);
     }
 
+    /** Whether a miss is tolerated now. */
+    public static boolean areTolerated(Case c) {
+        return c.open(MissedFaults.class).stream().anyMatch(it -> it.open);
+    }
+
     static void report(Case c, String reason) {
         c.open(MissedFaults.class).stream()
                 .filter(it -> it.open)

@@ -1,7 +1,6 @@
 package history;
 
 import cluster.Script;
-import compile.BoundedRun;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -14,6 +13,7 @@ import kit.Leftovers;
 import kit.Repository;
 import kit.SetupError;
 import kit.TextFile;
+import kit.os.BoundedRun;
 
 /**
  * Has TLC judge whether a trace of answered writes is one that a correct object store could have given

@@ -23,6 +23,7 @@ public final class Verbs {
             case "driver" -> NewDriver.run(rest);
             case "load" -> LoadCommand.run(rest, LoadSection::write);
             case "why" -> RunAll.run(ArrayUtils.addFirst(rest, "--why"));
+            case "doctor" -> RunAll.run(ArrayUtils.addFirst(rest, "--doctor"));
             case "uninstall" -> Install.run(new String[] {"--uninstall"});
             case "--version", "version" ->
                 System.out.println("casebook " + Repository.find().version());
@@ -39,6 +40,7 @@ public final class Verbs {
         $CASEBOOK new service one_holder            writes a case for any server of yours into this folder
         $CASEBOOK one_holder.java                   runs it
         $CASEBOOK load http://127.0.0.1:8080/       sends requests at a fixed rate
+        $CASEBOOK doctor                            shows which faults and servers this machine has
         $CASEBOOK uninstall                         removes the command and the kit
         $CASEBOOK --help                            all options of a run; --version tells the version
 

@@ -18,8 +18,17 @@ public final class AtOptions {
     @Option(
             names = "--on",
             paramLabel = "WAY",
-            description = "where the nodes of --driver run: ssh:HOST,HOST,HOST, compose:FILE or kubernetes:sts/NAME")
+            description = "where the nodes of --driver or a service run: ssh:HOST,HOST,HOST, compose:FILE or"
+                    + " kubernetes:sts/NAME")
     String on;
+
+    @Option(
+            names = "--network",
+            paramLabel = "KIND",
+            description =
+                    "between the nodes of a driver, a service or etcd: private, proxies, or auto (default): private"
+                            + " where proxies would be bypassed")
+    NetworkChoice network = NetworkChoice.AUTO;
 
     @Option(names = "--yes", description = "with --at or --on: cases may write to other machines, and break nodes")
     boolean yes;

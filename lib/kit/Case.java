@@ -54,6 +54,9 @@ public final class Case {
 
         default void prepares(String what) { noted(what); }
 
+        /** Whether it handles a {@link Relaunch}, which {@code Case.run} then throws in place of a result. */
+        default boolean relaunches() { return false; }
+
         void ended(Result result);
     }
 
@@ -70,7 +73,7 @@ public final class Case {
         Surroundings.settle();
         Class<?> caller = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE).getCallerClass();
         Optional.ofNullable(host).ifPresentOrElse(runner -> CommandLineStart.hosted(args, body, runner),
-            () -> CommandLineStart.alone(caller.getSimpleName(), args, body));
+            () -> CommandLineStart.alone(caller, args, body));
     }
 
     /** For a host: runs the body to its end in this JVM, also one that has no file. */
@@ -176,6 +179,15 @@ public final class Case {
             work.run();
         }
     }
+
+    /** For a set-up that the user did not ask for: if it breaks before a server has served, the case is skipped. */
+    public void skipIfSetUpFails(String reason) { run.optionalSetUp = reason; }
+
+    /** Whether {@link #relaunchOnPrivateNetwork} is possible. A finding is never given up for it. */
+    public boolean canRelaunch() { return run.canRelaunch(); }
+
+    /** Ends this attempt; the case then starts from its beginning. Returns what to throw. */
+    public Relaunch relaunchOnPrivateNetwork(String reason) { return run.relaunch(reason); }
 
     /** The findings of a rehearsal beside its failed checks: a safety failure, and the reasons of {@link #untested}. */
     public record Rehearsal(boolean violatedSafety, List<String> untested) {}

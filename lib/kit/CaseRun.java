@@ -51,10 +51,13 @@ final class CaseRun {
     private volatile String currentStep = "";
     private volatile Ending ending;
     volatile boolean served;
+    /** Null, or the reason for a skip in place of an error of the set-up. */
+    volatile String optionalSetUp;
     private volatile boolean finished;
     private volatile boolean abandoned;
     private volatile boolean closing;
     private volatile Hold hold;
+    private volatile Relaunch relaunch;
     private volatile Thread caseThread;
     private volatile boolean rehearsing;
     private final Set<String> rehearsedFaults = ConcurrentHashMap.newKeySet();
@@ -103,6 +106,7 @@ final class CaseRun {
         worker.start();
         awaitEnd(worker, options.limit(header));
         if (abandoned) CommandEnd.await();
+        if (relaunch != null) throw discard(atExit);
         if (options.keepRunning()) hold();
         Result result = conclude();
         finished = true;
@@ -110,6 +114,28 @@ final class CaseRun {
         console.end(result);
         if (hold != null) hold.over();
         return result;
+    }
+
+    boolean canRelaunch() {
+        return host.map(Case.Host::relaunches).orElse(true) && !closing && recorder.unexpected(ledger).isEmpty();
+    }
+
+    Relaunch relaunch(String reason) {
+        note("starting again on a private network: " + reason);
+        return relaunch = new Relaunch(reason);
+    }
+
+    /** Closes everything and removes the files of this attempt, whose folder the next one uses. */
+    private Relaunch discard(Thread atExit) {
+        abandoned = true;
+        closeResources();
+        leftovers.find(workspace.dataFolder());
+        workspace.close(false, true);
+        trail.close();
+        Leftovers.entries(workspace.caseFolder()).forEach(Leftovers::deleteTree);
+        finished = true;
+        CommandEnd.removeHook(atExit);
+        return relaunch;
     }
 
     private void execute(Case.Body body) {
@@ -150,6 +176,10 @@ final class CaseRun {
 
     private synchronized void end(Throwable e) {
         if (ending != null && !(e instanceof HostLost)) return; // the deadline came first
+        if (e instanceof SetupError && optionalSetUp != null && !served) {
+            end(new Skipped(optionalSetUp + ": " + e.getMessage()));
+            return;
+        }
         trail.note("ended by " + e);
         Optional<Blame> blame = abandoned ? Optional.empty() : Blame.of(e, served);
         blame.ifPresent(b -> blame(b, e));
@@ -241,6 +271,7 @@ final class CaseRun {
         }
         try {
             resources.close((r, e) -> trail.note("closing " + r + " failed: " + e));
+            if (relaunch != null) throw relaunch;
             if (Thread.interrupted()) throw new SetupError("interrupted");
             return recorder.unexpected(ledger);
         } finally {
@@ -300,7 +331,7 @@ final class CaseRun {
             trail.judging(false);
             var result = new StepResult(title, verdict, from, elapsedMs() - from);
             steps.add(result);
-            console.stepDone(result, recorder.evaluations() - evaluatedBefore);
+            if (relaunch == null) console.stepDone(result, recorder.evaluations() - evaluatedBefore);
         }
     }
 

@@ -25,24 +25,35 @@ final class CommandLineStart {
         Case.run(options, host, body);
     }
 
-    static void alone(String mainClass, String[] args, Case.Body body) {
+    static void alone(Class<?> mainClass, String[] args, Case.Body body) {
         Options options = new Options();
         try {
             Repository repository = Repository.find();
-            Header header = headerOf(repository, mainClass);
+            Header header = headerOf(repository, mainClass.getSimpleName());
             CommandLine cli = commandLine(options, header).setCommandName(CommandText.aCase(header.file(), header.isOwn()));
             cli.getCommandSpec().usageMessage().description(header.description());
             Runnable help = () -> OptionsShown.of(header).in(cli).usage(System.out);
             exit(Commands.execute(cli, args, System.err, help, parsed -> {
-                options.given(parsed, List.of("--seed"));
+                options.given(parsed, List.of("--seed", "--run-folder"));
                 SqliteLibrary.properties(repository).forEach(System::setProperty);
                 options.requireJudgedBy(header, repository);
                 TestedSystems.of(header).flatMap(system -> system.announcement(options)).ifPresent(System.out::println);
-                return new CaseRun(repository, header, options, Optional.empty()).run(body).verdict().exitCode();
+                return run(new CaseRun(repository, header, options, Optional.empty()), body, mainClass, args);
             }));
         } catch (UsageError | Header.Broken e) {
             System.err.println(e.getMessage());
             CommandEnd.with(Commands.USAGE);
+        }
+    }
+
+    private static int run(CaseRun run, Case.Body body, Class<?> mainClass, String[] args) {
+        try {
+            return run.run(body).verdict().exitCode();
+        } catch (Relaunch e) {
+            List<String> again = new ArrayList<>(List.of(args));
+            if (run.options.seed().isEmpty()) again.add("--seed=" + run.seed);
+            if (run.options.runFolder().isEmpty()) again.add("--run-folder=" + run.workspace.caseFolder().getParent());
+            return Relaunch.ofScript(mainClass, again);
         }
     }
 

@@ -187,6 +187,8 @@ public final class Options {
     /** Where the nodes run; empty without {@code --on}. */
     public Optional<On> on() { return Optional.ofNullable(at.on).map(word -> On.parse(word, at.yes)); }
 
+    public NetworkChoice network() { return usage.read("--network", at.network); }
+
     /** The value of a variable that a driver needs; no log or report shows it. */
     public String secret(String variable) {
         String value = environment(variable).orElseThrow(() -> new UsageError(
@@ -271,6 +273,9 @@ public final class Options {
 
     /** The wanted number of nodes, whichever it is, or the usual one. */
     public int nodesOr(int usual) { return usage.read("--nodes", nodes) == null ? usual : nodes; }
+
+    /** As given, for the check of a driver. It does not count as used by a case. */
+    public Optional<Integer> nodesGiven() { return Optional.ofNullable(nodes); }
 
     /** The wanted number of nodes, never fewer than the case needs. */
     public int nodes(int needed) {

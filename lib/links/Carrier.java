@@ -2,6 +2,7 @@ package links;
 
 import java.util.Collection;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
 
 /** Brings about what {@link Links} has just recorded: by proxies on this machine, by a packet filter on others. */
@@ -24,6 +25,11 @@ public interface Carrier extends AutoCloseable {
     /** Returns a test for whether a connection was opened over the link since this call; true if that is unknown. */
     default BooleanSupplier watchConnections(Link link) {
         return () -> true;
+    }
+
+    /** The packets of the servers that faults on these links have affected so far; empty if it sees no packets. */
+    default OptionalLong affectedPackets(Collection<Link> over) {
+        return OptionalLong.empty();
     }
 
     /** What was seen of links without impairments and deviations, as the end of a sentence. */

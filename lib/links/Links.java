@@ -8,10 +8,13 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -36,6 +39,7 @@ public final class Links implements AutoCloseable {
     private final List<TrafficWatch> watches = new CopyOnWriteArrayList<>();
     private Function<String, Node> nodeById = _ -> null;
     private boolean needsTraffic;
+    private Consumer<Optional<String>> onBypass = _ -> {};
     private int suspensions;
     private boolean closed;
 
@@ -72,6 +76,14 @@ public final class Links implements AutoCloseable {
         needsTraffic = true;
         return this;
     }
+
+    /** Sets what is done when a fault misses the nodes. It gets the connection that bypasses the links, if one is seen. */
+    public void onBypass(Consumer<Optional<String>> action) { onBypass = action; }
+
+    void bypassed(Optional<String> connection) { onBypass.accept(connection); }
+
+    /** As {@link Carrier#affectedPackets}. */
+    public OptionalLong affectedPackets(List<Link> over) { return carrier.affectedPackets(over); }
 
     /** Starts the watch for a fault that is about to impair these links. */
     public synchronized TrafficWatch watch(List<Link> over) {
@@ -127,7 +139,7 @@ public final class Links implements AutoCloseable {
     /** Which Toxiproxy carries them. */
     public ToxiproxyServer server() {
         if (carrier instanceof Proxies proxies) return proxies.server();
-        throw new Skipped("no Toxiproxy carries the links of --on");
+        throw new Skipped("no Toxiproxy carries the links of --on or of a private network");
     }
 
     /** As {@link Carrier#whole}. */

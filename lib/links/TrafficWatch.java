@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import kit.Unchecked;
@@ -16,31 +17,42 @@ import kit.os.Sockets;
 
 /** Finds out whether the servers' own traffic meets a fault on links, or goes around it. */
 public final class TrafficWatch {
+    public static final String NO_PACKETS =
+            "it affected none of the nodes' packets. Keep clients working during the fault, and let it last longer";
+
     private final Links links;
     private final List<Link> over;
     private final Optional<String> bypassAtStart;
     private final List<Runnable> sensors = new ArrayList<>();
+    private final OptionalLong packetsAtStart;
     private volatile boolean hit;
 
     TrafficWatch(Links links, List<Link> over, boolean needsTraffic) {
         this.links = links;
         this.over = over;
         bypassAtStart = bypass();
-        hit = !needsTraffic || over.stream().anyMatch(link -> links.connections(link) > 0);
+        if (bypassAtStart.isPresent()) links.bypassed(bypassAtStart);
+        packetsAtStart = links.affectedPackets(over);
+        hit = !needsTraffic
+                || (packetsAtStart.isEmpty() && over.stream().anyMatch(link -> links.connections(link) > 0));
     }
 
     /** Ends the watch. Returns why the fault did not hit the servers, with the remedy. */
     public Optional<String> missed() {
         links.unwatch(this);
+        if (packetsAtStart.isPresent())
+            return Optional.of(NO_PACKETS)
+                    .filter(_ -> !hit && links.affectedPackets(over).equals(packetsAtStart));
         Optional<String> bypass = bypassAtStart.or(this::bypass);
         if (bypass.isEmpty() && hit) return Optional.empty();
+        links.bypassed(bypass);
         return Optional.of(bypass.orElse("no node used these links meanwhile. Keep clients working during the fault")
                 + ". Nodes must reach each other only by the addresses of peer() or to(): turn off address discovery");
     }
 
     /** Starts to look for connections. The kit's own probes must not run meanwhile. */
     void resume() {
-        if (hit) return;
+        if (hit || packetsAtStart.isPresent()) return;
         for (Link link : over) {
             if (links.impairmentsOf(link).values().stream().anyMatch(Impairment::disables)) {
                 catchFirstAttempt(link);

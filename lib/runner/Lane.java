@@ -102,8 +102,13 @@ final class Lane {
         WorkerProcess mine = ready();
         try {
             Wire.Report report = mine.run(order, limit.toMillis(), said -> run.tell(l -> progress(l, t, said)));
+            boolean relaunched = report.kind() == Wire.Report.Kind.RELAUNCH;
+            if (relaunched) {
+                mine = moveToPrivateNetwork();
+                report = mine.run(order, limit.toMillis(), said -> run.tell(l -> progress(l, t, said)));
+            }
             if (report.kind() == Wire.Report.Kind.HELD) report = held(t, retry, mine, report.text());
-            if (report.spent()) take().end(); // the next case gets a fresh worker
+            if (report.spent() || relaunched) take().end(); // the next case gets a fresh worker
             if (report.kind() == Wire.Report.Kind.BROKEN) return run.unrun(t, retry, Verdict.ERROR, report.text() + tail(log, List.of()));
             return run.outcome(t, retry, Result.read(folder.resolve("result.json")));
         } catch (WorkerLost e) {
@@ -148,6 +153,12 @@ final class Lane {
         if (stopped) throw new SetupError("interrupted");
         if (worker == null) worker = run.workers.next();
         return worker;
+    }
+
+    private synchronized WorkerProcess moveToPrivateNetwork() {
+        take().end();
+        if (stopped) throw new SetupError("interrupted");
+        return worker = run.workers.onPrivateNetwork();
     }
 
     private synchronized boolean hasWorker() { return !isFurther || worker != null; }

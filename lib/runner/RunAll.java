@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import kit.Relaunch;
 import kit.Repository;
 import kit.Surroundings;
 import kit.TextFile;
@@ -63,6 +64,10 @@ public final class RunAll {
                 if (!asked.compared.isEmpty()) return print(ScoreMatrix.lines(asked.compared, Repository.find()));
                 asked.options.given(parsed, List.of("--seed", "--run-folder"));
                 if (asked.format.equals("json")) out = err;
+                if (asked.doctor) {
+                    Doctor.report(out);
+                    return 0;
+                }
                 return asked.shell == null ? select(asked, args) : shell(asked);
             });
         } finally {
@@ -97,7 +102,15 @@ public final class RunAll {
 
     private int shell(RunOptions asked) {
         if (!asked.words.isEmpty()) throw new UsageError("--shell takes no cases");
-        return Shell.open(asked.shell, asked.options, out);
+        try {
+            return Shell.open(asked.shell, asked.options, out);
+        } catch (Relaunch e) {
+            Path root = Repository.find().root();
+            var script = Stream.of("" + root, "" + root.resolve("run_all.java"), "--shell=" + asked.shell);
+            var seed = asked.options.seed().stream().map(number -> "--seed=" + number);
+            return Relaunch.ofScript(ScriptStart.class,
+                Stream.of(script, seed, asked.options.flagsGiven().stream()).flatMap(words -> words).toList());
+        }
     }
 
     private int select(RunOptions asked, String[] args) {

@@ -62,6 +62,9 @@ public final class RunOptions {
     List<String> compared = new ArrayList<>();
     @Option(names = "--watch", description = "run again whenever a selected case, lib/, the reference server, the binary or the driver is saved, until Ctrl-C")
     boolean watch;
+    @Option(names = "--doctor", description = "show which faults and servers this machine has, and how to get the others")
+    boolean doctor;
+
     @Option(names = "--shell", arity = "0..1", fallbackValue = "", paramLabel = "SYSTEM", description = "start a cluster of this system, or of the server of --driver, and open JShell on it: lines of a case, one by one")
     String shell;
     @Mixin

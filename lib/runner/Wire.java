@@ -29,8 +29,9 @@ final class Wire {
          * STEP: text is its title. PREPARES: text says what. HELD: result.json is written, and text says where the
          * servers are that stay. ENDED: result.json is written. BROKEN: no result, text says why. BYE: all is gone.
          * VIOLATION: text names a failed safety check; the case goes on.
+         * RELAUNCH: the case needs a worker with a private network; text says why.
          */
-        enum Kind { STEP, PREPARES, VIOLATION, HELD, ENDED, BROKEN, BYE }
+        enum Kind { STEP, PREPARES, VIOLATION, HELD, ENDED, BROKEN, BYE, RELAUNCH }
     }
 
     /** Begins with a line break: what was written before it may lack one. */

@@ -22,6 +22,7 @@ import java.util.stream.Stream;
 import kit.Case;
 import kit.Header;
 import kit.Hold;
+import kit.Relaunch;
 import kit.Result;
 import kit.SetupError;
 import kit.Unchecked;
@@ -44,6 +45,7 @@ public final class Worker implements Case.Host {
     private final BlockingQueue<Wire.Order> orders = new LinkedBlockingQueue<>();
     private Header header;
     private boolean ended;
+    private boolean relaunch;
     private volatile Hold hold;
 
     private Worker(PrintStream runner) { this.runner = runner; }
@@ -93,22 +95,25 @@ public final class Worker implements Case.Host {
     private void runCase(Wire.Order order) throws IOException {
         header = Header.of(Path.of(order.file()));
         ended = false;
+        relaunch = false;
         output.to(Path.of(order.outputLog()));
         Set<Thread> before = Thread.getAllStackTraces().keySet();
         String broken = call(header, order);
         boolean spent = leftThreads(before);
         output.to(null);
-        if (ended) report(Wire.Report.Kind.ENDED, null, spent);
+        if (relaunch) report(Wire.Report.Kind.RELAUNCH, broken, spent);
+        else if (ended) report(Wire.Report.Kind.ENDED, null, spent);
         else report(Wire.Report.Kind.BROKEN, broken == null ? "ended without a verdict: its main does not call Case.run" : broken, spent);
     }
 
     /** Runs the case's main. Returns what stopped it from giving a result, or null. */
-    private static String call(Header header, Wire.Order order) {
+    private String call(Header header, Wire.Order order) {
         List<Path> classes = order.classPath().stream().map(Path::of).toList();
         try (var loader = ClassPath.loader(classes, Worker.class.getClassLoader())) {
             ScriptStart.callMain(loader.loadClass(header.mainClass()), order.args().toArray(String[]::new));
             return null;
         } catch (InvocationTargetException e) {
+            relaunch = e.getCause() instanceof Relaunch;
             return e.getCause() instanceof SetupError known ? known.getMessage() : e.getCause().toString();
         } catch (ReflectiveOperationException | LinkageError | IOException | CompileError e) {
             return "cannot be started: " + e;
@@ -147,6 +152,8 @@ public final class Worker implements Case.Host {
         this.hold = hold;
         report(Wire.Report.Kind.HELD, Stream.of(soFar.notes(), running).flatMap(List::stream).collect(Collectors.joining("\n")), false);
     }
+
+    @Override public boolean relaunches() { return true; }
 
     @Override public void ended(Result result) { ended = true; }
 }

@@ -18,6 +18,7 @@ import kit.SqliteLibrary;
 import kit.Unchecked;
 import kit.cleanup.CaseLeftovers;
 import kit.cleanup.Lifeline;
+import kit.os.Namespaces;
 import kit.os.OperatingSystem;
 import kit.text.Json;
 
@@ -42,7 +43,7 @@ final class WorkerProcess {
     }
 
     /** @param classPath one that holds the kit */
-    static WorkerProcess start(Repository repository, String classPath) {
+    static WorkerProcess start(Repository repository, String classPath, boolean onPrivateNetwork) {
         String tag = UUID.randomUUID().toString();
         String temporary = Path.of(System.getProperty("java.io.tmpdir"), "casebook-worker-" + tag).toString(); // made by the worker, once its reaper knows
         List<String> line = new ArrayList<>(ownSession());
@@ -57,7 +58,8 @@ final class WorkerProcess {
         builder.environment().put("TMPDIR", temporary);
         builder.environment().put("CASEBOOK_HOME", repository.root().toString());
         builder.environment().put("CASEBOOK_FOLDER", repository.folder().toString());
-        return Unchecked.get("cannot start a worker", () -> new WorkerProcess(builder.start()));
+        return Unchecked.get("cannot start a worker",
+            () -> new WorkerProcess(onPrivateNetwork ? Namespaces.start(builder) : builder.start()));
     }
 
     /** Ctrl-C reaches a whole session: without one of its own, servers would die under cases that are still judged. */

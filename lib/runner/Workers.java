@@ -18,8 +18,11 @@ final class Workers {
     WorkerProcess next() {
         WorkerProcess rested = RESTING.poll();
         while (rested != null && !rested.isAlive()) rested = RESTING.poll();
-        return rested == null ? WorkerProcess.start(Repository.find(), classPath) : rested;
-    }
+        return rested == null ? WorkerProcess.start(Repository.find(), classPath, false) : rested;
+}
+
+/** A worker for one case, inside namespaces of its own. */
+WorkerProcess onPrivateNetwork() { return WorkerProcess.start(Repository.find(), classPath, true); }
 
     /** It has no more to do for this run. In a watch, it also keeps what cases share. */
     void giveBack(WorkerProcess worker) {

@@ -23,4 +23,6 @@ record ShellConsole(Header header, PrintStream out, Ink ink) implements Case.Hos
         String why = result.reason() == null ? "" : "  " + result.reason();
         out.println(ink.verdict(result.verdict()) + why);
     }
+
+    @Override public boolean relaunches() { return true; }
 }

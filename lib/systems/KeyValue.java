@@ -48,6 +48,7 @@ public final class KeyValue {
     private List<Integer> ids = List.of(1, 2, 3);
     private List<Integer> later = List.of();
     private boolean links;
+    private boolean anyTopology;
     private boolean recorded;
     private boolean lossyDisks;
     private boolean upgradable;
@@ -74,6 +75,9 @@ public final class KeyValue {
     public static boolean namesMembers(Case c) {
         return c.options().driver().isEmpty() && !c.options().target(c.header()).equals("etcd");
     }
+
+    /** False for a sharded or leaderless store, whose clusters have the size that its driver names. */
+    public static boolean hasSingleLeader(Case c) { return OwnKeyValue.sizeWithoutLeader(c).isEmpty(); }
 
     /** Whether the target can run with TLS. */
     public static boolean hasTls(Case c) { return c.options().driver().isEmpty(); }
@@ -102,6 +106,12 @@ public final class KeyValue {
     /** A name for the cluster of a case that has several. */
     public KeyValue named(String clusterName) {
         name = clusterName + "-";
+        return this;
+    }
+
+    /** The case counts on no leader and no size, so that it also runs on sharded and leaderless stores. */
+    public KeyValue anyTopology() {
+        anyTopology = true;
         return this;
     }
 
@@ -180,6 +190,10 @@ public final class KeyValue {
 
     /** Starts all nodes side by side and waits for nothing; a target whose nodes must be told to form a cluster has none yet. */
     public KvCluster launch() {
+        if (shelf.isEmpty() && etcd.isEmpty()) OwnKeyValue.sizeWithoutLeader(c).ifPresent(size -> {
+            if (!anyTopology) throw new Skipped("it is about a cluster with a single leader, which this store has not");
+            ids = IntStream.rangeClosed(1, size).boxed().toList();
+        });
         requireMemory();
         return c.settingUp(() -> {
             var config = new KvConfig(name, OwnServer.nodes(c, ids), later, links, recorded, certificates(), settings, new Bounds(c.options().timeScale()));

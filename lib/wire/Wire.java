@@ -19,6 +19,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import kit.SetupError;
 import kit.Unchecked;
+import kit.os.Namespaces;
 import kit.os.Sockets;
 
 /**
@@ -116,7 +117,8 @@ public final class Wire implements AutoCloseable {
     public synchronized void listen() {
         if (door != null) return;
         InetAddress host = listen.getAddress();
-        if (host == null || !host.isLoopbackAddress()) throw new SetupError(listen + " is no loopback address");
+        if (host == null || !(host.isLoopbackAddress() || Namespaces.isInside()))
+            throw new SetupError(listen + " is no loopback address");
         door = Unchecked.get(
                 name + " cannot listen on " + address(), () -> new ServerSocket(listen.getPort(), BACKLOG, host));
         listen = new InetSocketAddress(host, door.getLocalPort());

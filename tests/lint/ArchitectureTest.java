@@ -38,7 +38,7 @@ class ArchitectureTest {
             List.of("history", "load"),
             List.of("nemesis"),
             List.of("deploy", "driver"),
-            List.of("fault", "search", "links", "toxiproxy", "wire"),
+            List.of("fault", "search", "netns", "links", "toxiproxy", "wire"),
             List.of("cluster", "compile"),
             List.of("kit", "http", "tls"));
 

@@ -44,6 +44,11 @@ class HostedPlace implements NodeContext {
     }
 
     @Override
+    public String hostName() {
+        return hostOf(node.plan.clientPort());
+    }
+
+    @Override
     public String reach(int other, String port) {
         throw notStarted("reach()");
     }

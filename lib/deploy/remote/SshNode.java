@@ -58,8 +58,12 @@ final class SshNode extends HostedNode {
                 .distinct()
                 .filter(port -> !taken.contains(":%04X ".formatted(port)))
                 .iterator();
-        plan.server().ports().forEach(port -> ports.put(port, free.next()));
-        plan.server().peerPorts().forEach(port -> peers.put(port, free.next()));
+        plan.server().ports().forEach(port -> ports.put(port, allocate(port)));
+        plan.server().peerPorts().forEach(port -> peers.put(port, allocate(port)));
+    }
+
+    private int allocate(String port) {
+        return plan.server().fixedPorts().getOrDefault(port, free.next());
     }
 
     /** Asks the driver for the command line, and the host whether it can run that. */
@@ -151,7 +155,7 @@ final class SshNode extends HostedNode {
 
     @Override
     String at(String port) {
-        return ip + ":" + ports.computeIfAbsent(port, _ -> free.next());
+        return ip + ":" + ports.computeIfAbsent(port, this::allocate);
     }
 
     @Override

@@ -54,9 +54,12 @@ public final class Lifeline {
     /** Starts a process that does not outlive this one. */
     public Process start(ProcessBuilder program) throws IOException {
         Process started = program.start();
-        register("process " + identity(started.toHandle()));
+        watch(started);
         return started;
     }
+
+    /** This process shall not outlive this JVM. */
+    public void watch(Process started) { register("process " + identity(started.toHandle())); }
 
     /** A pid may be given to a stranger later: pid and start tell a process for certain, also one that, like Redis, hides its environment. */
     static String identity(ProcessHandle p) { return p.pid() + " " + p.info().startInstant().map(java.time.Instant::toEpochMilli).orElse(0L); }

@@ -2,6 +2,9 @@ package kit.os;
 
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -41,6 +44,23 @@ record LinuxSockets(Path proc) {
             for (String[] row : rows(proc.resolve("self/net"), state, ":%04X ".formatted(port)))
                 peers.add(port(row[1]) == port ? port(row[2]) : port(row[1]));
         return peers;
+    }
+
+    /** The listening and established sockets of the network namespace in which a process runs. */
+    List<Sockets.Entry> table(long pid) throws IOException {
+        List<Sockets.Entry> entries = new ArrayList<>();
+        for (String state : List.of(LISTEN, ESTABLISHED))
+            for (String[] row : rows(proc.resolve(pid + "/net"), state, ""))
+                entries.add(new Sockets.Entry(address(row[1]), address(row[2])));
+        return entries;
+    }
+
+    /** The kernel prints each four bytes of an address as a number in the machine's order. */
+    private static InetSocketAddress address(String text) throws IOException {
+        int digits = text.indexOf(':');
+        ByteBuffer bytes = ByteBuffer.allocate(digits / 2).order(ByteOrder.nativeOrder());
+        for (int at = 0; at < digits; at += 8) bytes.putInt(Integer.parseUnsignedInt(text, at, at + 8, 16));
+        return new InetSocketAddress(InetAddress.getByAddress(bytes.array()), port(text));
     }
 
     long halfClosed(long pid) throws IOException {

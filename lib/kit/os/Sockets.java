@@ -3,6 +3,8 @@ package kit.os;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.Set;
 import kit.Skipped;
 import kit.Unchecked;
@@ -16,7 +18,17 @@ public final class Sockets {
         @Override public String toString() { return "between the ports " + localPort + " and " + remotePort; }
     }
 
+    /** A TCP socket; one that listens has the remote port 0. */
+    public record Entry(InetSocketAddress local, InetSocketAddress remote) {
+        public boolean listens() { return remote.getPort() == 0; }
+    }
+
     private Sockets() {}
+
+    /** The listening and established sockets in the network namespace of a process, on Linux. */
+    public static List<Entry> inNamespaceOf(long pid) {
+        return Unchecked.orElse(List.of(), () -> new LinuxSockets(Path.of("/proc")).table(pid));
+    }
 
     /** TCP ports on which this process listens, of IPv4 and IPv6. */
     public static Set<Integer> listening(long pid) {

@@ -107,6 +107,6 @@ public final class ThisSystem implements TestedSystem {
 
     @Override
     public Map<String, String> faults() {
-        return Map.of("kill", "508", "pause", "508", "power loss", "512", "clock skew", "520");
+        return Map.of("kill", "508", "pause", "508", "partition", "509", "power loss", "512", "clock skew", "520");
     }
 }

@@ -1,7 +1,6 @@
 package systems.ferrium;
 
 import cluster.Port;
-import compile.BoundedRun;
 import deploy.Deployment;
 import deploy.Launch;
 import http.Http;
@@ -19,6 +18,7 @@ import kit.Leftovers;
 import kit.Skipped;
 import kit.TextFile;
 import kit.Unchecked;
+import kit.os.BoundedRun;
 import systems.kv.Certificates;
 import systems.kv.Driver;
 import systems.kv.TlsMode;

@@ -4,7 +4,9 @@ import java.nio.file.Path;
 import java.util.stream.Collectors;
 import kit.ByHand;
 import kit.Case;
+import kit.NetworkChoice;
 import kit.UsageError;
+import kit.os.Namespaces;
 import systems.KeyValue;
 import systems.kv.Api;
 import systems.kv.KvCluster;
@@ -20,9 +22,11 @@ final class KeyValueByHand implements ByHand {
 
     @Override
     public String start(Case c) {
-        if (c.options().target(c.header()).equals("etcd")) throw new UsageError("--shell ferrium starts no etcd");
+        if (c.options().target(c.header()).equals("etcd")) throw new UsageError("--shell key-value starts no etcd");
         boolean own = c.options().driver().isPresent();
-        KvCluster cluster = KeyValue.cluster(c)
+        KeyValue described = KeyValue.cluster(c).anyTopology();
+        if (own && (Namespaces.isInside() || c.options().network() == NetworkChoice.PRIVATE)) described.links();
+        KvCluster cluster = described
                 .nodes(c.options().nodesOr(NODES))
                 .tls(own ? TlsMode.OFF : TlsMode.MTLS)
                 .start();

@@ -67,7 +67,7 @@ final class Processes implements AutoCloseable {
 
     private ServiceCluster service(String name, String role, int count) {
         boolean worker = role.equals("worker");
-        Service service = Service.of(c, name).nodes(count);
+        Service service = Service.of(c, name).nodes(count).onLoopback();
         if (equipment.contains(Equipment.LOSSY_DISK) && !worker) service.onLossyDisks();
         if (equipment.contains(Equipment.OLDER_RELEASE)) service.upgradable();
         return service

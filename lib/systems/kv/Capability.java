@@ -13,8 +13,7 @@ public enum Capability {
     TOML_CONFIG("nodes have no configuration file"),
     PEER_TLS("TLS between nodes is not apart from that of clients"),
     EXPIRY("a key cannot be set for a time"),
-    LINK_FAULTS("links between nodes cannot be broken; a driver needs peerPorts(), and nodes that reach each other"
-        + " only by the addresses of peer()"),
+    LINK_FAULTS("links between nodes cannot be broken"),
     RAW_REQUESTS("requests that no client would send cannot be sent"),
     SNAPSHOT_SOON("snapshots cannot be had in time"),
     BACKUP("no backup can be taken and restored"),

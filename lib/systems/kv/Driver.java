@@ -45,6 +45,9 @@ public interface Driver extends Processes {
     /** As {@link #view}, with all that the node tells of itself. */
     Status status(int id);
 
+    /** False for a sharded or leaderless store. */
+    default boolean hasSingleLeader() { return true; }
+
     /** Whether nodes tell the terms in which their leaders lead. */
     default boolean tellsTerms() { return true; }
 

@@ -2,6 +2,7 @@ package systems.kv;
 
 import deploy.Addresses;
 import deploy.Deployment;
+import deploy.NodeGroup;
 import http.ConnectionReuse;
 import http.Http;
 import http.Listener;
@@ -29,7 +30,7 @@ public abstract class HttpDriver extends DeployedDriver implements Driver {
     /** @param linked whether links or recorders stand between the nodes */
     protected HttpDriver(Case c, Deployment deployment, KvConfig config, boolean linked) {
         super(c, deployment);
-        addresses = c.closeAtEnd(new Addresses(config.all(), linked, config.name()));
+        addresses = deployment.addresses(NodeGroup.numbered(config.name(), config.all()), linked);
         this.config = config;
     }
 

@@ -11,6 +11,7 @@ import java.util.SplittableRandom;
 import java.util.stream.Stream;
 import kit.Case;
 import kit.SetupError;
+import kit.Skipped;
 import kit.Together;
 import systems.log.LinkFaults;
 import systems.quorum.DeployedDriver;
@@ -51,7 +52,10 @@ public final class KvCluster extends ElectingCluster<KvNode> {
     @Override protected Object described(KvNode node) { return node.status(); }
 
     /** Spawns the founding nodes and waits for nothing. */
-    public void launch() { launch(config.ids()); }
+    public void launch() {
+        launch(config.ids());
+        requireReachable(driver);
+    }
 
     /** Waits until every node of it answers, all name the same live leader, who claims, the voters read from every node are these, no learners are left, and one write is acknowledged and read. */
     public void waitForReady(Set<Integer> voters) { waiting.within("ready-in-time", bounds().ready(), () -> readiness.ready(voters)); }
@@ -66,6 +70,9 @@ public final class KvCluster extends ElectingCluster<KvNode> {
 
     /** What clients and nodes, and nodes among themselves, exchanged; of a cluster that was asked to keep it. */
     public Recordings recordings() { return driver.recordings().orNoWitness(); }
+
+    /** False for a sharded or leaderless store. */
+    public boolean hasSingleLeader() { return driver.hasSingleLeader(); }
 
     public Bounds bounds() { return config.bounds(); }
 
@@ -136,10 +143,14 @@ public final class KvCluster extends ElectingCluster<KvNode> {
     public int waitForLeader(Duration bound) { return waitForLeader(bound, living()); }
 
     /** Waits until all of these name the same leader, which is one of them and claims. Returns its id. */
-    public int waitForLeader(Duration bound, Set<Integer> among) { return waiting.within("leader-in-time", bound, () -> readiness.agreement(among)); }
+    public int waitForLeader(Duration bound, Set<Integer> among) {
+        if (!hasSingleLeader()) throw new Skipped("it waits for the leader, and this store has no single one");
+        return waiting.within("leader-in-time", bound, () -> readiness.agreement(among));
+    }
 
-    /** The term of the node that leads. */
+    /** The term of the node that leads; 0 in a store without a single leader. */
     public int term() {
+        if (!hasSingleLeader()) return 0;
         return driver.tellsTerms() ? toldTerm(bounds().failover()) : countedTerm(waitForLeader(bounds().failover()));
     }
 

@@ -1,6 +1,7 @@
 package systems.kv;
 
 import cluster.Wait.Seen;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -62,7 +63,7 @@ record Readiness(KvCluster cluster, Driver driver) {
     private static boolean lists(Status s, Set<Integer> voters, Set<Integer> learners) { return s.voters().equals(voters) && s.learners().equals(learners) && !s.changing(); }
 
     Seen<Integer> ready(Set<Integer> voters) {
-        Seen<Integer> leader = agreement(voters);
+        Seen<Integer> leader = driver.hasSingleLeader() ? agreement(voters) : Seen.done(Collections.min(voters));
         if (leader.value().isEmpty()) return leader;
         for (int id : voters) {
             if (!driver.serves(id)) return Seen.notYet("node " + id + " does not serve");
@@ -80,6 +81,10 @@ record Readiness(KvCluster cluster, Driver driver) {
 
     /** Links that should hold a connection between leader and follower, and do not. */
     String idleLinks() {
+        if (!driver.hasSingleLeader()) {
+            driver.links().requiringTraffic(); // nobody knows who has to talk to whom, so each fault watches
+            return "";
+        }
         Set<Integer> claiming = cluster.leaders();
         if (claiming.size() != 1) return claiming + " claim to lead";
         int leader = claiming.iterator().next();

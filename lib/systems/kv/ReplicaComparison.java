@@ -88,6 +88,7 @@ record ReplicaComparison(Case c, Driver driver, KvCluster cluster, KvHistory his
 
     /** The running nodes that the leader lists as members. */
     private Set<Integer> members() {
+        if (!driver.hasSingleLeader()) return cluster.living();
         Set<Integer> members = new TreeSet<>();
         for (int id : cluster.leaders()) members.addAll(driver.status(id).members());
         members.retainAll(cluster.living());

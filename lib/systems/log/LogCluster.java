@@ -56,6 +56,7 @@ public class LogCluster extends ElectingCluster<LogNode> {
     /** Spawns all nodes and waits for nothing. */
     public void launch() {
         launch(ids());
+        requireReachable(driver);
         driver.started();
     }
 

@@ -22,10 +22,12 @@ import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import kit.Case;
+import kit.Patience;
 import kit.SetupError;
 import kit.Skipped;
 import kit.Together;
 import kit.UsageError;
+import links.Links;
 import systems.quorum.JudgedCluster;
 
 /** The nodes of a {@link SessionServer} and its clients. A kind of server adds its requests and its history. */
@@ -50,6 +52,7 @@ public abstract class DrivenCluster<T extends SessionServer, S extends Session<?
     private final List<DrivenNode> nodes;
     private final Workers<S> workers = new Workers<>(this::open);
     private volatile SetupError unfinishedDriver;
+    private final boolean mustCut;
     private boolean served;
     private long progressSinceNanos = began;
 
@@ -63,9 +66,15 @@ public abstract class DrivenCluster<T extends SessionServer, S extends Session<?
                 .boxed()
                 .toList();
         if (ids.isEmpty()) throw new UsageError("a cluster needs a node: --nodes or the driver's nodes() gives none");
-        boolean hasPeers = ids.size() > 1 && !server.peerPorts().isEmpty();
+        deployment.allowPrivateNetwork();
+        if (!server.fixedPorts().isEmpty()) deployment.requirePrivateNetwork("its nodes use the same port numbers");
+        if (needs.contains(Need.LINKS) && ids.size() > 1 && server.peerPorts().isEmpty())
+            deployment.requirePrivateNetwork("the driver names no peer ports");
+        boolean hasPeers = ids.size() > 1
+                && (deployment.isOnPrivateNetwork() || !server.peerPorts().isEmpty());
         if (needs.contains(Need.LINKS) && !hasPeers)
             throw new Skipped(driver.name() + " has no links between nodes that could be cut");
+        mustCut = needs.contains(Need.LINKS);
         Optional<OlderRelease> older = Optional.of(system)
                 .filter(_ -> needs.contains(Need.TWO_RELEASES))
                 .map(this::olderRelease);
@@ -96,7 +105,9 @@ public abstract class DrivenCluster<T extends SessionServer, S extends Session<?
     /** Starts all nodes and waits until each answers the trial. Until then a failure is one of the set-up. */
     protected final void start(Consumer<S> trial) {
         c.closeAtEnd(this);
-        restart();
+        deployment.launch(deployment.ids());
+        requireReachable(own);
+        c.setUp(() -> nodes.forEach(DrivenNode::awaitAnswer));
         List<DrivenNode> untried = new ArrayList<>(nodes);
         waiting.setUp("a client of " + driver.name() + " is served at each node", bound(), () -> {
             for (; !untried.isEmpty() && unfinishedDriver == null; untried.removeFirst())
@@ -106,8 +117,17 @@ public abstract class DrivenCluster<T extends SessionServer, S extends Session<?
             return own.notFormed().isEmpty() ? Seen.done(true) : Seen.notYet("no cluster" + own.notFormed());
         });
         requireWholeDriver();
+        if (mustCut && server.peerPorts().isEmpty()) requirePeerConnections();
         LossyDisks.settle(c);
         served = true;
+    }
+
+    /** Nodes may cooperate without a network, such as through a shared folder. */
+    private void requirePeerConnections() {
+        Links links = own.links();
+        boolean connected = Patience.lastWhile(
+                seen -> !seen, seconds(3), () -> links.all().stream().anyMatch(link -> links.connections(link) > 0));
+        if (!connected) throw new Skipped(driver.name() + " has no links between nodes that could be cut");
     }
 
     /** Whether the server promises to keep what it has acknowledged through a power loss. */

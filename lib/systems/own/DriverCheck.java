@@ -5,6 +5,7 @@ import cluster.Wait;
 import cluster.Wait.Seen;
 import compile.FileGuard;
 import deploy.remote.RemoteSite;
+import driver.KeyValueServer;
 import driver.Told;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -14,9 +15,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.IntStream;
 import kit.Case;
 import kit.Digests;
 import kit.Patience;
@@ -42,6 +45,8 @@ final class DriverCheck {
     private final Duration bound;
     private final Duration request;
     private final boolean standing;
+    private final boolean singleLeader;
+    private final int size;
 
     /** Prepares a cluster for a trial. */
     @FunctionalInterface
@@ -55,10 +60,21 @@ final class DriverCheck {
         standing = !c.options().at().isEmpty() || c.options().on().isPresent();
         bound = new Bounds(c.options().timeScale()).health();
         request = own.request(c);
+        Optional<KeyValueServer> leaderless = Optional.of(own.server())
+                .filter(KeyValueServer.class::isInstance)
+                .map(KeyValueServer.class::cast)
+                .filter(store -> !store.hasSingleLeader());
+        singleLeader = leaderless.isEmpty();
+        // the check needs a majority without one node
+        size = Math.max(
+                3,
+                c.options()
+                        .nodesGiven()
+                        .orElse(leaderless.map(KeyValueServer::clusterSize).orElse(3)));
     }
 
-    /** Returns whether links between its nodes can be cut. @throws SetupError that says what the driver does not do */
-    static boolean once(Case c, OwnServer<?> own, boolean caseCuts, Trials trials) {
+    /** Returns why proxies cannot cut its nodes apart. @throws SetupError that says what the driver does not do */
+    static Optional<String> once(Case c, OwnServer<?> own, boolean caseCuts, Trials trials) {
         if (caseCuts) RemoteSite.of(c).ifPresent(RemoteSite::requireCuts);
         var check = new DriverCheck(c, own);
         Path ofRun = c.workspace().caseFolder().resolveSibling("driver-check.json");
@@ -67,13 +83,12 @@ final class DriverCheck {
                 : c.repository()
                         .cache()
                         .resolve("drivers")
-                        .resolve("checked-" + own.fingerprint() + "-" + program(c) + ".json");
+                        .resolve("checked-" + own.fingerprint() + "-" + program(c) + "-" + check.size + ".json");
         String aroundLinks = Unchecked.get("what is known of the driver cannot be kept", () -> {
             if (!Files.exists(good)) check.inTurn(trials, good, ofRun.resolveSibling("driver-check.txt"));
             return Json.MAPPER.readTree(good.toFile()).path("aroundLinks").asText();
         });
-        if (!aroundLinks.isEmpty()) c.note("no faults on links: " + aroundLinks);
-        return aroundLinks.isEmpty();
+        return Optional.of(aroundLinks).filter(reason -> !reason.isEmpty());
     }
 
     /** Cases that begin together on one driver wait for the check of the first one; those on other drivers do not. */
@@ -139,7 +154,8 @@ final class DriverCheck {
 
     private String judge(Trials trials) {
         boolean linked = !standing && !own.server().peerPorts().isEmpty();
-        List<Integer> ids = OwnServer.nodes(c, List.of(1, 2, 3));
+        List<Integer> ids =
+                OwnServer.nodes(c, IntStream.rangeClosed(1, size).boxed().toList());
         Trial trial = trials.of(ids, linked);
         OwnNodes nodes = trial.driver();
         ids.forEach(id -> nodes.process(id).start());
@@ -151,6 +167,10 @@ final class DriverCheck {
             if (standing) return c.options().on().isPresent() ? "" : "its nodes run already";
             leader = trial.leader(leader);
             int follower = leader == 1 ? 2 : 1;
+            if (!singleLeader) { // any node may hold the key, so none can be taken away while it is asked for
+                dies(nodes, follower);
+                return linked ? "" : "the driver names no peer ports";
+            }
             waitsForNobody(trial, leader, follower);
             dies(nodes, follower);
             return linked ? aroundLinks(trial, ids, leader, follower) : "the driver names no peer ports";
@@ -168,6 +188,7 @@ final class DriverCheck {
             if (!nodes.notFormed().isEmpty()) return Seen.notYet("no cluster" + nodes.notFormed());
             List<Told> told = new ArrayList<>();
             for (int id : ids) told.add(nodes.tell(id));
+            if (!singleLeader) return Seen.done(ids.getFirst());
             List<Integer> named =
                     told.stream().map(t -> t.leader().orElse(0)).distinct().toList();
             return named.size() == 1 && ids.contains(named.getFirst())

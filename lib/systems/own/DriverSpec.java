@@ -10,6 +10,7 @@ import driver.Place;
 import driver.Server;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.function.IntPredicate;
 import kit.Case;
 import kit.SetupError;
@@ -60,6 +61,11 @@ final class DriverSpec implements ServerSpec {
     @Override
     public List<String> peerPorts() {
         return server.peerPorts();
+    }
+
+    @Override
+    public Map<String, Integer> fixedPorts() {
+        return server.fixedPorts();
     }
 
     @Override

@@ -50,8 +50,22 @@ public final class OwnKeyValue extends OwnNodes implements Driver {
     public static OwnKeyValue of(Case c, Deployment deployment, KvConfig config, int wanted) {
         OwnServer<KeyValueServer> own =
                 OwnServer.of(c.options().driver().orElseThrow(), KeyValueServer.class, c.repository());
-        var cuttable = DriverCheck.once(c, own, config.links(), (ids, links) -> KeyValueTrial.of(c, own, ids, links));
+        var cuttable =
+                chooseNetwork(c, deployment, own, config.links(), (ids, links) -> KeyValueTrial.of(c, own, ids, links));
         return new OwnKeyValue(c, deployment, config, own, cuttable, wanted);
+    }
+
+    /** The size of the clusters of {@code --driver}, if its store has no single leader. */
+    public static OptionalInt sizeWithoutLeader(Case c) {
+        return c
+                .options()
+                .driver()
+                .map(file ->
+                        OwnServer.of(file, KeyValueServer.class, c.repository()).server())
+                .filter(server -> !server.hasSingleLeader())
+                .stream()
+                .mapToInt(server -> c.options().nodesOr(server.clusterSize()))
+                .findFirst();
     }
 
     /** By a driver that needs no check. */
@@ -154,6 +168,11 @@ public final class OwnKeyValue extends OwnNodes implements Driver {
     @Override
     public void restore(int id, Path file) throws Exception {
         server.restore(place(id), file);
+    }
+
+    @Override
+    public boolean hasSingleLeader() {
+        return server.hasSingleLeader();
     }
 
     @Override

@@ -45,7 +45,8 @@ public final class OwnLog extends OwnNodes implements Driver {
     /** By the file of {@code --driver}, once it has been checked. */
     public static OwnLog of(Case c, Deployment deployment, ClusterConfig config) {
         OwnServer<LogServer> own = OwnServer.of(c.options().driver().orElseThrow(), LogServer.class, c.repository());
-        boolean cuttable = DriverCheck.once(c, own, config.links(), (ids, links) -> LogTrial.of(c, own, ids, links));
+        boolean cuttable =
+                chooseNetwork(c, deployment, own, config.links(), (ids, links) -> LogTrial.of(c, own, ids, links));
         return new OwnLog(c, deployment, config, own, cuttable);
     }
 

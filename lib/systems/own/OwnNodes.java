@@ -1,6 +1,7 @@
 package systems.own;
 
 import cluster.Node;
+import cluster.Port;
 import cluster.Wait;
 import cluster.Wait.Seen;
 import deploy.Deployment;
@@ -13,6 +14,7 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -24,8 +26,11 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.locks.LockSupport;
 import kit.Case;
+import kit.NetworkChoice;
+import kit.Patience;
 import kit.Processors;
 import kit.SetupError;
+import kit.Skipped;
 import kit.text.Causes;
 import links.Link;
 import systems.kv.Status;
@@ -37,6 +42,7 @@ class OwnNodes extends DeployedDriver {
     /** Of what a request may take. */
     private static final double LOOK = 0.3;
 
+    private static final Duration LISTEN_LIMIT = Duration.ofSeconds(20);
     private static final long AGAIN_NANOS = 200_000_000;
     private final List<Integer> ids;
     private final OwnServer<? extends Server> own;
@@ -57,8 +63,43 @@ class OwnNodes extends DeployedDriver {
         server = own.server();
         c.closeAtEnd(looks::shutdownNow);
         deployment.add(group, new DriverSpec(c, own, group, id -> view(id).answered()));
-        if (deployment.hasLinks()) useLinks(deployment.network().links());
+        if (deployment.hasLinks()) useLinks(deployment.links());
         if (!deployment.site().isJoined()) ids.forEach(id -> process(id).afterEachStart(() -> hasStarted(id)));
+    }
+
+    /**
+     * Checks the driver, and moves the deployment to a private network if it needs one. Returns whether its links can be cut.
+     */
+    static boolean chooseNetwork(
+            Case c, Deployment deployment, OwnServer<?> own, boolean caseCuts, DriverCheck.Trials trials) {
+        if (!own.server().fixedPorts().isEmpty())
+            deployment.requirePrivateNetwork("its nodes use the same port numbers");
+        Optional<String> uncuttable = DriverCheck.once(c, own, caseCuts, trials);
+        deployment.allowPrivateNetwork();
+        if (caseCuts) uncuttable.ifPresent(deployment::requirePrivateNetwork);
+        if (deployment.isOnPrivateNetwork()) return true;
+        if (caseCuts) uncuttable.ifPresent(reason -> c.note("no faults on links: " + reason));
+        return uncuttable.isEmpty();
+    }
+
+    /** Skips the case if the nodes have hosts of their own, and the driver was written for loopback. */
+    @Override
+    public void requireReachable() {
+        if (!deployment.isOnPrivateNetwork()) return;
+        if (server.fixedPorts().isEmpty() && c.options().network() == NetworkChoice.AUTO)
+            c.skipIfSetUpFails(own.name()
+                    + " needs a private network for this case, and does not start there (node.hostOf(port)"
+                    + " must replace 127.0.0.1)");
+        int first = ids.getFirst();
+        Patience.lastWhile(
+                closed -> closed
+                        && process(first).isAlive()
+                        && deployment.boundToLoopback(first).isEmpty(),
+                LISTEN_LIMIT,
+                () -> !Port.answers(address(first), Duration.ofSeconds(1)));
+        ids.forEach(id -> deployment.boundToLoopback(id).ifPresent(why -> {
+            throw new Skipped(own.name() + ": " + why + ": node.hostOf(port) gives it");
+        }));
     }
 
     private void hasStarted(int id) {

@@ -43,6 +43,11 @@ record RedirectedPlace(Place node, String port, String address) implements Place
     }
 
     @Override
+    public String hostName() {
+        return node.hostName();
+    }
+
+    @Override
     public Path hosts() {
         return node.hosts();
     }

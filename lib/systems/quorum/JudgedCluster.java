@@ -56,6 +56,13 @@ public abstract class JudgedCluster implements Deployed, AutoCloseable, Running 
         Leaks.afterEqualWork(c, processes.nodes(), turn);
     }
 
+    /** A cluster that nobody can reach is skipped, and has nothing to be judged by. */
+    protected final void requireReachable(Processes driver) {
+        judged = true;
+        driver.requireReachable();
+        judged = false;
+    }
+
     protected abstract void end();
 
     /** Lets time pass, for as long as no node ends by itself. */

@@ -25,6 +25,9 @@ public interface Processes {
         return OlderRelease.programOf(process(id));
     }
 
+    /** Called after the first start. Skips the case if the nodes listen where nobody reaches them. */
+    default void requireReachable() {}
+
     /** Where a node serves clients, {@code host:port}. */
     default String address(int id) {
         return process(id).address();

@@ -142,12 +142,21 @@ public final class ThisSystem implements TestedSystem {
     @Override
     public Map<String, String> faults() {
         return Map.of(
-                "kill", "032",
-                "stop", "005",
-                "pause", "034",
-                "power loss", "057",
-                "full disk", "067",
-                "clock skew", "068",
-                "upgrade", "058");
+                "kill",
+                "032",
+                "stop",
+                "005",
+                "pause",
+                "034",
+                "partition",
+                "076",
+                "power loss",
+                "057",
+                "full disk",
+                "067",
+                "clock skew",
+                "068",
+                "upgrade",
+                "058");
     }
 }

@@ -1,12 +1,16 @@
 package systems.service;
 
+import deploy.NodeContext;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import kit.Case;
+import kit.NetworkChoice;
+import kit.UsageError;
 
 /**
  * Processes of one program, whatever it does: how they are started, and how a case knows that they serve.
@@ -23,6 +27,8 @@ public final class Service {
     final List<PerNode<List<String>>> sidecars = new ArrayList<>();
     PerNode<List<String>> restartCommand = n -> List.of();
     boolean refusesRoot;
+    final Map<String, Integer> fixedPorts = new HashMap<>();
+    NetworkChoice network = NetworkChoice.AUTO;
     PerNode<List<String>> command = n -> List.of();
     PerNode<Map<String, String>> environment = n -> Map.of();
     Ready ready = n -> n.accepts();
@@ -97,6 +103,30 @@ public final class Service {
     public Service refusesRoot() {
         refusesRoot = true;
         return this;
+    }
+
+    /** Each node gets an IP address, a host name and all ports for itself (docs/private-network.md). */
+    public Service onPrivateNetwork() {
+        network = NetworkChoice.PRIVATE;
+        return this;
+    }
+
+    /** It stays on loopback whatever {@code --network} says, since its configuration names servers there. */
+    public Service onLoopback() {
+        network = NetworkChoice.PROXIES;
+        return this;
+    }
+
+    /** Every node serves on this port, such as the server's default one, {@link #onPrivateNetwork}. */
+    public Service port(int number) {
+        return port(NodeContext.CLIENT_PORT, number);
+    }
+
+    /** As {@link #port(int)}, for a further port of {@link ServicePlace#at}. */
+    public Service port(String portName, int number) {
+        if (number < 1 || number > 65_535) throw new UsageError("a port is a number from 1 to 65535, not " + number);
+        fixedPorts.put(portName, number);
+        return onPrivateNetwork();
     }
 
     /** Variables of the processes beside those that they inherit. */

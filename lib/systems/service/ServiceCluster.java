@@ -4,8 +4,11 @@ import cluster.Cluster;
 import cluster.LossyDisks;
 import cluster.OlderRelease;
 import deploy.Deployment;
+import deploy.Launch;
+import deploy.NodeContext;
 import deploy.NodeGroup;
 import deploy.NodeGroup.Member;
+import deploy.ServerSpec;
 import deploy.remote.RemoteSite;
 import fault.CutMode;
 import fault.Injected;
@@ -18,6 +21,7 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import kit.Case;
+import kit.NetworkChoice;
 import kit.SetupError;
 import kit.Unchecked;
 import links.Links;
@@ -48,9 +52,11 @@ public final class ServiceCluster extends JudgedCluster {
         boolean moves = described.judged
                 && c.options().on().isPresent()
                 && c.options().driver().isEmpty();
-        return (moves ? RemoteSite.deployment(c) : Deployment.local(c))
-                .withLinks(true)
-                .onLossyDisks(described.onLossyDisks);
+        Deployment deployment = moves ? RemoteSite.deployment(c) : Deployment.local(c);
+        if (described.network == NetworkChoice.PRIVATE)
+            deployment.requirePrivateNetwork("the service asks for a host for each node");
+        if (described.network == NetworkChoice.AUTO && described.judged) deployment.allowPrivateNetwork();
+        return deployment.withLinks(true).onLossyDisks(described.onLossyDisks);
     }
 
     /** Logs, cuts and reports know nodes by their names. */
@@ -82,7 +88,17 @@ public final class ServiceCluster extends JudgedCluster {
                         deployment.ids().stream().map(deployment::role),
                         members.stream().map(Member::role))
                 .toList();
-        deployment.add(new NodeGroup(members), node -> new ServicePlace(c, deployment, node, roles).launch(described));
+        deployment.add(new NodeGroup(members), new ServerSpec() {
+            @Override
+            public Launch launch(NodeContext node) {
+                return new ServicePlace(c, deployment, node, roles).launch(described);
+            }
+
+            @Override
+            public Map<String, Integer> fixedPorts() {
+                return described.fixedPorts;
+            }
+        });
         for (Member member : members) {
             int id = member.id();
             var node = new ServiceNode(
@@ -94,6 +110,7 @@ public final class ServiceCluster extends JudgedCluster {
                     described.startLimit,
                     described.stopLimit,
                     traffic);
+            node.explainSilenceBy(() -> deployment.boundToLoopback(id));
             nodes.add(deployment.manage(member.role(), node));
         }
         consistsOf(new Cluster(nodes.stream().map(ServiceNode::process).toList(), described.judged));

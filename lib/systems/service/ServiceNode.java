@@ -13,8 +13,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import kit.Case;
+import kit.Inconclusive;
+import kit.Patience;
 import kit.SetupError;
 import kit.Unchecked;
 import systems.quorum.Machine;
@@ -30,6 +33,7 @@ public class ServiceNode extends Machine {
     private final Duration startLimit;
     final ServiceTraffic traffic;
     private Http http;
+    private Supplier<Optional<String>> unreachable = Optional::empty;
 
     /** A server that is described elsewhere. @param ready whether it serves now */
     protected ServiceNode(Case c, Node server, Callable<Boolean> ready, Duration startLimit, Duration stopLimit) {
@@ -157,6 +161,11 @@ public class ServiceNode extends Machine {
         isBack();
     }
 
+    /** Sets how a start finds out that waiting for the node is pointless. */
+    void explainSilenceBy(Supplier<Optional<String>> reason) {
+        unreachable = reason;
+    }
+
     private Optional<String> elsewhere() {
         return process.listensElsewhere()
                 .map(port -> name() + " listens on port " + port
@@ -168,6 +177,11 @@ public class ServiceNode extends Machine {
         @Override
         public void requireAlive() {
             process.requireAlive();
+            // asked twice: a server may bind loopback first, and its own address a moment later
+            if (unreachable.get().isEmpty()) return;
+            Patience.lastWhile(Optional::isPresent, CONNECT_LIMIT, unreachable).ifPresent(why -> {
+                throw new Inconclusive(why);
+            });
         }
 
         @Override

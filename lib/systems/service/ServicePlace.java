@@ -58,6 +58,21 @@ public final class ServicePlace implements AutoCloseable {
         return at(FIRST);
     }
 
+    /** The IP address on which the node listens, and which it advertises. */
+    public String host() {
+        return node.hostOf(FIRST);
+    }
+
+    /** That of another node. No proxy leads there, so a fault on the network moves the case to a private one. */
+    public String host(int other) {
+        return node.member(other).hostOf(FIRST);
+    }
+
+    /** The name by which nodes and clients reach a node, such as {@code node2} on a private network. */
+    public String hostName(int other) {
+        return node.member(other).hostName();
+    }
+
     public int port() {
         return port(FIRST);
     }

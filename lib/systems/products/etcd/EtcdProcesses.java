@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
@@ -47,10 +48,13 @@ abstract class EtcdProcesses extends HttpDriver {
     private final List<PeerRelay> relays = new ArrayList<>();
 
     EtcdProcesses(Case c, Deployment deployment, KvConfig config, Optional<Path> program) {
+        // certificates and recorders are made for loopback
+        if (!config.tls().on() && !config.recorded()) deployment.allowPrivateNetwork();
         super(c, deployment, config, config.links());
         binary = program.orElseGet(() -> binary(c));
         LeastVersion.of(binary.toString(), Etcd.LEAST, "--version", Etcd.GATEWAY);
-        if (config.links()) openLinks(addresses.between());
+        if (config.links() && deployment.isOnPrivateNetwork()) useLinks(deployment.links());
+        else if (config.links()) openLinks(addresses.between());
         config.all().forEach(id -> peerUrls.put(id, peerScheme() + "://" + advertised(id)));
         deployment.add(NodeGroup.numbered(config.name(), config.all()), node -> prepare(node.id()));
         config.all().forEach(this::connect);
@@ -63,7 +67,7 @@ abstract class EtcdProcesses extends HttpDriver {
             recordings().ofNodes().add(recorder);
             return recorder.address();
         }
-        if (!config.links()) return peers.at(id);
+        if (!config.links() || deployment.isOnPrivateNetwork()) return peers.at(id);
         Port front = c.closeAtEnd(Port.free());
         relays.add(c.closeAtEnd(new PeerRelay(front, peers.at(id), s -> peers.told(s, id))));
         return front.address();
@@ -132,5 +136,5 @@ abstract class EtcdProcesses extends HttpDriver {
     /** By which the other nodes know it. */
     String peerUrl(int id) { return peerUrls.get(id); }
 
-    @Override public Link feed(int leader, int follower) { return links().named(addresses.name("peer", follower, leader)); }
+    @Override public Link feed(int leader, int follower) { return links().oneWay(Set.of("" + follower), Set.of("" + leader)).getFirst(); }
 }

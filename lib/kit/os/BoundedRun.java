@@ -1,4 +1,4 @@
-package compile;
+package kit.os;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -7,7 +7,6 @@ import java.util.concurrent.TimeUnit;
 import kit.Patience;
 import kit.Unchecked;
 import kit.cleanup.Lifeline;
-import kit.os.ProcessTable;
 
 /** One run of a tool, of which no process outlives its limit, an interrupt, or this JVM. */
 public final class BoundedRun {

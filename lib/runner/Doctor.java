@@ -1,0 +1,70 @@
+package runner;
+
+import cluster.LossyDisks;
+import cluster.NodeClock;
+import cluster.Port;
+import java.io.PrintStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import kit.SetupError;
+import kit.Skipped;
+import kit.os.Namespaces;
+import kit.os.OperatingSystem;
+
+/** {@code casebook doctor}: what this machine can do, and the remedy for what it cannot. It changes nothing. */
+final class Doctor {
+    private static final List<Installable> SERVERS = List.of(
+            new Installable("etcd", "--target etcd", "apt-get install etcd-server"),
+            new Installable("mariadbd", "--target mariadb", "apt-get install mariadb-server"),
+            new Installable("mongod", "drivers/MongoReplicaSet.java", "conda install -c conda-forge mongodb"),
+            new Installable("nats-server", "drivers/Nats*.java", "apt-get install nats-server"),
+            new Installable("rabbitmq-server", "drivers/RabbitQuorumQueues.java", "apt-get install rabbitmq-server"),
+            new Installable("weed", "--target seaweedfs", "conda install -c conda-forge seaweedfs"));
+
+    private record Installable(String program, String neededBy, String remedy) {}
+
+    private Doctor() {}
+
+    static void report(PrintStream out) {
+        out.printf(
+                "Java %s on %s %s, %d cores%n%nFaults%n",
+                Runtime.version().feature(),
+                System.getProperty("os.name"),
+                System.getProperty("os.arch"),
+                Runtime.getRuntime().availableProcessors());
+        row(out, "private network", "partitions of any server, faults on packets", Namespaces.unavailable());
+        row(
+                out,
+                "proxies",
+                "partitions of servers that take an address for each peer",
+                problemOf(() -> Port.freeOn("127.1.1.2").close()));
+        row(out, "FUSE", "power loss, full and slow disks", LossyDisks.unavailableOnMachine());
+        row(out, "clocks", "clock skew", problemOf(NodeClock::tryOut));
+        out.println("\n"
+                + "Servers (Kafka, PostgreSQL, Redis, ZooKeeper, Artemis and S3Proxy are downloaded when a case"
+                + " needs them)");
+        for (Installable server : SERVERS) {
+            Optional<Path> found = OperatingSystem.onPath(server.program);
+            row(
+                    out,
+                    server.program,
+                    found.map(Path::toString).orElse(""),
+                    Optional.of("for " + server.neededBy + ": " + server.remedy).filter(_ -> found.isEmpty()));
+        }
+    }
+
+    private static void row(PrintStream out, String name, String detail, Optional<String> problem) {
+        out.printf("  %-4s%-17s%s%n", problem.isEmpty() ? "ok" : "no", name, problem.orElse(detail));
+    }
+
+    private static Optional<String> problemOf(Runnable trial) {
+        try {
+            trial.run();
+            return Optional.empty();
+        } catch (Skipped | SetupError | UncheckedIOException e) {
+            return Optional.of(e.getMessage());
+        }
+    }
+}
