@@ -42,7 +42,7 @@ class KvAllKilled {
     }
 
     static void check(Case c) {
-        try (var cluster = KeyValue.cluster(c).nodes(3).start()) {
+        try (var cluster = KeyValue.cluster(c).nodes(3).anyTopology().start()) {
             var run = new KvAllKilled(c, cluster);
             c.step("three hundred keys are set, fifty of them deleted", run::fill);
             c.step("all nodes are killed during writes, and start again in the reverse order", run::crash);

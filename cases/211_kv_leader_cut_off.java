@@ -11,6 +11,7 @@
 //LONG a leader is cut off in two ways, of three nodes and of five, and asked for twelve seconds each time
 //MEMORY_MIB 1300
 
+import static kit.FailureKind.safety;
 import static org.hamcrest.Matchers.*;
 import static org.hamcrest.Matchers.empty;
 import static org.hamcrest.Matchers.is;
@@ -22,12 +23,15 @@ import fault.CutMode;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import kit.Case;
 import kit.Processors;
 import systems.KeyValue;
+import systems.kv.Answer;
 import systems.kv.KvClient;
 import systems.kv.KvCluster;
+import systems.kv.PartitionedWrites;
 import systems.kv.Siege;
 
 class KvLeaderCutOff {
@@ -38,6 +42,7 @@ class KvLeaderCutOff {
     private final KvCluster cluster;
     private final CutMode mode;
     private final String key;
+    private final Set<String> ackedByOld = ConcurrentHashMap.newKeySet();
     private int old;
     private Future<Siege> fromTheFirst;
 
@@ -49,6 +54,10 @@ class KvLeaderCutOff {
     }
 
     static void check(Case c) {
+        if (!KeyValue.hasSingleLeader(c)) {
+            PartitionedWrites.judge(c, KeyValue.cluster(c).anyTopology().links().start());
+            return;
+        }
         for (int nodes : KeyValue.sizes(c, 3, 5)) {
             try (var cluster = KeyValue.cluster(c).named("of" + nodes).nodes(nodes).links().start()) {
                 for (CutMode mode : CutMode.values()) {
@@ -85,9 +94,16 @@ class KvLeaderCutOff {
 
     private Future<Siege> siege() {
         return Siege.begin(SIEGE, Set.of(old),
-            (node, number) -> cluster.node(node).client().set(cluster.key("minority-" + mode), "value " + number),
+            this::write,
             (node, number) -> cluster.node(node).client().get(key),
             (node, number) -> cluster.node(node).client().delete(cluster.key("minority-delete-" + mode)));
+    }
+
+    private Answer write(int node, int number) {
+        String written = cluster.key("minority-" + mode);
+        Answer answer = cluster.node(node).client().set(written, "value " + number);
+        if (answer.acked()) ackedByOld.add(written);
+        return answer;
     }
 
     void heal() {
@@ -96,5 +112,7 @@ class KvLeaderCutOff {
         cluster.waitForCaughtUp(cluster.bounds().caughtUp(), old);
         for (int node : cluster.ids()) c.check("healed.one-content", cluster.node(node).held(key).said(), is(value("by the majority")));
         cluster.waitForReady(cluster.ids());
+        var lost = ackedByOld.stream().filter(written -> cluster.client().get(written).said().equals(Answer.ABSENT));
+        c.check("partition.loses-no-acked-write", lost.toList(), safety(empty()));
     }
 }

@@ -22,7 +22,7 @@ class KvLeaks {
     }
 
     static void check(Case c) {
-        try (var cluster = KeyValue.cluster(c).nodes(3).start()) {
+        try (var cluster = KeyValue.cluster(c).nodes(3).anyTopology().start()) {
             cluster.client().set("large", "x".repeat(100_000));
             c.step(
                     "the same requests, again and again",

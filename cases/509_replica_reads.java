@@ -1,5 +1,5 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
-//DESCRIPTION A replica that is read shows whole transactions only, never goes back, and has what was committed within the bound.
+//DESCRIPTION A replica that is read shows whole transactions only, never goes back, and has what was committed within the bound, also after a partition.
 //JAVA 25+
 //RUNTIME_OPTIONS -XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED
 //MAIN ReplicaReads
@@ -49,11 +49,14 @@ class ReplicaReads {
     }
 
     static void check(Case c) {
-        try (var database = Database.cluster(c).replicas(1).start()) {
+        boolean ours = c.options().at().isEmpty();
+        var described = Database.cluster(c).replicas(1);
+        try (var database = (ours ? described.links() : described).start()) {
             var run = new ReplicaReads(c, database);
             c.step("the replica has what was committed before", () -> run.has("begin", 0));
             c.step("it is read while both halves of a pair grow on the primary", run::read);
             c.step("it has the last pair", () -> run.has("end", COMMITS));
+            if (ours) c.step("it is cut off from the primary, and catches up", run::partition);
         }
     }
 
@@ -77,6 +80,14 @@ class ReplicaReads {
                 when + ".has-what-was-committed",
                 this::pair,
                 is(List.of(number, number)));
+    }
+
+    void partition() {
+        try (var _ = database.network().isolate(2);
+                var session = database.session()) {
+            session.prepare("update halves set n = n + 1");
+        }
+        has("healed", COMMITS + 1);
     }
 
     void read() {

@@ -8,7 +8,6 @@ import driver.QueueServer;
 import driver.Refused;
 import driver.Told;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.file.Path;
@@ -33,13 +32,22 @@ import org.apache.activemq.artemis.api.core.client.ClientRequestor;
 import org.apache.activemq.artemis.api.core.client.ClientSession;
 import org.apache.activemq.artemis.api.core.client.ServerLocator;
 import org.apache.activemq.artemis.api.core.management.ManagementHelper;
+import org.apache.activemq.artemis.core.config.ClusterConnectionConfiguration;
+import org.apache.activemq.artemis.core.config.Configuration;
+import org.apache.activemq.artemis.core.config.ha.ReplicaPolicyConfiguration;
+import org.apache.activemq.artemis.core.config.ha.ReplicatedPolicyConfiguration;
 import org.apache.activemq.artemis.core.config.ha.SharedStorePrimaryPolicyConfiguration;
 import org.apache.activemq.artemis.core.config.impl.ConfigurationImpl;
 import org.apache.activemq.artemis.core.server.ActiveMQServers;
 import org.apache.activemq.artemis.core.server.JournalType;
 
-/** Two brokers share one store, the folder of node 1. The one that has its file lock serves, and the other waits. */
+/**
+ * Two brokers share one store, the folder of node 1. The one that has its file lock serves, and the other waits. With
+ * ARTEMIS_HA=replication each has its own store, and node 1 replicates to node 2 over the network, which 707 cuts.
+ */
 public class Artemis implements QueueServer {
+    private static final boolean REPLICATES = "replication".equals(System.getenv("ARTEMIS_HA"));
+
     @Override
     public int nodes() {
         return 2;
@@ -69,9 +77,12 @@ public class Artemis implements QueueServer {
                 "-XX:+UseSerialGC",
                 "-Dorg.slf4j.simpleLogger.log.org.apache.activemq.audit=off",
                 Broker.class.getName(),
-                "" + node.member(1).folder(),
+                "" + (REPLICATES ? node : node.member(1)).folder(),
                 node.at("client"),
                 "" + node.portOf("alive")));
+        if (REPLICATES)
+            line.addAll(
+                    List.of("" + node.id(), node.member(node.id() == 1 ? 2 : 1).at("client")));
         return line;
     }
 
@@ -89,6 +100,7 @@ public class Artemis implements QueueServer {
                     .setMessageExpiryScanPeriod(500)
                     .addAcceptorConfiguration("clients", "tcp://" + args[1])
                     .setHAPolicyConfiguration(new SharedStorePrimaryPolicyConfiguration().setWaitForActivation(false));
+            if (args.length > 3) replicate(config, args[1], args[3].equals("1"), args[4]);
             config.setBrokerInstance(Path.of(args[0]).toFile());
             var broker = ActiveMQServers.newActiveMQServer(config);
             Runtime.getRuntime().addShutdownHook(new Thread(new FutureTask<>(() -> {
@@ -96,14 +108,29 @@ public class Artemis implements QueueServer {
                 return broker;
             })));
             broker.start();
-            var alive = new InetSocketAddress(InetAddress.getLoopbackAddress(), Integer.parseInt(args[2]));
+            while (args.length > 3 && !broker.isActive() && !broker.isReplicaSync()) Thread.sleep(50);
+            var alive = new InetSocketAddress(args[1].split(":")[0], Integer.parseInt(args[2]));
             HttpServer.create(alive, 0).start();
+        }
+
+        private static void replicate(Configuration config, String own, boolean primary, String other)
+                throws Exception {
+            config.addConnectorConfiguration("own", "tcp://" + own)
+                    .addConnectorConfiguration("other", "tcp://" + other)
+                    .addClusterConfiguration(new ClusterConnectionConfiguration()
+                            .setName("pair")
+                            .setConnectorName("own")
+                            .setStaticConnectors(List.of("other"))
+                            .setConnectionTTL(3000)
+                            .setClientFailureCheckPeriod(1000))
+                    .setHAPolicyConfiguration(
+                            primary ? new ReplicatedPolicyConfiguration() : new ReplicaPolicyConfiguration());
         }
     }
 
     @Override
     public Told tell(Place node) throws Exception {
-        new Socket(InetAddress.getLoopbackAddress(), node.portOf("alive")).close();
+        new Socket(node.hostOf("alive"), node.portOf("alive")).close();
         return Told.noLeader();
     }
 

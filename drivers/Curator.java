@@ -74,7 +74,7 @@ public class Curator implements CoordinationServer {
                 "dataDir",
                 "" + node.folder(),
                 "clientPortAddress",
-                "127.0.0.1",
+                node.hostOf("client"),
                 "clientPort",
                 "" + node.portOf("client")));
         for (int id : members)

@@ -66,7 +66,7 @@ public class MongoReplicaSet implements KeyValueServer {
                 "--dbpath",
                 node.folder().toString(),
                 "--bind_ip",
-                "127.0.0.1",
+                node.hostOf("client"),
                 "--port",
                 "" + node.portOf("client"),
                 "--nounixsocket",
@@ -120,13 +120,17 @@ public class MongoReplicaSet implements KeyValueServer {
         return MongoClients.create(settings.build());
     }
 
-    /** As programs do it: the library learns from this member who the primary is, and follows it. */
+    /**
+     * As programs do it: the library learns from this member who the primary is, and follows it. Members on hosts of
+     * their own can be partitioned, and there a client stays on the side of its member.
+     */
     @Override
     public Client connect(Place node) {
-        return new Session(open(node, "replicaSet=casebook"));
+        boolean pinned = !node.hostName().equals("localhost");
+        return new Session(open(node, pinned ? "directConnection=true" : "replicaSet=casebook"), pinned);
     }
 
-    private record Session(MongoClient client) implements Client {
+    private record Session(MongoClient client, boolean pinned) implements Client {
         private <T> T ask(Function<MongoCollection<Document>, T> question) throws NotTaken {
             try {
                 return question.apply(client.getDatabase("casebook").getCollection("pairs"));
@@ -145,6 +149,11 @@ public class MongoReplicaSet implements KeyValueServer {
 
         @Override
         public Optional<String> get(String key) throws Exception {
+            // over a direct connection, a secondary would answer, too
+            if (pinned
+                    && !client.getDatabase("admin")
+                            .runCommand(new Document("hello", 1))
+                            .getBoolean("isWritablePrimary")) throw new NotTaken("not the primary");
             Document found = ask(pairs -> pairs.find(Filters.eq(key)).first());
             return Optional.ofNullable(found).map(pair -> pair.getString("value"));
         }

@@ -39,7 +39,7 @@ public class RedisWithSentinel implements KeyValueServer {
         return List.of("client", "sentinel");
     }
 
-    /** Replicas tell Sentinels one address for all, so that no link can stand between two nodes. */
+    /** Replicas tell Sentinels one address for all, so that a partition needs a private network. */
     @Override
     public List<String> peerPorts() {
         return List.of();
@@ -60,7 +60,8 @@ public class RedisWithSentinel implements KeyValueServer {
                         .toString()
                 : node.program("");
         Path redis = Files.writeString(node.folder().resolve("redis.conf"), """
-            bind 127.0.0.1
+            bind %s
+            protected-mode no
             port %d
             dir "%s"
             appendonly yes
@@ -68,22 +69,26 @@ public class RedisWithSentinel implements KeyValueServer {
             %s
             %s
             """.formatted(
+                        node.hostOf("client"),
                         node.portOf("client"),
                         node.folder(),
-                        node == first ? "" : "replicaof 127.0.0.1 " + first.portOf("client"),
+                        node == first ? "" : "replicaof " + first.hostOf("client") + " " + first.portOf("client"),
                         System.getenv().getOrDefault("REDIS_SETTINGS", "").replace(";", "\n")));
         Path sentinel = Files.writeString(node.folder().resolve("sentinel.conf"), """
-            bind 127.0.0.1
+            bind %s
+            protected-mode no
             port %d
             dir "%s"
             set-proc-title no
-            sentinel monitor %s 127.0.0.1 %d %d
+            sentinel monitor %s %s %d %d
             sentinel down-after-milliseconds %s 2000
             sentinel failover-timeout %s 10000
             """.formatted(
+                        node.hostOf("sentinel"),
                         node.portOf("sentinel"),
                         node.folder(),
                         GROUP,
+                        first.hostOf("client"),
                         first.portOf("client"),
                         members.size() / 2 + 1,
                         GROUP,

@@ -30,7 +30,9 @@ abstract class RedisNode implements SessionServer {
         return List.of(
                 program,
                 "--bind",
-                "127.0.0.1",
+                node.hostOf("client"),
+                "--protected-mode",
+                "no",
                 "--port",
                 "" + node.portOf("client"),
                 "--dir",
