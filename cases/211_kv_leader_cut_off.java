@@ -6,7 +6,7 @@
 //DEPS ../lib/Casebook.java
 //SYSTEM ferrium
 //TAGS partition links faults
-//CLAUSES 3 cut.majority-reads-its-value 4 6 cut.old-leader-acks-and-shows-nothing cut.slowest-call-ms 7 whole.acked 9 healed.one-content 24 cut.majority-acks
+//CLAUSES 3 cut.majority-reads-its-value 4 partition.loses-no-acked-write 6 cut.old-leader-acks-and-shows-nothing cut.slowest-call-ms 7 whole.acked 9 healed.one-content 24 cut.majority-acks
 //TIMEOUT 720
 //LONG a leader is cut off in two ways, of three nodes and of five, and asked for twelve seconds each time
 //MEMORY_MIB 1300

@@ -124,7 +124,7 @@ public final class Packet {
                 .position(ETHERNET)
                 .put(frame(), ETHERNET, IP - ETHERNET)
                 .put(header.array())
-                .put(payload.array())
+                .put(payload.rewind())
                 .array());
     }
 

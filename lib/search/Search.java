@@ -50,6 +50,7 @@ public final class Search {
         failed.addAll(c.unexpected());
         before.forEach(failed::remove);
         if (!failed.isEmpty() && trial.schedule().isPresent()) shrink(trial, failed, body);
+        else if (stopped != null) trial.schedule().ifPresent(undecided -> undecided.store(c, trial.observedMs()));
         if (stopped != null) throw stopped;
         return failed.isEmpty();
     }
