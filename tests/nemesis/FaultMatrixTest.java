@@ -159,7 +159,7 @@ class FaultMatrixTest {
     @Test
     void queue() throws IOException {
         Optional<Path> nats = OperatingSystem.onPath("nats-server");
-        assumeTrue(nats.isPresent(), "no nats-server on the PATH");
+        assumeTrue(nats.isPresent(), "no nats-server, 2.10 or later, on the PATH");
         List<String> flags = new ArrayList<>(EveryFault.twoReleases(folder, nats.get()));
         flags.addAll(List.of("--driver", "drivers/NatsWorkQueues.java"));
         run("queue", flags, c -> {

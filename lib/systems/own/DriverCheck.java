@@ -22,6 +22,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import kit.Case;
 import kit.Digests;
+import kit.NetworkChoice;
 import kit.Patience;
 import kit.SetupError;
 import kit.TextFile;
@@ -47,6 +48,8 @@ final class DriverCheck {
     private final boolean standing;
     private final boolean singleLeader;
     private final int size;
+    private final boolean triesProxies;
+    private boolean formed;
 
     /** Prepares a cluster for a trial. */
     @FunctionalInterface
@@ -65,6 +68,8 @@ final class DriverCheck {
                 .map(KeyValueServer.class::cast)
                 .filter(store -> !store.hasSingleLeader());
         singleLeader = leaderless.isEmpty();
+        triesProxies =
+                !standing && !own.server().peerPorts().isEmpty() && c.options().network() != NetworkChoice.PRIVATE;
         // the check needs a majority without one node
         size = Math.max(
                 3,
@@ -83,7 +88,8 @@ final class DriverCheck {
                 : c.repository()
                         .cache()
                         .resolve("drivers")
-                        .resolve("checked-" + own.fingerprint() + "-" + program(c) + "-" + check.size + ".json");
+                        .resolve("checked-" + own.fingerprint() + "-" + program(c) + "-" + check.size
+                                + (check.triesProxies ? "" : "-direct") + ".json");
         String aroundLinks = Unchecked.get("what is known of the driver cannot be kept", () -> {
             if (!Files.exists(good)) check.inTurn(trials, good, ofRun.resolveSibling("driver-check.txt"));
             return Json.MAPPER.readTree(good.toFile()).path("aroundLinks").asText();
@@ -152,8 +158,19 @@ final class DriverCheck {
         if (!got.equals(wanted)) throw new Wrong(what + " came to '" + got + "', not '" + wanted + "'");
     }
 
+    /** Behind proxies each node has other addresses for its peers, and many servers need the same list on all nodes. */
     private String judge(Trials trials) {
-        boolean linked = !standing && !own.server().peerPorts().isEmpty();
+        try {
+            return judge(trials, triesProxies);
+        } catch (Wrong | SetupError e) {
+            if (!triesProxies || formed || !own.server().fixedPorts().isEmpty()) throw e;
+            c.note("its nodes form no cluster behind proxies; checking the driver without them");
+            judge(trials, false);
+            return "its nodes form no cluster behind proxies";
+        }
+    }
+
+    private String judge(Trials trials, boolean linked) {
         List<Integer> ids =
                 OwnServer.nodes(c, IntStream.rangeClosed(1, size).boxed().toList());
         Trial trial = trials.of(ids, linked);
@@ -162,6 +179,7 @@ final class DriverCheck {
         try {
             ids.forEach(id -> serves(nodes, id));
             int leader = leader(nodes, ids);
+            formed = true;
             values(trial, ids, leader);
             grows(trial, leader);
             if (standing) return c.options().on().isPresent() ? "" : "its nodes run already";
