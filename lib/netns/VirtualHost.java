@@ -29,6 +29,8 @@ public final class VirtualHost implements AutoCloseable {
         route add default via $5
         END
         { hostname "$3"; echo 0 >/proc/sys/net/ipv4/ip_unprivileged_port_start; } 2>/dev/null
+        # every kernel has this congestion control, and it is faster on veth than one that paces packets
+        { echo reno >/proc/sys/net/ipv4/tcp_congestion_control; } 2>/dev/null
         echo ready
         read -r never
         """;
