@@ -114,7 +114,7 @@ class WrongClockTest {
             c.check("case.began", true, is(true));
             new BreakableNode(c, node(c, "sleep", "60"), () -> true).clock(Duration.ofHours(1), 0);
         });
-        assertThat(result.verdict(), is(Verdict.INCONCLUSIVE));
+        assertThat(result.reason(), result.verdict(), is(Verdict.INCONCLUSIVE));
         assertThat(result.reason(), containsString("none of its processes asks for the time"));
     }
 }

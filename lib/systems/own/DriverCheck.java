@@ -28,6 +28,7 @@ import kit.SetupError;
 import kit.TextFile;
 import kit.Unchecked;
 import kit.UsageError;
+import kit.os.Namespaces;
 import kit.text.Json;
 import links.Impairment;
 import links.Links;
@@ -94,6 +95,7 @@ final class DriverCheck {
             if (!Files.exists(good)) check.inTurn(trials, good, ofRun.resolveSibling("driver-check.txt"));
             return Json.MAPPER.readTree(good.toFile()).path("aroundLinks").asText();
         });
+        if (!aroundLinks.isEmpty() && !Namespaces.isInside()) c.note("proxies cannot cut its links: " + aroundLinks);
         return Optional.of(aroundLinks).filter(reason -> !reason.isEmpty());
     }
 

@@ -77,9 +77,7 @@ class OwnNodes extends DeployedDriver {
         Optional<String> uncuttable = DriverCheck.once(c, own, caseCuts, trials);
         deployment.allowPrivateNetwork();
         if (caseCuts) uncuttable.ifPresent(deployment::requirePrivateNetwork);
-        if (deployment.isOnPrivateNetwork()) return true;
-        if (caseCuts) uncuttable.ifPresent(reason -> c.note("no faults on links: " + reason));
-        return uncuttable.isEmpty();
+        return deployment.isOnPrivateNetwork() || uncuttable.isEmpty();
     }
 
     /** Skips the case if the nodes have hosts of their own, and the driver was written for loopback. */

@@ -109,7 +109,7 @@ class DriverCheckTest {
         assertThat(check("none", known).verdict(), is(Verdict.PASS));
         Path good;
         try (Stream<Path> all = Files.list(Repository.find().cache().resolve("drivers"))) {
-            good = all.filter(f -> f.toString().endsWith("checked-" + known + "-own.json"))
+            good = all.filter(f -> f.toString().endsWith("checked-" + known + "-own-3.json"))
                     .findFirst()
                     .orElseThrow();
         }
