@@ -58,6 +58,7 @@ final class CaseRun {
     private volatile boolean closing;
     private volatile Hold hold;
     private volatile Relaunch relaunch;
+    private volatile boolean failedBeforeRehearsal;
     private volatile Thread caseThread;
     private volatile boolean rehearsing;
     private final Set<String> rehearsedFaults = ConcurrentHashMap.newKeySet();
@@ -117,7 +118,8 @@ final class CaseRun {
     }
 
     boolean canRelaunch() {
-        return host.map(Case.Host::relaunches).orElse(true) && !closing && recorder.unexpected(ledger).isEmpty();
+        return host.map(Case.Host::relaunches).orElse(true) && !closing && !failedBeforeRehearsal
+            && recorder.unexpected(ledger).isEmpty();
     }
 
     Relaunch relaunch(String reason) {
@@ -261,6 +263,7 @@ final class CaseRun {
         Recorder judged = recorder;
         Resources kept = resources;
         boolean nested = rehearsing;
+        if (!nested) failedBeforeRehearsal = !judged.unexpected(ledger).isEmpty();
         rehearsing = true;
         recorder = new Recorder(header.id());
         resources = new Resources();

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import kit.Case;
 import kit.Skipped;
 import kit.os.OperatingSystem;
@@ -130,16 +131,28 @@ public final class ReplicatedLog {
         requireMemory();
         var config = new ClusterConfig(name, nodes, links, electionTimeoutMs, heartbeatIntervalMs, properties, new Bounds(c.options().timeScale()));
         return c.settingUp(() -> {
-            Driver driver = driver(config);
+            Driver driver = withLinksOrLacking(() -> driver(config));
             if (links && !driver.capabilities().contains(Capability.LINK_FAULTS)) lacks(Capability.LINK_FAULTS.otherwise());
             needed.forEach(driver::need);
             c.note("target: " + driver.target());
             if (tuned && !driver.capabilities().contains(Capability.TUNABLE_TIMEOUTS)) c.note("an election time-out of " + electionTimeoutMs + " ms: not mapped, " + Capability.TUNABLE_TIMEOUTS.otherwise());
             var cluster = new LogCluster(c, driver, config);
             if (upgradable) cluster.begin(driver.older(c.options()));
-            cluster.launch();
-            return cluster;
+            return withLinksOrLacking(() -> {
+                cluster.launch();
+                return cluster;
+            });
         });
+    }
+
+    /** A driver's links may need a private network, which the machine or the driver may not allow. */
+    private <T> T withLinksOrLacking(Supplier<T> work) {
+        try {
+            return work.get();
+        } catch (Skipped e) {
+            if (links && c.options().driver().isPresent()) lacks(e.getMessage());
+            throw e;
+        }
     }
 
     /** Without what it needs a case proves nothing: it is skipped, or fails under {@code --require-faults}. */

@@ -180,7 +180,7 @@ public class ServiceNode extends Machine {
             // asked twice: a server may bind loopback first, and its own address a moment later
             if (unreachable.get().isEmpty()) return;
             Patience.lastWhile(Optional::isPresent, CONNECT_LIMIT, unreachable).ifPresent(why -> {
-                throw new Inconclusive(why);
+                throw new Inconclusive(why + "; or keep the service off that network by onLoopback()");
             });
         }
 
