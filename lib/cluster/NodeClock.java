@@ -74,7 +74,7 @@ public final class NodeClock {
                 } catch (IOException e) {
                     if (ProcessTable.isGone(p)) continue;
                     throw new Skipped("the kernel lets no case set the clock of its own process: " + e.getMessage()
-                            + "; it needs kernel.yama.ptrace_scope below 2, and a writable /proc/PID/mem");
+                            + "; it needs kernel.yama.ptrace_scope below 2, and write access to process memory");
                 }
             }
     }

@@ -10,6 +10,7 @@ import java.util.List;
 import kit.ChildProcess;
 import kit.Unchecked;
 import kit.os.Namespaces;
+import kit.os.OperatingSystem;
 
 /** Name resolution on the private network. Files are mounted over those of /etc in this JVM's mount namespace only. */
 final class HostNames {
@@ -26,8 +27,9 @@ final class HostNames {
                 if (Files.exists(Path.of("/etc/resolv.conf")))
                     mountedOver("/etc/resolv.conf").close();
             }
+            Path setting = OperatingSystem.here().kernelSettings().resolve("kernel/hostname");
             String machine =
-                    Files.readAllLines(Path.of("/proc/sys/kernel/hostname")).getFirst();
+                    Files.readAllLines(setting, StandardCharsets.ISO_8859_1).getFirst();
             byte[] text = ("127.0.0.1 localhost\n" + lines + Endpoint.CLIENTS.address() + " " + machine + "\n")
                     .getBytes(StandardCharsets.UTF_8);
             hosts.seek(0);

@@ -3,7 +3,6 @@ package netns;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -16,6 +15,7 @@ import kit.NoWitness;
 import kit.Together;
 import kit.Unchecked;
 import kit.os.Namespaces;
+import kit.os.OperatingSystem;
 
 /**
  * The network namespace of this JVM, which routes between the hosts. Healthy traffic stays in the kernel. A direction
@@ -118,7 +118,8 @@ public final class Router {
     private static void set(String name, int value) {
         Unchecked.run(
                 "cannot set " + name,
-                () -> Files.writeString(Path.of("/proc/sys/net/ipv4", name), String.valueOf(value)));
+                () -> Files.writeString(
+                        OperatingSystem.here().kernelSettings().resolve("net/ipv4/" + name), String.valueOf(value)));
     }
 
     private static String ip(List<String> commands) {

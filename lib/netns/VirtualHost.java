@@ -14,6 +14,7 @@ import kit.ChildProcess;
 import kit.SetupError;
 import kit.Unchecked;
 import kit.os.Namespaces;
+import kit.os.OperatingSystem;
 import kit.os.Sockets;
 
 /** The network namespace and host name of one node. A process holds them, which ends when this JVM does. */
@@ -28,9 +29,9 @@ public final class VirtualHost implements AutoCloseable {
         link set eth0 arp off up
         route add default via $5
         END
-        { hostname "$3"; echo 0 >/proc/sys/net/ipv4/ip_unprivileged_port_start; } 2>/dev/null
+        { hostname "$3"; echo 0 >"$6"/net/ipv4/ip_unprivileged_port_start; } 2>/dev/null
         # every kernel has this congestion control, and it is faster on veth than one that paces packets
-        { echo reno >/proc/sys/net/ipv4/tcp_congestion_control; } 2>/dev/null
+        { echo reno >"$6"/net/ipv4/tcp_congestion_control; } 2>/dev/null
         echo ready
         read -r never
         """;
@@ -59,7 +60,8 @@ public final class VirtualHost implements AutoCloseable {
                 endpoint.device(),
                 name,
                 String.valueOf(ProcessHandle.current().pid()),
-                Endpoint.CLIENTS.address());
+                Endpoint.CLIENTS.address(),
+                OperatingSystem.here().kernelSettings().toString());
         holder = Unchecked.get(
                 "cannot create the host " + name,
                 () -> command.redirectErrorStream(true).start());

@@ -131,6 +131,16 @@ final class Linux extends OperatingSystem {
     }
 
     @Override
+    public Path kernelSettings() {
+        return proc.resolve("sys");
+    }
+
+    @Override
+    List<Sockets.Entry> socketTable(long pid) throws IOException {
+        return sockets.table(pid);
+    }
+
+    @Override
     public Path folder(long pid) {
         return proc.resolve(String.valueOf(pid));
     }

@@ -1,6 +1,7 @@
 package kit.os;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -27,10 +28,10 @@ public final class Namespaces {
 
     private record Setting(String name, String forbidding, String allowing) {
         boolean forbids(Path sysctl) {
+            Path file = sysctl.resolve(name.replace('.', '/'));
             return Unchecked.orElse(
                     false,
-                    () -> Files.readAllLines(sysctl.resolve(name.replace('.', '/')))
-                            .contains(forbidding));
+                    () -> Files.readAllLines(file, StandardCharsets.ISO_8859_1).contains(forbidding));
         }
     }
 
@@ -48,13 +49,13 @@ public final class Namespaces {
                 PROGRAMS.stream().filter(name -> find(name).isEmpty()).toList();
         if (!missing.isEmpty())
             return Optional.of("there is no " + String.join(", ", missing) + "; install util-linux and iproute2");
-        String trial = "\"$0\" link add trial type veth && \"$0\" rule add iif trial lookup 100 && echo 1"
-                + " >/proc/sys/net/ipv4/ip_forward";
+        Path settings = OperatingSystem.here().kernelSettings();
+        String trial = "\"$0\" link add trial type veth && \"$0\" rule add iif trial lookup 100 && echo 1" + " >"
+                + settings.resolve("net/ipv4/ip_forward");
         var tried = Unchecked.get(
                 () -> ChildProcess.run(ChildProcess.of(entering(List.of("sh", "-c", trial, program("ip"))))));
         if (tried.exitCode() == 0) return Optional.empty();
-        return Optional.of(tried.text().strip().lines().findFirst().orElse("unshare failed") + "; "
-                + remedy(Path.of("/proc/sys")));
+        return Optional.of(tried.text().strip().lines().findFirst().orElse("unshare failed") + "; " + remedy(settings));
     }
 
     static String remedy(Path sysctl) {
@@ -112,7 +113,8 @@ public final class Namespaces {
     }
 
     private static boolean isRoot() {
-        return Unchecked.get(() -> Files.getAttribute(Path.of("/proc/self"), "unix:uid"))
+        return Unchecked.get(() -> Files.getAttribute(
+                        OperatingSystem.here().folder(ProcessHandle.current().pid()), "unix:uid"))
                 .equals(0);
     }
 }

@@ -84,6 +84,16 @@ public abstract class OperatingSystem {
         return Map.of();
     }
 
+    /** The folder with a file for each setting of the kernel. Those of the network belong to the reader's namespace. */
+    public Path kernelSettings() {
+        throw new Skipped("this system has no files for the settings of its kernel");
+    }
+
+    /** The listening and established sockets in the network namespace of a process; none where there is no such list. */
+    List<Sockets.Entry> socketTable(long pid) throws IOException {
+        return List.of();
+    }
+
     /** The folder whose files tell all of a process. */
     public Path folder(long pid) {
         throw new Skipped("this system has no files that tell of a process");

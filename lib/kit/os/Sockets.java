@@ -3,7 +3,6 @@ package kit.os;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import kit.Skipped;
@@ -27,7 +26,7 @@ public final class Sockets {
 
     /** The listening and established sockets in the network namespace of a process, on Linux. */
     public static List<Entry> inNamespaceOf(long pid) {
-        return Unchecked.orElse(List.of(), () -> new LinuxSockets(Path.of("/proc")).table(pid));
+        return Unchecked.orElse(List.of(), () -> OperatingSystem.here().socketTable(pid));
     }
 
     /** TCP ports on which this process listens, of IPv4 and IPv6. */
