@@ -82,10 +82,8 @@ public final class LossyDisks implements AutoCloseable {
                 throw new Skipped(
                         CANNOT_MOUNT + TextFile.of(log).lines().findFirst().orElse("its log is empty"));
             PREPARED.putAll(all.disks);
-            c.open(PowerCut.class).stream()
-                    .findFirst()
-                    .ifPresent(cut ->
-                            all.all().forEach(disk -> all.ask((cut.ext4() ? "ext4 " : "strict ") + disk.name())));
+            DiskMode mode = DiskMode.selected(c);
+            if (mode != DiskMode.DEFAULT) all.all().forEach(disk -> all.ask(mode + " " + disk.name()));
             return all;
         });
     }
