@@ -3,6 +3,7 @@ package hunt;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 import kit.SetupError;
 import search.Choices;
 import search.ScheduleStep;
@@ -36,6 +37,11 @@ public final class Round {
     /** The workload's settings for this round. They are stored with a finding, and replayed. */
     public Choices choices() {
         return choices;
+    }
+
+    /** The names of its steps, such as {@code kill}. */
+    public Set<String> faults() {
+        return steps.stream().map(ScheduleStep::name).collect(Collectors.toSet());
     }
 
     /** Applies the round's faults. Returns when all are undone and the nodes answer again. */
