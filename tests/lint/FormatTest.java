@@ -20,7 +20,7 @@ class FormatTest {
     void lintedFilesAreFormatted() throws IOException {
         assertThat(
                 "./jbang run_tests.java --format fixes these",
-                SourceFormat.run(SourceFiles.linted(), false),
+                SourceFormat.run(SourceFiles.toCheck(), false),
                 is(empty()));
     }
 

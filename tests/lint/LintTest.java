@@ -3,6 +3,7 @@ package lint;
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.*;
 
+import compile.Directives;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,9 +26,9 @@ class LintTest {
 
     @Test
     void newerFilesHaveNoKnownMistake() throws Exception {
-        List<Path> newer = SourceFiles.linted();
-        assertThat("this file is newer", newer, hasItem(Path.of("tests/lint/LintTest.java")));
-        List<String> findings = ErrorProne.findings(ROOT, newer, jarsOf(newer), scratch);
+        assertThat("this file is newer", SourceFiles.linted(), hasItem(Path.of("tests/lint/LintTest.java")));
+        List<Path> files = withSources(SourceFiles.toCheck());
+        List<String> findings = files.isEmpty() ? List.of() : ErrorProne.findings(ROOT, files, jarsOf(files), scratch);
         assertThat("\n" + String.join("\n", findings) + "\n", findings, is(empty()));
     }
 
@@ -54,6 +55,15 @@ class LintTest {
                         .filter(file -> file.endsWith(".java") && !Files.exists(ROOT.resolve(file)))
                         .toList(),
                 is(empty()));
+    }
+
+    /** Adds the {@code //SOURCES} of drivers, which are not on the class path of the tests. */
+    private static List<Path> withSources(List<Path> files) {
+        Stream<Path> sources = files.stream()
+                .filter(file -> file.startsWith("drivers"))
+                .flatMap(file -> Directives.of(ROOT.resolve(file)).sources().stream())
+                .map(ROOT::relativize);
+        return Stream.concat(files.stream(), sources).distinct().toList();
     }
 
     /** Libraries that scripts name for themselves. JBang knows where they are, and is asked once for all: each start of it computes for two seconds. */

@@ -35,7 +35,8 @@ import kit.os.ClassPath;
 /** The API of the last release: the types that cases, drivers and the manual use, and all that these expose. */
 record ReleasedApi(Path jar, Set<String> types) {
     /** Oldest first. */
-    static final List<String> RELEASES = List.of("24b8107", "15c379b", "998b3678");
+    static final List<String> RELEASES =
+            Unchecked.get(() -> Files.readAllLines(SourceFiles.ROOT.resolve("tests/releases.txt")));
 
     private static final String QUALIFIED_NAME = "([a-z0-9]+\\.)+[A-Z]\\w*";
     private static final String CALLED_NAME = "[A-Z]\\w*(\\.\\w|\\()";

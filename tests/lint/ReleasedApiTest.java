@@ -35,6 +35,7 @@ class ReleasedApiTest {
         assumeTrue(hasHistory, "the releases are not in this clone: git fetch --unshallow");
         ReleasedApi api = ReleasedApi.load();
         assertThat(api.types(), hasItems("kit.Case", "driver.Place", "systems.log.LinkFaults"));
+        assertThat(api.types(), hasItems("hunt.Target", "exchange.ExchangeSearch", "jupiter.Cases"));
         List<String> broken = api.brokenBy(TestedSystems.kit());
         assertThat(String.join("\n", broken), broken, is(empty()));
     }

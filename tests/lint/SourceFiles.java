@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import kit.Leftovers;
 import kit.Repository;
+import suite.Changes;
 
 /** The Java files of the checkout. */
 final class SourceFiles {
@@ -28,6 +29,16 @@ final class SourceFiles {
                 .map(ROOT::relativize)
                 .filter(file -> !exempt.contains(file.toString().replace('\\', '/')))
                 .sorted()
+                .toList();
+    }
+
+    /** The linted files among the {@link Changes}, or all of them after a change of the rules or tools. */
+    static List<Path> toCheck() throws IOException {
+        Changes changes = Changes.ofCheckout();
+        boolean newRules = changes.touch(
+                "tests/lint/ErrorProne.java", "tests/lint/older-files.txt", "tools/format.java", "run_tests.java");
+        return linted().stream()
+                .filter(file -> newRules || changes.touch(file.toString()))
                 .toList();
     }
 

@@ -14,13 +14,14 @@ public final class SourceFormat {
 
     private SourceFormat() {}
 
-    /** Formats all linted files, and returns those that changed. */
+    /** Formats the files that the linter checks, and returns those that changed. */
     public static List<String> apply() throws IOException {
-        return run(SourceFiles.linted(), true);
+        return run(SourceFiles.toCheck(), true);
     }
 
     /** Returns the files that are not formatted; with {@code write}, it formats them. */
     static List<String> run(List<Path> files, boolean write) {
+        if (files.isEmpty()) return List.of();
         List<String> command = new ArrayList<>(
                 Script.of("tools/format.java", Repository.find(), Map.of()).command());
         command.add(write ? "--write" : "--check");

@@ -51,7 +51,7 @@ final class ClassListener implements TestExecutionListener {
     @Override
     public void executionSkipped(TestIdentifier test, String reason) {
         skipped++;
-        notes.add("  - " + test.getDisplayName() + ": " + reason);
+        notes.add("  - " + path(test) + ": " + reason);
     }
 
     @Override

@@ -17,23 +17,15 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Collectors;
+import kit.Repository;
 import kit.Together;
-import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.platform.launcher.core.LauncherFactory;
 
 /**
  * Runs test classes side by side, each lane in a JVM of its own: most wait for something most of the time, and what one changes in its JVM, or leaves running
- * there, is not seen by those beside it. Those marked by {@link Measures} come when the others are done, a few at a time; {@link Isolated} ones have the
- * machine to themselves.
+ * there, is not seen by those beside it. Those marked by {@link Measures} come when the others are done, a few at a time.
  */
 public final class Suite {
-    /** What may run beside a class. */
-    private enum Company {
-        ANY,
-        CALM,
-        NONE
-    }
-
     private final List<String> names;
     private final PrintStream out;
     private final List<ClassResult> results = new ArrayList<>();
@@ -53,13 +45,10 @@ public final class Suite {
         Files.createDirectories(Wanted.SAMPLES);
         Runtime.getRuntime()
                 .addShutdownHook(new Thread(() -> underWay.forEach(name -> out.println("broken off: " + name))));
-        Map<Company, List<String>> classes = new Wanted(names)
-                .classes(LauncherFactory.create()).stream().collect(Collectors.groupingBy(Suite::companyOf));
-        run(classes.getOrDefault(Company.ANY, List.of()), jobs);
-        run(
-                classes.getOrDefault(Company.CALM, List.of()),
-                Math.min(jobs, Runtime.getRuntime().availableProcessors()));
-        run(classes.getOrDefault(Company.NONE, List.of()), 1);
+        Map<Boolean, List<String>> measuring = selectClasses().stream()
+                .collect(Collectors.partitioningBy(name -> load(name).isAnnotationPresent(Measures.class)));
+        run(measuring.get(false), jobs);
+        run(measuring.get(true), Math.min(jobs, Runtime.getRuntime().availableProcessors()));
         Together.each(lanes, Lane::close);
         results.stream()
                 .map(ClassResult::failures)
@@ -75,12 +64,29 @@ public final class Suite {
         return failed > 0 ? 1 : passed + skipped == 0 ? 4 : 0;
     }
 
-    private static Company companyOf(String className) {
+    private List<String> selectClasses() throws URISyntaxException {
+        Changes changes = Changes.ofCheckout();
+        List<String> selected = new ArrayList<>();
+        for (String name : new Wanted(names).classes(LauncherFactory.create())) {
+            if (isAffected(load(name), changes)) selected.add(name);
+            else out.println(name + "  left out: the code that it covers is unchanged");
+        }
+        return selected;
+    }
+
+    static boolean isAffected(Class<?> test, Changes changes) {
+        Covers covers = test.getAnnotation(Covers.class);
+        if (covers == null) return true;
+        for (String path : covers.value())
+            if (!Files.exists(Repository.find().root().resolve(path)))
+                throw new IllegalStateException(test.getName() + " covers " + path + ", which does not exist");
+        String source = "tests/" + test.getName().replace('.', '/') + ".java";
+        return changes.touch(covers.value()) || changes.touch(source, "lib/Casebook.java");
+    }
+
+    private static Class<?> load(String className) {
         try {
-            Class<?> test = Class.forName(className, false, Suite.class.getClassLoader());
-            return test.isAnnotationPresent(Isolated.class)
-                    ? Company.NONE
-                    : test.isAnnotationPresent(Measures.class) ? Company.CALM : Company.ANY;
+            return Class.forName(className, false, Suite.class.getClassLoader());
         } catch (ClassNotFoundException e) {
             throw new IllegalStateException(e);
         }
