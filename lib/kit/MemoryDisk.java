@@ -3,6 +3,7 @@ package kit;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Set;
 import kit.cleanup.CaseLeftovers;
 import kit.os.OperatingSystem;
 
@@ -15,15 +16,22 @@ final class MemoryDisk {
     private static final Path USUAL_TEMPORARY = Path.of("/tmp");
     /** Containers often have 64 MiB there. */
     private static final long NEEDED_BYTES = 4L << 30;
+    /** Such cases measure rates, or mount lossy disks, which not every machine allows in this folder. */
+    private static final Set<String> UNFIT_TAGS = Set.of("load", "power", "hunt");
+    /** This profile of Ubuntu 25.04 and later forbids FUSE mounts in the folder, and a case may mount without a tag. */
+    private static final Path FUSE_PROFILE = Path.of("/etc/apparmor.d/fusermount3");
 
     private MemoryDisk() {}
 
-    /** Where the servers of a case keep their data: in memory, if their system is fit for it and the case measures no rates, else in the temporary folder. */
+    /** Where the servers of a case keep their data: in memory, if the case and its system are fit for it, else in the temporary folder. */
     static Path orTemporary(Header header) {
         Path temporary = Path.of(System.getProperty("java.io.tmpdir"));
-        boolean fit = !header.tags().contains("load")
+        return fits(header) && Unchecked.orElse(false, () -> usable(temporary)) ? FOLDER : temporary;
+    }
+
+    static boolean fits(Header header) {
+        return header.tags().stream().noneMatch(UNFIT_TAGS::contains)
                 && TestedSystems.of(header).filter(TestedSystem::fitsMemoryDisk).isPresent();
-        return fit && Unchecked.orElse(false, () -> usable(temporary)) ? FOLDER : temporary;
     }
 
     /** Where it has room, and the user named no other folder for temporary files. */
@@ -32,6 +40,7 @@ final class MemoryDisk {
                 || System.getProperty(CaseLeftovers.OWN_TEMPORARY) != null
                         && USUAL_TEMPORARY.equals(temporary.getParent());
         return usual
+                && !Files.exists(FUSE_PROFILE)
                 && Files.isWritable(FOLDER)
                 && Files.getFileStore(FOLDER).type().equals("tmpfs")
                 && FOLDER.toFile().getUsableSpace() >= NEEDED_BYTES
