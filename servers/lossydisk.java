@@ -39,6 +39,7 @@ class LossyDisk {
           stall NAME 1|0    fsyncs do not return, or do again
           fail-write NAME   the next write fails with EIO; fail-fsync likewise; fail-nothing takes both back
           errors NAME       how many calls have failed so
+          drop-cache NAME   forget the data of failed fsyncs, which is readable until then
           dark NAME         whether it went\
         """;
 

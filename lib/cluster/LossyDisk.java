@@ -38,6 +38,11 @@ public record LossyDisk(LossyDisks all, Path folder) {
         all.ask("fail-" + call + " " + name());
     }
 
+    /** Forgets the data of failed fsyncs, as when Linux evicts clean pages. Other unsynced data stays. */
+    public void dropCache() {
+        all.ask("drop-cache " + name());
+    }
+
     /** The number of calls that {@link #failNext} has failed. */
     public long failedCalls() {
         return Long.parseLong(all.ask("errors " + name()));

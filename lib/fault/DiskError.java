@@ -6,7 +6,7 @@ import java.util.Optional;
 /**
  * One call on the disk of a node fails with EIO. Witness: the disk's count of failed calls.
  *
- * @param call "write" or "fsync"; a failed fsync drops the file's unsynced pages, as Linux does
+ * @param call "write" or "fsync"; the pages of a failed fsync stay readable but are never written, as on ext4 and XFS
  */
 public record DiskError(LossyDisk disk, String call) implements Fault {
     @Override

@@ -4,19 +4,19 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.Set;
+import java.util.SequencedSet;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import lossydisk.Entry.Name;
 
 /** A disk that has in memory what was not fsynced, and forgets it when its power is cut. Paths begin with a slash. */
@@ -25,11 +25,11 @@ public final class Disk {
     private static final String PROBE = "/casebook-probe";
 
     private static final String POWER_PROBE = "not-fsynced";
-    private static final int SECTOR = 512;
 
     private final Kept kept;
-    /** Files with bytes, or a size, that are not kept yet. */
-    private final Set<Entry> dirty = new LinkedHashSet<>();
+    private final LongSupplier nanoTime;
+    /** Files with bytes, or a size, that are not kept yet, the oldest first. */
+    private final SequencedSet<Entry> dirty = new LinkedHashSet<>();
 
     private Entry root;
     private long cuts;
@@ -59,7 +59,19 @@ public final class Disk {
     private boolean stalled;
     private final IoErrors errors = new IoErrors();
 
+    /** What a write keeps before it returns: nothing, as much as fdatasync (O_DSYNC), or as much as fsync (O_SYNC). */
+    enum Sync {
+        NONE,
+        DATA,
+        ALL
+    }
+
     public Disk(Path folder) throws IOException {
+        this(folder, System::nanoTime);
+    }
+
+    Disk(Path folder, LongSupplier nanoTime) throws IOException {
+        this.nanoTime = nanoTime;
         kept = new Kept(folder);
         load();
     }
@@ -77,6 +89,11 @@ public final class Disk {
         for (Entry below : entry.names.values()) closeAll(below);
     }
 
+    private static void dropCache(Entry entry) {
+        entry.cached.clear();
+        entry.names.values().forEach(Disk::dropCache);
+    }
+
     private static long bytesIn(Entry entry) {
         return entry.size
                 + entry.names.values().stream().mapToLong(Disk::bytesIn).sum();
@@ -84,6 +101,7 @@ public final class Disk {
 
     /** @return what was done, or what there is */
     public synchronized String command(String verb, long value) throws IOException {
+        runTimers();
         String unsynced = dirty.stream()
                         .mapToLong(e -> (long) e.pages.size() * Entry.PAGE)
                         .sum() + " bytes of " + dirty.size() + " files, " + kept.waiting()
@@ -101,9 +119,7 @@ public final class Disk {
                 return "lost " + unsynced;
             }
             case "tear" -> {
-                long written = 0;
-                for (Entry file : List.copyOf(dirty)) written += tear(file, value);
-                return written + " bytes";
+                return tear(value) + " bytes";
             }
             case "stall" -> {
                 stalled = value != 0;
@@ -112,11 +128,12 @@ public final class Disk {
             case "fail-write" -> errors.arm("write");
             case "fail-fsync" -> errors.arm("fsync");
             case "fail-nothing" -> errors.disarm();
+            case "drop-cache" -> dropCache(root);
             case "errors" -> {
                 return String.valueOf(errors.delivered());
             }
             case "strict" -> strict = true;
-            case "ext4" -> ext4 = new Ext4Journal(kept);
+            case "ext4" -> ext4 = new Ext4Journal(kept, nanoTime);
             case "moments" -> {
                 return moments.toString();
             }
@@ -145,24 +162,27 @@ public final class Disk {
         return "done";
     }
 
-    /** Keeps the first so many percent of the file's changed sectors. Returns their bytes. */
-    private long tear(Entry file, long percent) throws IOException {
-        if (file.kept.isEmpty()) return 0;
-        List<Long> changed = new ArrayList<>();
-        for (var page : file.pages.entrySet()) {
-            long start = page.getKey() * Entry.PAGE;
-            var old = ByteBuffer.allocate(Entry.PAGE).limit(Math.clamp(file.valid - start, 0, Entry.PAGE));
-            kept.read(file, old, start);
-            for (int at = 0; at < Entry.PAGE; at += SECTOR)
-                if (!Arrays.equals(old.array(), at, at + SECTOR, page.getValue(), at, at + SECTOR))
-                    changed.add(start + at);
+    /** Keeps the first so many percent of each file's changed sectors. Returns their bytes. */
+    private long tear(long percent) throws IOException {
+        // new blocks and sizes need a commit, which keeps all earlier metadata, too
+        if (ext4 != null) ext4.commit();
+        long written = 0;
+        for (Entry file : dirty) {
+            if (file.kept.isEmpty()) continue;
+            var write = new TornWrite(kept, file, percent);
+            written += ext4 == null ? write.store() : write.storeOn(ext4);
         }
-        long count = (long) changed.size() * Math.clamp(percent, 0, 100) / 100;
-        for (long at : changed.subList(0, (int) count)) {
-            int length = (int) Math.min(SECTOR, file.size - at);
-            kept.storePart(file, ByteBuffer.wrap(file.pages.get(at / Entry.PAGE), (int) (at % Entry.PAGE), length), at);
+        return written;
+    }
+
+    /** Does what ext4's timers have done since the last call. They stop when the witness of a power loss is written. */
+    synchronized void runTimers() throws IOException {
+        if (ext4 == null || dark || stalled || root.names.containsKey(POWER_PROBE)) return;
+        if (ext4.isDue()) ext4.commit();
+        while (!dirty.isEmpty() && ext4.hasExpired(dirty.getFirst())) {
+            ext4.sync(dirty.getFirst(), true);
+            store(dirty.getFirst());
         }
-        return count * SECTOR;
     }
 
     private void awaitUnstalled() {
@@ -232,9 +252,11 @@ public final class Disk {
         awaitUnstalled();
         awaitPower();
         if (entry.isFile() && errors.strikes("fsync")) {
-            entry.pages.clear(); // Linux marks them clean, so that a second fsync succeeds without them
+            entry.markClean();
+            if (ext4 != null) ext4.sizeChanged(entry);
             throw new Refused(Refused.IO);
         }
+        entry.reportWriteBackError();
         syncs++;
         at(
                 "fsync",
@@ -273,19 +295,22 @@ public final class Disk {
         if (into.hasRemaining()) kept.read(file, into, offset);
         into.limit(length);
         while (into.hasRemaining()) into.put((byte) 0);
-        for (var page : file.pages
-                .subMap(offset / Entry.PAGE, true, (offset + length - 1) / Entry.PAGE, true)
+        overlay(file.cached, into, offset, length);
+        overlay(file.pages, into, offset, length);
+        return length;
+    }
+
+    private static void overlay(NavigableMap<Long, byte[]> pages, ByteBuffer into, long offset, int length) {
+        for (var page : pages.subMap(offset / Entry.PAGE, true, (offset + length - 1) / Entry.PAGE, true)
                 .entrySet()) {
             long start = page.getKey() * Entry.PAGE;
             long from = Math.max(start, offset);
             long end = Math.min(start + Entry.PAGE, offset + length);
             into.put((int) (from - offset), page.getValue(), (int) (from - start), (int) (end - from));
         }
-        return length;
     }
 
-    /** @param synced whether the program asked for each write to be on the disk when it returns */
-    synchronized void write(String path, long cut, ByteBuffer bytes, long offset, int count, boolean synced)
+    synchronized void write(String path, long cut, ByteBuffer bytes, long offset, int count, Sync sync)
             throws IOException {
         Entry file = opened(path, cut);
         if (errors.strikes("write")) throw new Refused(Refused.IO);
@@ -298,8 +323,23 @@ public final class Disk {
             bytes.get(done, page(file, (offset + done) / Entry.PAGE, length), start, length);
             done += length;
         }
-        if (synced) begunSyncs.incrementAndGet();
-        if (synced) sync(path, file, false);
+        if (sync == Sync.NONE) return;
+        begunSyncs.incrementAndGet();
+        sync(path, file, sync == Sync.DATA);
+    }
+
+    /**
+     * Takes the pages of a mapped file from the kernel. This never fails, since the kernel would remember the error beyond
+     * a power loss. The file's next fsync reports it instead.
+     */
+    synchronized void writeBack(String path, long cut, ByteBuffer bytes, long offset, int count) throws IOException {
+        if (dark || cut != cuts) return;
+        runTimers();
+        try {
+            write(path, cut, bytes, offset, count, Sync.NONE);
+        } catch (Refused e) {
+            find(path).writeBackError = e;
+        }
     }
 
     private byte[] page(Entry file, long number, int toWrite) throws IOException {
@@ -307,6 +347,7 @@ public final class Disk {
         if (page != null) return page;
         page = new byte[Entry.PAGE];
         if (toWrite < Entry.PAGE) read(file, ByteBuffer.wrap(page), number * Entry.PAGE, Entry.PAGE);
+        file.cached.remove(number);
         file.pages.put(number, page);
         return page;
     }
@@ -315,10 +356,15 @@ public final class Disk {
         Entry file = find(path);
         if (size >= file.size) setSize(file, size);
         else
-            at("truncate", path, () -> setSize(file, size), () -> {
+            at("truncate", path, () -> shorten(file, size), () -> {
                 if (ext4 != null) commit();
                 kept.shorten(file);
             });
+    }
+
+    private void shorten(Entry file, long size) throws IOException {
+        setSize(file, size);
+        if (ext4 != null) ext4.shortened(file);
     }
 
     private void setSize(Entry file, long size) {
@@ -350,12 +396,13 @@ public final class Disk {
         if (counts) writes++;
         if (size < file.size) {
             Entry.cut(file.pages, size);
+            Entry.cut(file.cached, size);
             file.valid = Math.min(file.valid, size);
         }
         used += size - file.size;
         file.size = size;
         file.written = Instant.now();
-        dirty.add(file);
+        if (dirty.add(file)) file.dirtySinceNanos = nanoTime.getAsLong();
     }
 
     synchronized void close(String path) throws IOException {
@@ -507,7 +554,7 @@ public final class Disk {
         long end = Math.min(find(path).size, offset + length);
         for (long at = offset; at < end; at += Entry.PAGE) {
             int count = (int) Math.min(Entry.PAGE, end - at);
-            write(path, cuts, ByteBuffer.allocate(count), at, count, false);
+            write(path, cuts, ByteBuffer.allocate(count), at, count, Sync.NONE);
         }
     }
 

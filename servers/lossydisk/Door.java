@@ -23,7 +23,9 @@ import org.cryptomator.jfuse.api.TimeSpec;
 /** What Linux asks of a disk, in the words of FUSE. */
 final class Door implements FuseOperations {
     private static final int TRUNCATED = 01000;
-    private static final int SYNCED = 010000;
+    private static final int O_ACCMODE = 03;
+    private static final int O_DSYNC = 010000;
+    private static final int O_SYNC = 04010000;
     private static final int NO_REPLACE = 1;
     private static final int EXCHANGED = 2;
     private static final int KEEP_SIZE = 1;
@@ -49,10 +51,17 @@ final class Door implements FuseOperations {
         void run() throws Exception;
     }
 
-    /** An exception that left here would end the JVM. */
     private int answer(Work work) {
-        try {
+        return resultOrErrno(() -> {
             disk.awaitPower();
+            disk.runTimers();
+            return work.result();
+        });
+    }
+
+    /** An exception that left here would end the JVM. */
+    private static int resultOrErrno(Work work) {
+        try {
             return work.result();
         } catch (Refused e) {
             return -e.errno;
@@ -140,10 +149,24 @@ final class Door implements FuseOperations {
 
     @Override
     public int write(String path, ByteBuffer bytes, long count, long offset, FileInfo file) {
+        // only the kernel's own writes of mapped pages come without write access
+        if ((file.getFlags() & O_ACCMODE) == 0)
+            return resultOrErrno(() -> {
+                disk.writeBack(path, file.getFh(), bytes, offset, (int) count);
+                return (int) count;
+            });
         return answer(() -> {
-            disk.write(path, file.getFh(), bytes, offset, (int) count, (file.getFlags() & SYNCED) != 0);
+            disk.write(path, file.getFh(), bytes, offset, (int) count, syncOf(file.getFlags()));
             return (int) count;
         });
+    }
+
+    private static Disk.Sync syncOf(int flags) {
+        return switch (flags & O_SYNC) {
+            case O_SYNC -> Disk.Sync.ALL;
+            case O_DSYNC -> Disk.Sync.DATA;
+            default -> Disk.Sync.NONE;
+        };
     }
 
     @Override
@@ -293,6 +316,14 @@ final class Door implements FuseOperations {
     }
 
     // ---- what jfuse does not pass on: see Mount
+
+    /** Creates a FIFO or a socket. For a regular file, libfuse calls {@link #create}. */
+    int mknod(MemorySegment path, int mode, long device) {
+        return done(() -> {
+            if (!Entry.isSpecial(mode)) throw new Refused(Refused.NOT_PERMITTED);
+            disk.make(text(path), mode, null);
+        });
+    }
 
     int link(MemorySegment path, MemorySegment another) {
         return done(() -> disk.link(text(path), text(another)));

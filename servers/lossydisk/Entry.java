@@ -13,12 +13,14 @@ import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** A file, a folder or a symbolic link, as programs see it. Its disk guards it. */
+/** A file, a folder, a symbolic link, a FIFO or a socket, as programs see it. Its disk guards it. */
 final class Entry {
     static final int PAGE = 4096;
     private static final int KIND = 0170000;
     private static final int FOLDER = 0040000;
     private static final int FILE = 0100000;
+    private static final int FIFO = 0010000;
+    private static final int SOCKET = 0140000;
     static final int LINK = 0120000;
 
     /** One of the names that it has, in a folder. */
@@ -44,6 +46,12 @@ final class Entry {
     long size;
     /** Written, and not fsynced, by the number of the page. */
     final NavigableMap<Long, byte[]> pages = new TreeMap<>();
+    /** The pages of a failed fsync. They are readable, but no later fsync writes them. */
+    final NavigableMap<Long, byte[]> cached = new TreeMap<>();
+    /** The time of its oldest change that is not kept. */
+    long dirtySinceNanos;
+    /** The failure of a write of mapped pages that no fsync has reported yet, or null. */
+    Refused writeBackError;
 
     /** For {@link Ext4Journal}: the pages that have a block. */
     final Set<Long> blocks = new HashSet<>();
@@ -75,6 +83,23 @@ final class Entry {
         pages.tailMap((size + PAGE - 1) / PAGE, true).clear();
         byte[] last = pages.get(size / PAGE);
         if (last != null) Arrays.fill(last, (int) (size % PAGE), PAGE, (byte) 0);
+    }
+
+    /** Does to the dirty pages what ext4 and XFS do when they cannot write them. */
+    void markClean() {
+        cached.putAll(pages);
+        pages.clear();
+    }
+
+    void reportWriteBackError() {
+        Refused error = writeBackError;
+        writeBackError = null;
+        if (error != null) throw error;
+    }
+
+    /** Whether this is the mode of a FIFO or a socket. The kernel carries their data, so a disk has only their names. */
+    static boolean isSpecial(int mode) {
+        return (mode & KIND) == FIFO || (mode & KIND) == SOCKET;
     }
 
     static int file(int permissions) {

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.function.LongSupplier;
 
 /**
  * What ext4 keeps with its default options. Names and sizes of all files share one transaction, which a sync commits
@@ -14,8 +15,11 @@ import java.util.TreeMap;
  */
 final class Ext4Journal {
     private static final Duration COMMIT_INTERVAL = Duration.ofSeconds(5);
+    /** Dirty pages expire after 30 s. The flusher and the commit each take up to 5 s more. */
+    private static final Duration WRITE_BACK_LIMIT = Duration.ofSeconds(40);
 
     private final Kept kept;
+    private final LongSupplier nanoTime;
     private final Map<Entry, Inode> running = new LinkedHashMap<>();
     private long runningSinceNanos;
 
@@ -32,12 +36,13 @@ final class Ext4Journal {
         }
     }
 
-    Ext4Journal(Kept kept) {
+    Ext4Journal(Kept kept, LongSupplier nanoTime) {
         this.kept = kept;
+        this.nanoTime = nanoTime;
     }
 
     private Inode join(Entry entry) {
-        if (running.isEmpty()) runningSinceNanos = System.nanoTime();
+        if (running.isEmpty()) runningSinceNanos = nanoTime.getAsLong();
         return running.computeIfAbsent(entry, _ -> new Inode(entry.keptSize));
     }
 
@@ -52,12 +57,23 @@ final class Ext4Journal {
 
     /** By a truncation or an allocation, which sets the size without writing a page. */
     void resized(Entry file) {
+        sizeChanged(file);
+        Entry.cut(join(file).allocated, file.size);
+        file.blocks.removeIf(page -> page * Entry.PAGE >= file.size);
+        file.flushAtClose |= file.size == 0;
+    }
+
+    void sizeChanged(Entry file) {
         Inode inode = join(file);
         inode.neededByData |= inode.size != file.size;
         inode.size = file.size;
-        Entry.cut(inode.allocated, file.size);
-        file.blocks.removeIf(page -> page * Entry.PAGE >= file.size);
-        file.flushAtClose |= file.size == 0;
+    }
+
+    /** A truncation zeroes the rest of the last block, and writes that block before the commit if it is allocated. */
+    void shortened(Entry file) throws IOException {
+        long last = file.size / Entry.PAGE;
+        byte[] page = file.pages.get(last);
+        if (page != null && hasBlock(file, last)) join(file).allocated.put(last, page.clone());
     }
 
     void closed(Entry file) throws IOException {
@@ -74,7 +90,7 @@ final class Ext4Journal {
     }
 
     /** Of a page that this disk has not seen written, only the content tells whether it is a hole. */
-    private boolean hasBlock(Entry file, long page) throws IOException {
+    boolean hasBlock(Entry file, long page) throws IOException {
         return file.blocks.contains(page) || (page * Entry.PAGE < file.valid && !kept.isZero(file, page));
     }
 
@@ -99,8 +115,16 @@ final class Ext4Journal {
     void sync(Entry entry, boolean dataOnly) throws IOException {
         writeBack(entry);
         Inode own = running.get(entry);
-        boolean due = System.nanoTime() - runningSinceNanos > COMMIT_INTERVAL.toNanos();
-        if (due || !entry.isFile() || (own != null && (own.neededByData || !dataOnly))) commit();
+        if (isDue() || !entry.isFile() || (own != null && (own.neededByData || !dataOnly))) commit();
+    }
+
+    boolean isDue() {
+        return !running.isEmpty() && nanoTime.getAsLong() - runningSinceNanos > COMMIT_INTERVAL.toNanos();
+    }
+
+    /** Whether Linux has certainly written this dirty file back by now. */
+    boolean hasExpired(Entry file) {
+        return nanoTime.getAsLong() - file.dirtySinceNanos > WRITE_BACK_LIMIT.toNanos();
     }
 
     void commit() throws IOException {

@@ -69,7 +69,7 @@ final class Kept {
         entry.written = ((FileTime) told.get("lastModifiedTime")).toInstant();
         if (entry.isFile()) entry.size = entry.keptSize = entry.valid = (long) told.get("size");
         if (entry.isLink()) entry.target = Files.readSymbolicLink(path).toString();
-        if (!entry.isLink() && takesNotes)
+        if ((entry.isFile() || entry.isFolder()) && takesNotes)
             Files.readAttributes(path, NOTES + "*").forEach((name, value) -> entry.notes.put(name, (byte[]) value));
         if (entry.isFolder()) loadAll(path, entry, linked);
         return entry;
@@ -168,6 +168,7 @@ final class Kept {
             work.add(entry.places.iterator().next());
         } else {
             for (String below : List.copyOf(entry.keptNames.keySet())) keep(new Name(entry, below));
+            close(entry);
             Files.delete(path(aside));
             entry.kept.remove(aside);
         }
@@ -191,11 +192,10 @@ final class Kept {
 
     private static void make(Entry entry, Path to) throws IOException {
         if (entry.isLink()) Files.createSymbolicLink(to, Path.of(entry.target));
-        else
-            Files.setAttribute(
-                    entry.isFolder() ? Files.createDirectory(to) : Files.createFile(to),
-                    "unix:mode",
-                    entry.permissions() | OURS);
+        else if (entry.isFolder()) Files.createDirectory(to);
+        else if (entry.isFile()) Files.createFile(to);
+        else SpecialFiles.create(to, entry.mode);
+        if (!entry.isLink()) Files.setAttribute(to, "unix:mode", entry.permissions() | OURS);
         Files.setAttribute(
                 to,
                 "unix:uid",
@@ -214,6 +214,8 @@ final class Kept {
 
     /** @param attribute such as {@code unix:uid} */
     void set(Entry entry, String attribute, Object value) throws IOException {
+        // Java may open a file to set its time, which blocks on a FIFO
+        if (value instanceof FileTime && Entry.isSpecial(entry.mode)) return;
         Files.setAttribute(path(entry), attribute, attribute.equals("unix:mode") ? (int) value | OURS : value);
     }
 
@@ -238,8 +240,13 @@ final class Kept {
         if (file.kept.isEmpty()) return;
         shorten(file);
         for (var page : pages.entrySet()) writePage(file, page.getKey(), page.getValue(), size);
-        if (channel(file).size() < size) channel(file).write(ByteBuffer.allocate(1), size - 1);
+        extend(file, size);
         file.keptSize = file.valid = size;
+    }
+
+    /** Fills the kept file with zeros up to this size. */
+    void extend(Entry file, long size) throws IOException {
+        if (channel(file).size() < size) channel(file).write(ByteBuffer.allocate(1), size - 1);
     }
 
     void writePage(Entry file, long number, byte[] page, long fileSize) throws IOException {

@@ -20,6 +20,7 @@ public final class Mount {
     private static final List<String> FOLDERS =
             List.of("/usr/lib", "/usr/lib64", "/lib64", "/usr/lib/x86_64-linux-gnu", "/usr/lib/aarch64-linux-gnu");
     private static final List<String> LIBRARIES = List.of("libfuse3.so.3", "libfuse3.so.4");
+    private static final int MKNOD = 2;
     private static final int LINK = 8;
     private static final int ALLOCATE = 39;
     private static final int ROOT = 0;
@@ -48,6 +49,7 @@ public final class Mount {
                 .ifPresent(builder::setLibraryPath); // jfuse knows libfuse3.so only
         var door = new Door(disk);
         Fuse fuse = builder.build(door);
+        bind(fuse, door, MKNOD, "mknod", ValueLayout.ADDRESS, ValueLayout.JAVA_INT, ValueLayout.JAVA_LONG);
         bind(fuse, door, LINK, "link", ValueLayout.ADDRESS, ValueLayout.ADDRESS);
         bind(
                 fuse,
@@ -88,7 +90,7 @@ public final class Mount {
         }
     }
 
-    /** jfuse 0.7.3 declares link and fallocate, and does not pass them to libfuse; this fills their places in its struct fuse_operations. */
+    /** jfuse 0.7.3 declares mknod, link and fallocate, and does not pass them to libfuse; this fills their places in its struct fuse_operations. */
     private static void bind(Fuse fuse, Door door, int place, String method, MemoryLayout... types)
             throws ReflectiveOperationException {
         var struct = Fuse.class.getDeclaredField("fuseOperationsStruct");

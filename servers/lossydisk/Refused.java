@@ -2,6 +2,7 @@ package lossydisk;
 
 /** What a program gets in place of a result: a number of errno, as Linux has it. */
 final class Refused extends RuntimeException {
+    static final int NOT_PERMITTED = 1;
     static final int NO_ENTRY = 2;
     static final int IO = 5;
     static final int EXISTS = 17;

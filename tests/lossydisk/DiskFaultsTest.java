@@ -16,6 +16,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class DiskFaultsTest {
     @TempDir
@@ -31,7 +33,13 @@ class DiskFaultsTest {
     }
 
     private void write(String letter, int offset, int count, boolean synced) throws IOException {
-        disk.write("/log", 0, ByteBuffer.wrap(letter.repeat(count).getBytes(UTF_8)), offset, count, synced);
+        disk.write(
+                "/log",
+                0,
+                ByteBuffer.wrap(letter.repeat(count).getBytes(UTF_8)),
+                offset,
+                count,
+                synced ? Disk.Sync.ALL : Disk.Sync.NONE);
     }
 
     private String afterPowerLoss() throws IOException {
@@ -52,6 +60,44 @@ class DiskFaultsTest {
         assertThrows(Refused.class, () -> write("b", 0, 10, true));
         disk.fsync("/log", Optional.empty());
         assertThat(afterPowerLoss(), is("a".repeat(1024)));
+    }
+
+    private String visible() throws IOException {
+        var bytes = ByteBuffer.allocate(8192);
+        int length = disk.read("/log", 0, bytes, 0, bytes.capacity());
+        return new String(bytes.array(), 0, length, UTF_8);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"strict", "ext4"})
+    void theDataOfAFailedFsyncIsReadableUntilThePowerGoes(String mode) throws IOException {
+        disk.command(mode, 0);
+        disk.command("fail-fsync", 0);
+        assertThrows(Refused.class, () -> write("b", 1024, 10, true));
+        disk.fsync("/log", Optional.empty(), true);
+        disk.command("sync", 0);
+        assertThat(visible().substring(1024), is("b".repeat(10)));
+        disk.truncate("/log", 1026);
+        disk.truncate("/log", 1028);
+        assertThat(visible().substring(1024), is("bb\0\0"));
+        assertThat(afterPowerLoss().substring(1024), is("\0".repeat(10)));
+    }
+
+    @Test
+    void aWriteToThePageOfAFailedFsyncMakesAllOfItDirtyAgain() throws IOException {
+        disk.command("fail-fsync", 0);
+        assertThrows(Refused.class, () -> write("b", 0, 2, true));
+        write("c", 2, 1, true);
+        assertThat(afterPowerLoss(), startsWith("bbca"));
+    }
+
+    @Test
+    void droppingTheCacheLosesOnlyTheDataOfFailedFsyncs() throws IOException {
+        disk.command("fail-fsync", 0);
+        assertThrows(Refused.class, () -> write("b", 0, 2, true));
+        write("c", 4096, 1, false);
+        disk.command("drop-cache", 0);
+        assertThat(visible(), is("a".repeat(1024) + "\0".repeat(3072) + "c"));
     }
 
     @Test

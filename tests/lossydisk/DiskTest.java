@@ -249,7 +249,7 @@ class DiskTest {
         var disk = new Disk(folder);
         for (String name : List.of("/a", "/b")) {
             long cut = disk.make(name, Entry.file(0644), null);
-            disk.write(name, cut, ByteBuffer.wrap(name.getBytes(UTF_8)), 0, 2, true);
+            disk.write(name, cut, ByteBuffer.wrap(name.getBytes(UTF_8)), 0, 2, Disk.Sync.ALL);
         }
         disk.exchange("/a", "/b");
         disk.fsync("/", Optional.empty());
@@ -298,7 +298,7 @@ class DiskTest {
                 long cut = there ? disk.open(s.name, false) : disk.make(s.name, Entry.file(0644), null);
                 byte[] bytes = new byte[s.length];
                 Arrays.fill(bytes, s.value);
-                disk.write(s.name, cut, ByteBuffer.wrap(bytes), s.at, s.length, false);
+                disk.write(s.name, cut, ByteBuffer.wrap(bytes), s.at, s.length, Disk.Sync.NONE);
             }
             case SYNC_FOLDER -> disk.fsync(folder(s.name), Optional.empty());
             case LOSE -> disk.command("lose", 0);

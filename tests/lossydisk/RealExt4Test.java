@@ -37,9 +37,10 @@ import search.Dice;
 /** The same seeded file operations on the lossy disk and on a real ext4. A copy of the mounted image is its power loss. */
 @Tag("long")
 class RealExt4Test {
-    private static final int SEQUENCES = Integer.parseInt(System.getenv().getOrDefault("EXT4_SEQUENCES", "30"));
+    private static final int SEQUENCES = Integer.parseInt(System.getenv().getOrDefault("EXT4_SEQUENCES", "34"));
     private static final int STEPS = 10;
     private static final int BLOCK = 4096;
+    private static final int TRIMMED_BYTES = 12;
     private static final List<String> NAMES = List.of("a", "b", "c");
     private static final List<String> VERBS = List.of(
             "append",
@@ -62,7 +63,11 @@ class RealExt4Test {
             "append b,shorten b,rename a c,fdatasync b",
             "rename a c,append b,fdatasync b",
             "append c,rename c a,fsync-folder a",
-            "rename a c,overwrite b,fsync b");
+            "rename a c,overwrite b,fsync b",
+            "rename a c,overwrite-dsync b",
+            "rename a c,overwrite-sync b",
+            "overwrite b,trim b,append a,fdatasync a",
+            "append c,trim c,append a,fdatasync a");
     /** Longer than a tick of the clock of file times, and than the write-back that a close begins. */
     private static final Duration SETTLING = Duration.ofMillis(12);
 
@@ -144,12 +149,14 @@ class RealExt4Test {
         switch (words[0]) {
             case "append" -> Files.write(file, block, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
             case "overwrite" -> Files.write(file, block, StandardOpenOption.WRITE);
+            case "overwrite-dsync" -> Files.write(file, block, StandardOpenOption.WRITE, StandardOpenOption.DSYNC);
+            case "overwrite-sync" -> Files.write(file, block, StandardOpenOption.WRITE, StandardOpenOption.SYNC);
             case "rewrite" -> Files.write(file, block);
             case "rename" -> Files.move(file, root.resolve(words[2]), StandardCopyOption.ATOMIC_MOVE);
             case "delete" -> Files.delete(file);
-            case "shorten" -> {
+            case "shorten", "trim" -> {
                 try (var channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
-                    channel.truncate(Math.max(0, channel.size() - BLOCK));
+                    channel.truncate(words[0].equals("trim") ? TRIMMED_BYTES : Math.max(0, channel.size() - BLOCK));
                 }
             }
             default -> {
