@@ -8,6 +8,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kit.TextFile;
+import kit.text.Secrets;
 import org.apache.commons.lang3.StringUtils;
 
 /** What a server said, without colour codes. */
@@ -35,7 +36,7 @@ record ServerLog(Path file) {
                 .split("\n");
         int last = Math.max(0, lines.length - most);
         return Stream.concat(beforeUsage(lines, last), Arrays.stream(lines).skip(last))
-                .map(l -> "    | " + StringUtils.abbreviate(l, "…", LINE_CHARS + 1))
+                .map(l -> "    | " + StringUtils.abbreviate(Secrets.mask(l), "…", LINE_CHARS + 1))
                 .collect(Collectors.joining("\n"));
     }
 

@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 import kit.cleanup.Lifeline;
 import kit.cleanup.RunFolders;
 import kit.text.ResultFile;
+import kit.text.SecretFiles;
 
 /**
  * The folders of one case: {@code runs/<time>/<case>/} keeps the result, logs and configs;
@@ -95,6 +96,7 @@ public final class Workspace {
      */
     void close(boolean keep, boolean isLast) {
         renameForStores();
+        SecretFiles.maskBelow(caseFolder);
         if (keep) moveData();
         if (Leftovers.deleteTree(dataFolder) && isLast) Lifeline.get().deleted(dataFolder);
     }

@@ -30,8 +30,9 @@ final class Wire {
          * servers are that stay. ENDED: result.json is written. BROKEN: no result, text says why. BYE: all is gone.
          * VIOLATION: text names a failed safety check; the case goes on.
          * RELAUNCH: the case needs a worker with a private network; text says why.
+         * SECRET: text is a value that the runner has to mask.
          */
-        enum Kind { STEP, PREPARES, VIOLATION, HELD, ENDED, BROKEN, BYE, RELAUNCH }
+        enum Kind { STEP, PREPARES, VIOLATION, HELD, ENDED, BROKEN, BYE, RELAUNCH, SECRET }
     }
 
     /** Begins with a line break: what was written before it may lack one. */

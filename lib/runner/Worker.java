@@ -31,6 +31,7 @@ import kit.cleanup.CommandEnd;
 import kit.cleanup.Lifeline;
 import kit.cleanup.SharedProcesses;
 import kit.os.ClassPath;
+import kit.text.Secrets;
 
 /**
  * A JVM that runs cases one after the other for run_all, each in a class loader of its own; the kit is shared. It ends
@@ -60,6 +61,7 @@ public final class Worker implements Case.Host {
         System.setErr(printed);
         Thread.ofPlatform().daemon().name("worker-listens").start(() -> worker.listen(orders));
         Case.hostedBy(worker);
+        Secrets.shareWith(secret -> worker.report(Wire.Report.Kind.SECRET, secret, false));
         Lifeline.get().makeOwnTemporary();
         worker.work();
     }

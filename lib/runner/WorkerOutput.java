@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import kit.Unchecked;
+import kit.text.Secrets;
 
 /** Reads a worker's standard output: reports go to a queue, the last of all other lines are kept for error messages. Bounded. */
 final class WorkerOutput implements Runnable {
@@ -36,7 +37,8 @@ final class WorkerOutput implements Runnable {
 
     private synchronized void take(String line) {
         Optional<Wire.Report> report = Wire.report(line);
-        if (report.isPresent()) reports.add(report);
+        if (report.isPresent() && report.get().kind() == Wire.Report.Kind.SECRET) Secrets.keep(report.get().text());
+        else if (report.isPresent()) reports.add(report);
         else if (!line.isBlank() && !line.startsWith(NO_FOLDER_YET)) others.addLast(line);
         if (others.size() > LINES_KEPT) others.removeFirst();
     }

@@ -42,7 +42,7 @@ class RunReportsTest {
         var variables = Map.of("RIMIO_REDIS_URL", "redis://me:Ur1Passwd@127.0.0.1:1", "AMBERIO_S3_SECRET_ACCESS_KEY", "Var1ableSecret", "MY_TOKEN", "T0kenValue");
         String output = repository.await(repository.start(variables, "--s3-secret-key", "Fl4gSecret")).output();
         Path folder = repository.caseFolder("002_tells").getParent();
-        assertThat("the log of a server has them", Files.readString(folder.resolve("002_tells/nodes/n1.log")), containsString("Fl4gSecret"));
+        assertThat("the log of a server is masked", Files.readString(folder.resolve("002_tells/nodes/n1.log")), is("flag *** url *** variable *** token ***"));
         for (String report : List.of("junit.xml", "summary.md", "report.html", "run.json", "002_tells/result.json", "002_tells/case.log")) {
             String text = Files.readString(folder.resolve(report));
             assertThat(report, text, is(not(emptyString())));

@@ -1,11 +1,12 @@
 package kit.text;
 
 import http.Percent;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -18,7 +19,7 @@ import kit.cleanup.CommandEnd;
  */
 public final class Secrets {
     private static final String MASK = "***";
-    private static final int SHORTEST = 6; // a shorter value would blank out half of a report
+    static final int SHORTEST = 6; // a shorter value would blank out half of a report
     /** A slash belongs to it unless a port comes before. */
     private static final String PASSWORD = "([^\\s/@]+|(?!\\d{1,5}[/?#])[^\\s@\"]+)@";
     private static final Pattern URL_PASSWORD = Pattern.compile("(\\b[a-z][a-z0-9+.-]*://[^\\s/@:]*):" + PASSWORD);
@@ -32,14 +33,29 @@ public final class Secrets {
     private static final Pattern OPTION = Pattern.compile("(--[a-z0-9-]*(?:secret|password|token)[a-z0-9-]*)(=|\\s+)(\\S+)");
     private static final Predicate<String> TELLING =
         Pattern.compile("SECRET|PASSWORD|PASSPHRASE|TOKEN|_PWD$").asPredicate();
-    private static final List<String> VALUES = new CopyOnWriteArrayList<>(values(System.getenv()));
+    /** One secret may contain another. */
+    private static final Comparator<String> LONGEST_FIRST = Comparator.comparingInt(String::length).reversed();
+    private static volatile List<String> known = inherited();
+    private static volatile Consumer<String> listener = _ -> {};
 
-    static { CommandEnd.thenForget(() -> VALUES.retainAll(values(System.getenv()))); }
+    static { CommandEnd.thenForget(() -> known = inherited()); }
 
     private Secrets() {}
 
     /** From now on, this value is masked, too, also in its escaped forms. */
-    public static void keep(String value) { forms(value).filter(form -> !VALUES.contains(form)).forEach(VALUES::add); }
+    public static synchronized void keep(String value) {
+        List<String> added = forms(value).filter(form -> !known.contains(form)).toList();
+        if (added.isEmpty()) return;
+        known = Stream.concat(known.stream(), added.stream()).sorted(LONGEST_FIRST).toList();
+        listener.accept(value);
+    }
+
+    /** Passes each new secret on, for another process that has to mask it, too. */
+    public static void shareWith(Consumer<String> other) { listener = other; }
+
+    private static List<String> inherited() { return values(System.getenv()).stream().sorted(LONGEST_FIRST).toList(); }
+
+    static List<String> known() { return known; }
 
     private static Stream<String> forms(String value) {
         if (value.length() < SHORTEST) return Stream.of(Percent.query(value)).filter(form -> form.length() >= SHORTEST);
@@ -48,15 +64,20 @@ public final class Secrets {
     }
 
     /** The text with every secret replaced by three stars. */
-    public static String mask(String text) { return mask(text, VALUES); }
+    public static String mask(String text) { return mask(text, known); }
 
     static String mask(String text, List<String> values) {
         if (text == null) return null;
-        String masked = text;
-        for (String value : values) masked = masked.replace(value, MASK);
+        String masked = maskValues(text, values);
         if (masked.contains("@")) masked = URL_PASSWORD.matcher(masked).replaceAll("$1:" + MASK + "@");
         if (masked.contains("=")) masked = PARAMETER.matcher(masked).replaceAll("$1" + Matcher.quoteReplacement(MASK));
         if (masked.contains("--")) masked = OPTION.matcher(masked).replaceAll("$1$2" + Matcher.quoteReplacement(MASK));
+        return masked;
+    }
+
+    static String maskValues(String text, List<String> values) {
+        String masked = text;
+        for (String value : values) masked = masked.replace(value, MASK);
         return masked;
     }
 
