@@ -21,13 +21,22 @@ runs:
   using: composite
   steps:
     - uses: actions/setup-java@v6
-      with: {distribution: temurin, java-version: 25}
+      id: jdk
+      with: # the job keeps its own JDK and Maven settings
+        distribution: temurin
+        java-version: 25
+        set-default: false
+        overwrite-settings: false
+        settings-path: ${{ runner.temp }}/casebook-maven
+        show-download-progress: true # or it sets MAVEN_ARGS
+        problem-matcher: false
     - uses: actions/cache@v6
       with:
-        path: "~/.m2\n~/.jbang\n~/.cache/jbang-boot"
+        path: "~/.m2/repository\n~/.jbang/cache\n~/.cache/jbang-boot" # no settings: forks can read a cache
         key: casebook-${{ runner.os }}-${{ github.job }}-${{ hashFiles(inputs.driver || '.github/workflows/*') }}
     - shell: bash
       env:
+        JAVA_HOME: ${{ steps.jdk.outputs.path }}
         CASEBOOK_HOME: ${{ github.action_path }}
         DRIVER: ${{ inputs.driver }}
         MINUTES: ${{ inputs.minutes }}
@@ -38,10 +47,19 @@ runs:
       run: |
         [ -n "$DRIVER$CASES" ] || { echo "::error::give the input driver or cases"; exit 2; }
         read -r -d '' -a words <<<"${CASES:---tags hunt} $OPTIONS" || true
-        CASEBOOK_FOLDER=$PWD "$CASEBOOK_HOME/jbang" "$CASEBOOK_HOME/run_all.java" "${words[@]}" --min "$MIN" \
+        CASEBOOK_FOLDER=$PWD exec "$CASEBOOK_HOME/jbang" "$CASEBOOK_HOME/run_all.java" "${words[@]}" --min "$MIN" \
           ${DRIVER:+--driver "$DRIVER"} ${MINUTES:+--minutes "$MINUTES"} ${BINARY:+--binary "$BINARY"}
-    - uses: actions/upload-artifact@v7
+    - id: unmasked # a run masks the secrets in its files before it writes the report
       if: always()
+      shell: bash
+      run: |
+        {
+          echo "excluded<<END"
+          for run in runs/*; do [ -f "$run/report.html" ] || echo "!$run"; done
+          echo END
+        } >>"$GITHUB_OUTPUT"
+    - uses: actions/upload-artifact@v7
+      if: always() && steps.unmasked.outcome == 'success'
       with:
         name: ${{ inputs.artifact }}
-        path: "runs\n!runs/latest\n!runs/**/data" # data files may have names that an upload refuses
+        path: "runs\n!runs/latest\n!runs/**/data\n${{ steps.unmasked.outputs.excluded }}" # data is not masked

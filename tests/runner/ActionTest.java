@@ -1,0 +1,52 @@
+package runner;
+
+import static org.hamcrest.MatcherAssert.assertThat;
+import static org.hamcrest.Matchers.contains;
+import static org.hamcrest.Matchers.is;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import kit.ChildProcess;
+import kit.Repository;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The steps of the GitHub action. */
+class ActionTest {
+    private static JsonNode step(String name) throws IOException {
+        JsonNode action = new YAMLMapper()
+                .readTree(Files.readString(Repository.find().root().resolve("action.yml")));
+        for (JsonNode step : action.at("/runs/steps"))
+            if (step.path("uses").asText().startsWith(name)
+                    || step.path("id").asText().equals(name)) return step;
+        throw new AssertionError("no step " + name);
+    }
+
+    @Test
+    void theJobKeepsItsJdkAndMavenSettings() throws IOException {
+        assertThat(step("actions/setup-java").at("/with/set-default").asText(), is("false"));
+        assertThat(step("actions/setup-java").at("/with/overwrite-settings").asText(), is("false"));
+    }
+
+    @Test
+    void noSettingsAreCached() throws IOException {
+        assertThat(
+                step("actions/cache").at("/with/path").asText().lines().toList(),
+                contains("~/.m2/repository", "~/.jbang/cache", "~/.cache/jbang-boot"));
+    }
+
+    @Test
+    void aRunThatWasKilledBeforeMaskingIsNotUploaded(@TempDir Path job) throws IOException {
+        Files.createDirectories(job.resolve("runs/killed"));
+        Files.createFile(Files.createDirectories(job.resolve("runs/ended")).resolve("report.html"));
+        ChildProcess.output(
+                ChildProcess.of("bash", "-ec", step("unmasked").path("run").asText())
+                        .directory(job.toFile()),
+                Map.of("GITHUB_OUTPUT", "output"));
+        assertThat(Files.readAllLines(job.resolve("output")), contains("excluded<<END", "!runs/killed", "END"));
+    }
+}
