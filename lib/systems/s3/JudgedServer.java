@@ -8,11 +8,14 @@ import http.NoAnswer;
 import http.NoHandshake;
 import http.Relay;
 import http.Reply;
+import java.net.SocketTimeoutException;
 import java.net.URI;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Pattern;
 import kit.At;
 import kit.Case;
@@ -33,6 +36,9 @@ import systems.s3.products.S3Products;
  * @param deployment has no nodes unless the case has the server for itself
  */
 record JudgedServer(S3Bucket reached, Optional<ServedS3> served, Deployment deployment) {
+    private static final int PROBES = 4;
+    private static final Duration PROBE_PAUSE = Duration.ofMillis(100);
+
     /** Settings that act on each new object, by Amazon's GetObjectLockConfiguration and GetBucket… operations. */
     private static final Map<String, String> LASTING = Map.of(
             "object-lock",
@@ -145,10 +151,22 @@ record JudgedServer(S3Bucket reached, Optional<ServedS3> served, Deployment depl
         });
     }
 
+    /** A server or balancer may close a connection without an answer. A read can be sent again. */
+    private static Reply probe(S3Bucket at, S3Objects objects) {
+        for (int attempt = 1; ; attempt++) {
+            try {
+                return at.name().isEmpty() ? objects.buckets() : objects.ask("GET", "", "max-keys=1");
+            } catch (NoAnswer e) {
+                if (attempt == PROBES || e.getCause() instanceof SocketTimeoutException) throw e;
+                LockSupport.parkNanos(PROBE_PAUSE.toNanos() * attempt);
+            }
+        }
+    }
+
     /** @throws UsageError that tells why the server of {@code --at} cannot be judged as it was named */
     static void requireAnswer(S3Bucket at) {
         try (var objects = new S3Objects(at, Listener.NONE)) {
-            Reply reply = at.name().isEmpty() ? objects.buckets() : objects.ask("GET", "", "max-keys=1");
+            Reply reply = probe(at, objects);
             String code = S3Document.errorCode(reply);
             if (reply.status() == 200 && !at.name().isEmpty()) requireNothingLasting(at, objects);
             if (reply.status() == 200 || at.name().isEmpty() && code.equals("AccessDenied"))
