@@ -20,6 +20,7 @@ import kit.ChildProcess;
 import kit.Result.NodeState;
 import kit.Running;
 import kit.SetupError;
+import kit.Skipped;
 import kit.Trail;
 import kit.Unchecked;
 import kit.cleanup.Lifeline;
@@ -44,6 +45,7 @@ public class Node implements AutoCloseable, Running, Wait.Server {
     private volatile List<String> command;
     private volatile List<String> restartCommand;
     private final List<Runnable> afterStart = new CopyOnWriteArrayList<>();
+    private final List<Runnable> afterClose = new CopyOnWriteArrayList<>();
     private final Map<String, String> environment;
     private final Path log;
     /** Its working directory; null for that of this process. */
@@ -53,6 +55,7 @@ public class Node implements AutoCloseable, Running, Wait.Server {
     private volatile ServerProcess process;
     private volatile Supplier<Map<String, String>> variablesOfStart = Map::of;
     private volatile boolean wanted;
+    private volatile boolean ignoresInterrupts;
     private boolean paused;
     private int runs;
     private volatile boolean judged;
@@ -111,6 +114,9 @@ public class Node implements AutoCloseable, Running, Wait.Server {
 
     /** Adds a step that follows each start, before the node is ready. */
     public void afterEachStart(Runnable step) { afterStart.add(step); }
+
+    /** Adds a step that follows its last end. */
+    public void afterClose(Runnable step) { afterClose.add(step); }
 
     protected final void runStepsAfterStart() { afterStart.forEach(Runnable::run); }
 
@@ -272,14 +278,15 @@ public class Node implements AutoCloseable, Running, Wait.Server {
     /** @param folder its working directory; null for that of this process */
     private ServerProcess spawn(List<String> line, Path folder, Path log) {
         var builder = ChildProcess.of(line).redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
-        builder.command(
-            Stream.of(enterHost, Namespaces.withoutCapabilities(), builder.command()).flatMap(List::stream).toList());
         if (folder != null) builder.directory(folder.toFile());
         builder.environment().putAll(variablesOfStart.get());
         environment.forEach((k, v) -> {
             if (v == null) builder.environment().remove(k);
             else builder.environment().put(k, v);
         });
+        ignoresInterrupts = !Interruptible.prepare(builder);
+        builder.command(
+            Stream.of(enterHost, Namespaces.withoutCapabilities(), builder.command()).flatMap(List::stream).toList());
         return Unchecked.get("cannot start " + id, () -> {
             Files.createDirectories(log.getParent());
             return ServerProcess.start(builder, ports);
@@ -293,7 +300,10 @@ public class Node implements AutoCloseable, Running, Wait.Server {
     public synchronized void stopWithin(Duration limit) { end(() -> ask("TERM"), limit); }
 
     /** SIGINT, as Ctrl-C gives it; then SIGKILL when it has not ended within the limit. A process that ignores it from its start on is not to blame: see {@link Interruptible}. */
-    public synchronized void interruptWithin(Duration limit) { end(() -> ask("INT"), limit); }
+    public synchronized void interruptWithin(Duration limit) {
+        if (ignoresInterrupts) throw new Skipped(id + " inherited an ignored SIGINT: run Casebook in the foreground");
+        end(() -> ask("INT"), limit);
+    }
 
     /** SIGKILL; returns when the process is gone. */
     public synchronized void kill() {
@@ -395,6 +405,7 @@ public class Node implements AutoCloseable, Running, Wait.Server {
         if (isAlive()) stop();
         wanted = false;
         ports.forEach(Port::close);
+        afterClose.forEach(Runnable::run);
     }
 
     @Override public String toString() { return id; }

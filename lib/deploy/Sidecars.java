@@ -20,7 +20,8 @@ final class Sidecars {
         List<String> words = new ArrayList<>();
         for (List<String> command :
                 Stream.concat(sidecars.stream(), Stream.of(main)).toList()) {
-            script.append("\"${@:" + (words.size() + 1) + ":" + command.size() + "}\" & ");
+            // a background job ignores these signals unless it resets them
+            script.append("(trap - INT QUIT; exec \"${@:" + (words.size() + 1) + ":" + command.size() + "}\") & ");
             words.addAll(command);
         }
         words.addAll(0, List.of("bash", "-c", script + SUPERVISOR, "node"));
