@@ -1,6 +1,7 @@
 package deploy;
 
 import cluster.Port;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +14,7 @@ public final class Launch {
     private List<String> restartCommand;
     private Map<String, String> environment = Map.of();
     private List<Port> ports = List.of();
+    private List<Path> visibleFolders = List.of();
     private boolean inNodeFolder;
     private boolean unprivileged;
 
@@ -56,6 +58,12 @@ public final class Launch {
         return this;
     }
 
+    /** Gives a local node a working directory of its own, with the files of these folders. The first has precedence. */
+    public Launch inStandInFor(List<Path> folders) {
+        visibleFolders = List.copyOf(folders);
+        return this;
+    }
+
     /** If the server refuses root and the case runs as root, the user nobody runs the node and owns its folder. */
     public Launch refusingRoot(boolean refuses) {
         unprivileged = refuses;
@@ -80,6 +88,10 @@ public final class Launch {
 
     List<Port> ports() {
         return ports;
+    }
+
+    List<Path> visibleFolders() {
+        return visibleFolders;
     }
 
     boolean runsInNodeFolder() {

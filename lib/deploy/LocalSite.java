@@ -10,7 +10,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.function.UnaryOperator;
 import kit.Case;
 import kit.Trail;
 import links.Link;
@@ -75,17 +74,39 @@ public final class LocalSite implements Site {
     }
 
     private static Placed prepare(Case c, LocalContext context, Launch launch) {
-        UnaryOperator<List<String>> asUser = UnaryOperator.identity();
-        if (launch.refusesRoot()) asUser = handOver(c, context, launch)::command;
+        Optional<WorkingFolder> working = workingFolder(c, context, launch);
+        Function<List<String>, List<String>> adapted =
+                line -> working.map(own -> own.adapt(line)).orElse(line);
+        if (launch.refusesRoot()) {
+            UnprivilegedUser user = handOver(c, context, launch);
+            working.map(own -> own.path().getParent()).ifPresent(user::own);
+            adapted = adapted.andThen(user::command);
+        }
         List<Port> ports = launch.ports().isEmpty() ? context.ports() : launch.ports();
-        var node = new Node(c, context.name(), ports, asUser.apply(launch.firstCommand()), launch.environment());
-        node.restartsBy(asUser.apply(launch.restartCommand()));
+        var node = new Node(c, context.name(), ports, adapted.apply(launch.firstCommand()), launch.environment());
+        node.restartsBy(adapted.apply(launch.restartCommand()));
         if (launch.runsInNodeFolder()) node.worksIn(context.folder());
+        working.ifPresent(own -> {
+            node.worksIn(own.path());
+            node.afterClose(own::removeBorrowed);
+        });
         c.open(AssertionFiles.class).stream()
                 .findFirst()
                 .ifPresent(files -> node.setsAtEachStart(() -> files.forNextStart(node.id())));
         context.servesAt(node.address());
         return new Placed(context, node);
+    }
+
+    private static Optional<WorkingFolder> workingFolder(Case c, LocalContext context, Launch launch) {
+        List<Path> visible = launch.visibleFolders();
+        if (visible.isEmpty() || !WorkingFolder.suits(launch)) return Optional.empty();
+        // another user can inherit a working directory to which it cannot follow a link
+        if (launch.refusesRoot() && !new UnprivilegedUser(c.workspace().dataFolder()).canEnter(visible.getFirst()))
+            return Optional.empty();
+        return Optional.of(new WorkingFolder(
+                c.workspace().freshDataFolder(context.name() + "-cwd"),
+                launch,
+                data -> c.note(data + " looks like data of an earlier run, so nodes see it only by its full path")));
     }
 
     private static UnprivilegedUser handOver(Case c, LocalContext context, Launch launch) {

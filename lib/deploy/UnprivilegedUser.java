@@ -49,9 +49,13 @@ public final class UnprivilegedUser {
 
     /** A folder whose files that user can read: this one, or a copy where a folder above it is shut. */
     public Path reachable(Path folder, Path copies) {
-        if (!isRoot || isOpen(folder)) return folder;
+        if (canEnter(folder)) return folder;
         Path copy = copies.resolve(folder.getFileName());
         return Files.exists(copy) ? copy : NewFiles.copy(folder, copy);
+    }
+
+    boolean canEnter(Path folder) {
+        return !isRoot || isOpen(folder);
     }
 
     private static boolean isOpen(Path folder) {

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -13,15 +14,19 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import kit.Digests;
 import kit.DriverFiles;
+import kit.FileKinds;
+import kit.TextFile;
 import kit.text.ConfigNode;
 import org.apache.commons.lang3.ObjectUtils;
 
 /** A YAML driver as it is written. The constructor finds each mistake, so that the other methods throw none. */
 final class DriverFile {
     private static final Pattern WORD = Pattern.compile("\"([^\"]*)\"|'([^']*)'|([^\\s\"']+)|(\\s+)|.");
+    private static final Pattern RELATIVE_PATH = Pattern.compile("(|[\\w.-]+=)(\\.\\.?/.*)");
     private static final List<String> COMMON_KEYS = List.of(
             "kind",
             "command",
@@ -36,6 +41,8 @@ final class DriverFile {
             "faults",
             "features",
             "refuses-root");
+    private static final Set<String> FAULT_KEYS =
+            Set.of("with", "without", "at-most-down", "restored-after-seconds", "ask-restored");
     private static final Map<String, List<String>> KEYS_OF_KIND = Map.of(
             "key-value",
             List.of("client", "single-leader"),
@@ -54,6 +61,7 @@ final class DriverFile {
     final List<String> peerPorts;
     final Map<String, List<String>> settings = new LinkedHashMap<>();
     final FaultModel faultModel;
+    final boolean asksRestored;
     final int nodes;
     final boolean singleLeader;
     final boolean refusesRoot;
@@ -73,15 +81,32 @@ final class DriverFile {
         ports = has("ports") ? nonEmpty(keys.get("ports")) : List.of("client");
         peerPorts = has("peer-ports") || kind.equals("sql") ? texts(keys.get("peer-ports")) : List.of("peer");
         for (ConfigNode setting : children("settings")) settings.put(setting.key(), nonEmpty(setting));
-        nodes = has("nodes") ? Math.clamp(keys.get("nodes").number(), 0, 10) : 3;
-        if (nodes < 1 || nodes > 9) throw keys.get("nodes").wrong("must be from 1 to 9");
+        nodes = has("nodes") ? number(keys.get("nodes"), 1, 9) : 3;
         singleLeader = !has("single-leader") || keys.get("single-leader").flag();
         refusesRoot = has("refuses-root") && keys.get("refuses-root").flag();
-        Map<String, ConfigNode> faults =
-                has("faults") ? keys.get("faults").members(Set.of("with", "without")) : Map.of();
-        faultModel =
-                new FaultModel(true, Set.copyOf(texts(faults.get("with"))), Set.copyOf(texts(faults.get("without"))));
+        Map<String, ConfigNode> faults = has("faults") ? keys.get("faults").members(FAULT_KEYS) : Map.of();
+        faultModel = readFaultModel(faults);
+        asksRestored =
+                faults.containsKey("ask-restored") && faults.get("ask-restored").flag();
+        if (asksRestored && !has("client")) throw faults.get("ask-restored").wrong("needs a client program");
         readTemplates();
+        Placeholders.keepSecrets(TextFile.typed(file));
+    }
+
+    private static FaultModel readFaultModel(Map<String, ConfigNode> faults) throws IOException {
+        var model =
+                new FaultModel(true, Set.copyOf(texts(faults.get("with"))), Set.copyOf(texts(faults.get("without"))));
+        ConfigNode limit = faults.get("at-most-down");
+        ConfigNode delay = faults.get("restored-after-seconds");
+        for (String key : List.of("restored-after-seconds", "ask-restored"))
+            if (limit == null && faults.containsKey(key)) throw faults.get(key).wrong("needs at-most-down");
+        if (limit != null) model = model.atMostDown(number(limit, 1, 9));
+        return delay == null ? model : model.restoredAfter(Duration.ofSeconds(number(delay, 0, 3600)));
+    }
+
+    private static int number(ConfigNode node, int least, int most) throws IOException {
+        if (node.number() < least || node.number() > most) throw node.wrong("must be from " + least + " to " + most);
+        return (int) node.number();
     }
 
     private void readTemplates() throws IOException {
@@ -89,8 +114,14 @@ final class DriverFile {
             maps.put(key, new LinkedHashMap<>());
             for (ConfigNode entry : children(key)) maps.get(key).put(entry.key(), entry.text());
         }
-        for (String key : List.of("command", "restart-command", "client"))
-            commands.put(key, has(key) ? words(keys.get(key)) : List.of());
+        for (String key : List.of("command", "restart-command", "client")) {
+            List<String> words = has(key) ? words(keys.get(key)) : List.of();
+            commands.put(
+                    key,
+                    words.stream()
+                            .map(word -> resolve(word, !key.equals("client")))
+                            .toList());
+        }
         Placeholders.requireDistinctNames(this);
         for (String key : maps.keySet())
             for (ConfigNode entry : children(key))
@@ -137,7 +168,7 @@ final class DriverFile {
     String fingerprint() {
         var named = commands.values().stream()
                 .flatMap(List::stream)
-                .map(word -> path.resolveSibling(word).toFile())
+                .map(word -> path.resolveSibling(word.replace("{here}", ".")).toFile())
                 .filter(File::isFile);
         return Digests.sha256(
                         (path.toString() + keys + named.map(File::lastModified).toList())
@@ -165,8 +196,7 @@ final class DriverFile {
 
     /** Splits before placeholders are filled in, so that a value with spaces stays one argument. */
     private List<String> words(ConfigNode node) throws IOException {
-        if (node.isList())
-            return nonEmpty(node).stream().map(this::besideDriver).toList();
+        if (node.isList()) return nonEmpty(node);
         if (node.text().isBlank()) throw node.wrong("is empty");
         List<String> words = new ArrayList<>();
         var word = new StringBuilder();
@@ -176,19 +206,24 @@ final class DriverFile {
             if (part.group().matches("&&|[|;<>]")) throw node.wrong("runs in no shell; write sh -c '...'");
             if (text != null) word.append(text);
             else {
-                words.add(besideDriver(word.toString()));
+                words.add(word.toString());
                 word.setLength(0);
             }
         }
         return words;
     }
 
-    private String besideDriver(String word) {
-        Path file = path.resolveSibling(word).normalize();
-        return word.matches("\\.\\.?/.*")
-                        && Files.isRegularFile(file)
-                        && !maps.get("files").containsKey(word.substring(2))
-                ? file.toString()
-                : word;
+    /** Resolves ./file: for a node to one of its own files, and otherwise to a file beside the driver. */
+    private String resolve(String word, boolean ofNode) {
+        Matcher relative = RELATIVE_PATH.matcher(word);
+        if (!relative.matches()) return word;
+        String option = relative.group(1);
+        Path named = Path.of(relative.group(2)).normalize();
+        if (ofNode
+                && map("files").keySet().stream()
+                        .anyMatch(name -> Path.of(name).normalize().equals(named))) return option + "{data}/" + named;
+        Path file = path.resolveSibling(named).normalize();
+        boolean nodeNeedsCopy = ofNode && FileKinds.isDatabase(file) && !named.startsWith("..");
+        return option.isEmpty() && Files.isRegularFile(file) && !nodeNeedsCopy ? file.toString() : word;
     }
 }

@@ -10,7 +10,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import kit.Options;
 import kit.text.ConfigNode;
+import kit.text.Secrets;
 import org.apache.commons.lang3.StringUtils;
 
 /**
@@ -53,6 +55,30 @@ record Placeholders(DriverFile file, Place node, int id, List<Integer> members) 
             if (name != null && !name.startsWith(SECRET) && !known.contains(name))
                 throw where.wrong("has the unknown placeholder {" + name + "}; known: " + String.join(", ", known));
         }
+    }
+
+    /** Masks the secrets that a text names. The client inherits them, also where no node is started. */
+    static void keepSecrets(String text) {
+        PLACEHOLDER
+                .matcher(text)
+                .results()
+                .map(found -> found.group(2))
+                .filter(name -> name != null && name.startsWith(SECRET))
+                .flatMap(name -> Stream.ofNullable(System.getenv(name.substring(SECRET.length()))))
+                .forEach(Secrets::keep);
+    }
+
+    /** The client belongs to no node, so it gets only the driver's folder and secrets. Other braces stay. */
+    static String fillForClient(DriverFile file, String word) {
+        return PLACEHOLDER
+                .matcher(word)
+                .replaceAll(found -> Matcher.quoteReplacement(
+                        switch (found.group(2)) {
+                            case "here" -> file.path.getParent().toString();
+                            case String name
+                            when name.startsWith(SECRET) -> new Options().secret(name.substring(SECRET.length()));
+                            case null, default -> found.group();
+                        }));
     }
 
     String fill(String text) {

@@ -25,6 +25,12 @@ class ProgramClient implements AnyClient {
             server.ports().forEach(port -> envelope.withObject("addresses").put(port, node.at(port)));
     }
 
+    /** For a node of which only the address is known. */
+    ProgramClient(YamlServer server, String address) {
+        program = server.program();
+        envelope.put("address", address);
+    }
+
     /** Gives the client a number, and lets the program connect it. */
     static <C extends ProgramClient> C open(C client, Map<String, ?> fields) throws Exception {
         ((ProgramClient) client).envelope.put("client", NUMBERS.incrementAndGet());

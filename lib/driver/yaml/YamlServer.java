@@ -79,8 +79,15 @@ public abstract class YamlServer implements Server {
     }
 
     private ProcessBuilder clientCommand() {
-        return ChildProcess.of(file.command("client"))
-                .directory(file.path.getParent().toFile());
+        return ChildProcess.of(file.command("client").stream()
+                        .map(word -> Placeholders.fillForClient(file, word))
+                        .toList())
+                .directory(folder().toFile());
+    }
+
+    /** The folder of the driver's file. */
+    public Path folder() {
+        return file.path.getParent();
     }
 
     ClientProgram program() {
@@ -129,7 +136,9 @@ public abstract class YamlServer implements Server {
 
     @Override
     public FaultModel faultModel(Place node) {
-        return file.faultModel;
+        if (!file.asksRestored) return file.faultModel;
+        return file.faultModel.restoredWhen(
+                address -> new ProgramClient(this, address).call("restored").flag("restored"));
     }
 
     @Override
@@ -141,6 +150,8 @@ public abstract class YamlServer implements Server {
             Path written = node.folder().resolve(entry.getKey());
             Files.createDirectories(written.getParent());
             Files.writeString(written, placeholders.fill(entry.getValue()));
+            if (entry.getValue().startsWith("#!") && !written.toFile().setExecutable(true))
+                throw new IOException("cannot make " + written + " executable");
         }
         membersOfNode.put(node.id(), members);
         return line("command", placeholders);

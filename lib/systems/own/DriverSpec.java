@@ -8,6 +8,7 @@ import driver.Certificate;
 import driver.Order;
 import driver.Place;
 import driver.Server;
+import driver.yaml.YamlServer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -61,7 +62,14 @@ final class DriverSpec implements ServerSpec {
                 .restartingBy(server.restartCommand(node, members))
                 .withSidecars(server.sidecars(node, members))
                 .withEnvironment(server.environment(node))
+                .inStandInFor(visibleFolders(node))
                 .refusingRoot(server.refusesRoot());
+    }
+
+    private List<Path> visibleFolders(Place node) {
+        Path started = Path.of("").toAbsolutePath();
+        if (!(server instanceof YamlServer yaml)) return List.of(started);
+        return Stream.of(started, node.folder(), yaml.folder()).distinct().toList();
     }
 
     @Override

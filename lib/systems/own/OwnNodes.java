@@ -10,6 +10,7 @@ import driver.Place;
 import driver.Server;
 import driver.Told;
 import hunt.AdminAction;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -58,6 +59,7 @@ public class OwnNodes extends DeployedDriver {
     private final UnaryOperator<Place> places;
     private final ExecutorService looks = Executors.newVirtualThreadPerTaskExecutor();
     private final Set<Integer> started = ConcurrentHashMap.newKeySet();
+    private final Set<Integer> answered = ConcurrentHashMap.newKeySet();
     private volatile String notFormed = "";
     private volatile boolean formed;
     /** Whether any node has told such a thing. */
@@ -171,6 +173,11 @@ public class OwnNodes extends DeployedDriver {
                         .orElse("");
             throw new DriverCheck.Wrong(why + "; the node's last log lines:\n" + process.logTail());
         }
+        if (answered.add(id) && answered.containsAll(ids))
+            SharedFiles.requireNone(
+                    ids.stream().map(this::process).toList(),
+                    Path.of("").toAbsolutePath(),
+                    c.workspace().dataFolder());
     }
 
     /** Whether {@code afterStart()} has succeeded at each node, or is not needed. */

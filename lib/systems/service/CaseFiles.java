@@ -1,5 +1,6 @@
 package systems.service;
 
+import deploy.ProjectCommand;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -9,7 +10,7 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import kit.Case;
-import kit.Leftovers;
+import kit.FileKinds;
 import kit.Unchecked;
 
 /**
@@ -17,9 +18,6 @@ import kit.Unchecked;
  * may be written to, so a node never gets the user's own: it gets a copy, or none if the name is that of a data file.
  */
 record CaseFiles(Case c, Path beside, Path nodeFolder, Function<Path, String> shipped) {
-    private static final Pattern CODE = Pattern.compile(
-            "(?i).*\\.(py[cz]?|[cm]?[jt]sx?|rb|ru|pl|php|phar|lua|sh|bash"
-                + "|[jw]ar|java|kts?|scala|groovy|clj|go|exs?|escript|dll|so|wasm|tcl|r|jl|dart|swift|hs|csproj)|Cargo\\.toml|(package|tsconfig)\\.json");
     private static final Pattern DATA = Pattern.compile(
             "(?i).*\\.(db|sqlite3?|bolt|rdb|aof|wal|journal|dat|data|state|snap|snapshot|log|pid|lock)");
     private static final Pattern FILE_NAME = Pattern.compile("[\\w./-]+\\.\\w+");
@@ -36,9 +34,9 @@ record CaseFiles(Case c, Path beside, Path nodeFolder, Function<Path, String> sh
         boolean plainWord = !word.contains(".") && !word.contains("/");
         if (plainWord || word.startsWith("-") || word.startsWith("/")) return word;
         Path file = beside.resolve(word).normalize();
-        if (!file.equals(beside) && isCodeFolder(file, 1)) return shipped.apply(file);
+        if (!file.equals(beside) && FileKinds.isCodeFolder(file, 1)) return shipped.apply(file);
         if (!Files.isRegularFile(file)) return word;
-        if (isProgram || isCode(file)) return shipped.apply(file);
+        if (isProgram || FileKinds.isCode(file)) return shipped.apply(file);
         String remedy = "; n.beside(\"" + word + "\") passes the file itself";
         if (DATA.matcher(word).matches()) {
             c.note(word + " beside the case is not used: each node has its own" + remedy);
@@ -48,22 +46,6 @@ record CaseFiles(Case c, Path beside, Path nodeFolder, Function<Path, String> sh
         Path copy = nodeFolder.resolve(file.startsWith(beside) ? beside.relativize(file) : file.getFileName());
         Unchecked.run("cannot copy " + file, () -> copyWithIncludes(file, copy));
         return copy.toString();
-    }
-
-    /** Whether it has code within so many levels. A folder without any is one for data. */
-    static boolean isCodeFolder(Path folder, int depth) {
-        return depth > 0
-                && Files.isDirectory(folder)
-                && Leftovers.entries(folder).stream()
-                        .anyMatch(file -> Files.isDirectory(file)
-                                ? isCodeFolder(file, depth - 1)
-                                : CODE.matcher(file.getFileName().toString()).matches());
-    }
-
-    /** Some file systems mark every file as executable, so that counts only without an extension. */
-    static boolean isCode(Path file) {
-        String name = file.getFileName().toString();
-        return CODE.matcher(name).matches() || (!name.contains(".") && Files.isExecutable(file));
     }
 
     /** A configuration may name further files by paths that are relative to itself. */

@@ -15,14 +15,18 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import kit.ChildProcess;
 import kit.Ledger;
 import kit.Options;
 import kit.Repository;
+import kit.TestCase;
+import kit.Verdict;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
+import runner.UserFolder;
 
 class DriverFileTest {
     @TempDir
@@ -67,6 +71,62 @@ class DriverFileTest {
         assertThat(((SqlServer) server).guarantees(node()), contains(SqlServer.Guarantee.FRESH_READS));
     }
 
+    @Test
+    void aCommandFindsTheFilesOfItsNode() throws IOException {
+        Files.createFile(folder.resolve("start.sh"));
+        YamlServer server = read("""
+            kind: log
+            client: c
+            command: ./start.sh --config=./etc/db.conf ./wal
+            files: {start.sh: "#!/bin/sh", ./etc/db.conf: text}
+            """);
+        Path data = node().folder();
+        assertThat(
+                server.command(node(), List.of(2)),
+                contains(data + "/start.sh", "--config=" + data + "/etc/db.conf", "./wal"));
+        assertThat(Files.isExecutable(data.resolve("start.sh")), is(true));
+    }
+
+    @Test
+    void theClientGetsTheFolderOfTheDriver() throws IOException {
+        YamlServer server = read("kind: log\nclient: sh -c 'echo \"$*\"; read line' sh {here}/c.py {other} {{other}}");
+        assertThat(
+                assertThrows(IOException.class, server::tryClient).getMessage(),
+                containsString(folder + "/c.py {other} {{other}}"));
+    }
+
+    @Test
+    void theFaultModelLimitsOutagesAndAsksTheClient() throws IOException {
+        Files.writeString(folder.resolve("c.py"), """
+            import json, sys
+            for request in map(json.loads, sys.stdin):
+                restored = request["op"] == "restored" and request["address"] == "whole:1"
+                print(json.dumps({"id": request["id"], "outcome": "ok", "restored": restored}), flush=True)
+            """);
+        YamlServer server = read("""
+            kind: key-value
+            client: python3 c.py
+            faults: {at-most-down: 1, restored-after-seconds: 4, ask-restored: true}
+            """);
+        var redundancy = server.faultModel(node()).redundancy();
+        assertThat(redundancy.maxDown(), is(1));
+        assertThat(redundancy.restoreTime().toSeconds(), is(4L));
+        var result = TestCase.run(folder, c -> {
+            server.attachTo(c);
+            c.check("whole.is-restored", redundancy.check().isRestored("whole:1"), is(true));
+            c.check("other.is-not", redundancy.check().isRestored("other:1"), is(false));
+        });
+        assertThat(result.reason(), result.verdict(), is(Verdict.PASS));
+    }
+
+    @Test
+    void aSecretIsMaskedBeforeAnyNodeStarts() throws IOException {
+        read("kind: log\nenv: {KEY: '{secret:API_KEY}'}\nclient: sh -c 'echo key $API_KEY >&2'");
+        ProcessBuilder runner = new UserFolder(folder).command("110 --driver etcd.yaml");
+        runner.environment().put("API_KEY", "of-the-client");
+        assertThat(ChildProcess.run(runner).text(), containsString("stderr: key ***"));
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         comand: x             | line 3: comand
@@ -77,6 +137,8 @@ class DriverFileTest {
         features: [cass]      | line 3: features has
         settings: {id: [1]}   | two meanings
         settings: {size: []}  | at least one value
+        faults: {at-most-down: 0}    | from 1 to 9
+        faults: {ask-restored: true} | needs at-most-down
         files: {../x: text}   | inside the node
         """)
     void aMistakeIsNamed(String line, String message) {

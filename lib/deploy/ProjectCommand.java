@@ -1,4 +1,4 @@
-package systems.service;
+package deploy;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import kit.FileKinds;
 import kit.Leftovers;
 import kit.Unchecked;
 
@@ -15,11 +16,11 @@ import kit.Unchecked;
  * Build tools look for their project in the working directory. They get the one beside or above the case, while the
  * server still runs in the node's own folder.
  */
-record ProjectCommand(Path beside, Path nodeFolder) {
+public record ProjectCommand(Path beside, Path nodeFolder) {
     private static final int CODE_DEPTH = 4;
 
     /** Empty if the command line can stay as it is. */
-    Optional<List<String>> adapt(List<String> line) {
+    public Optional<List<String>> adapt(List<String> line) {
         if (line.size() < 2) return Optional.empty();
         String tool = line.getFirst().replaceFirst(".*/", "");
         boolean runs = line.get(1).equals("run");
@@ -54,7 +55,7 @@ record ProjectCommand(Path beside, Path nodeFolder) {
     private void linkCode(Path root) {
         for (Path file : Leftovers.entries(root)) {
             Path link = nodeFolder.resolve(file.getFileName());
-            boolean code = Files.isDirectory(file) ? CaseFiles.isCodeFolder(file, CODE_DEPTH) : CaseFiles.isCode(file);
+            boolean code = Files.isDirectory(file) ? FileKinds.isCodeFolder(file, CODE_DEPTH) : FileKinds.isCode(file);
             if (code && !Files.exists(link)) Unchecked.run(() -> Files.createSymbolicLink(link, file));
         }
     }
