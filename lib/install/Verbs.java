@@ -29,7 +29,7 @@ public final class Verbs {
             case "hunt" -> RunAll.run(ArrayUtils.insert(0, rest, "--tags", HuntOptions.TAG), new Reports());
             case "why" -> RunAll.run(ArrayUtils.addFirst(rest, "--why"));
             case "doctor" -> RunAll.run(ArrayUtils.addFirst(rest, "--doctor"));
-            case "uninstall" -> Install.run(new String[] {"--uninstall"});
+            case "uninstall" -> Install.run(ArrayUtils.addFirst(rest, "--uninstall"));
             case "--version", "version" ->
                 System.out.println("casebook " + Repository.find().version());
             case "help" -> System.out.print(HELP.replace("$CASEBOOK", CommandText.script("run_all.java")));

@@ -25,11 +25,11 @@ import picocli.CommandLine.Parameters;
 
 /** The command behind new_case.java: allots the next number of a system, writes the skeleton, adds the alias. */
 @Command(name = "./jbang new_case.java", sortOptions = false, description = "Writes the skeleton of a new case.",
-    footer = {"", "Example: ${COMMAND-NAME} rimio blob_overwrites \"An overwritten blob reads the same on every node.\"",
+    footer = {"", "Example: ${COMMAND-NAME} object-store blob_overwrites \"An overwritten blob reads the same on every node.\"",
         "Any server of your own: ${COMMAND-NAME} service one_holder (docs/your-own-service.md)"})
 public final class NewCase {
     /** Whichever the system. */
-    static final NumberRange FAULTS = new NumberRange(521, 599);
+    static final NumberRange FAULTS = new NumberRange(521, 550);
     static final NumberRange LOAD = new NumberRange(601, 699);
     @Parameters(index = "0", arity = "0..1", paramLabel = "SYSTEM", description = "the system to test: key-value, log, object-store, ...; service for any server of your own")
     String system;

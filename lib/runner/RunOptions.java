@@ -82,7 +82,7 @@ public final class RunOptions {
     }
 
     /** The options that {@code --help} shows: those of all cases, and of the systems that {@code --system} names. */
-    OptionsShown shown() { return OptionsShown.of(TestedSystems.all().stream().filter(s -> systemFolders().contains(s.name())).toList(), tags.contains("load")); }
+    OptionsShown shown() { return OptionsShown.of(TestedSystems.all().stream().filter(s -> systemFolders().contains(s.name())).toList(), tags.stream().map(String::strip).toList()); }
 
     int lanes() { return jobs != null ? jobs : sharesNodes() ? 1 : Runtime.getRuntime().availableProcessors(); }
 

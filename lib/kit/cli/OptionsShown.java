@@ -1,9 +1,11 @@
 package kit.cli;
 
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import kit.Header;
+import kit.HuntOptions;
 import kit.IngestOptions;
 import kit.LoadOptions;
 import kit.TestedSystem;
@@ -19,15 +21,17 @@ public record OptionsShown(Set<String> hidden) {
 
     /** For one case. */
     public static OptionsShown of(Header header) {
-        return of(TestedSystems.of(header).stream().toList(), header.tags().contains(LOAD));
+        return of(TestedSystems.of(header).stream().toList(), header.tags());
     }
 
-    /** @param systems whose options are shown; @param load whether those of loads are */
-    public static OptionsShown of(List<TestedSystem> systems, boolean load) {
+    /** For cases of these systems. The tags of loads and of hunts add their options. */
+    public static OptionsShown of(List<TestedSystem> systems, Collection<String> tags) {
         Set<String> hidden = new HashSet<>();
         TestedSystems.all().forEach(s -> hidden.addAll(s.flags()));
-        if (!load) List.of(new LoadOptions(), new IngestOptions()).forEach(options -> hidden.addAll(flagsOf(options)));
+        if (!tags.contains(LOAD))
+            List.of(new LoadOptions(), new IngestOptions()).forEach(options -> hidden.addAll(flagsOf(options)));
         systems.forEach(s -> hidden.removeAll(s.flags()));
+        if (tags.contains(HuntOptions.TAG)) hidden.removeAll(HuntOptions.flagsAnd(Set.of()));
         return new OptionsShown(hidden);
     }
 

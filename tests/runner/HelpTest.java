@@ -1,0 +1,22 @@
+package runner;
+
+import static org.hamcrest.MatcherAssert.assertThat;
+import static org.hamcrest.Matchers.containsString;
+import static org.hamcrest.Matchers.hasItem;
+import static org.hamcrest.Matchers.not;
+
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class HelpTest {
+    @ParameterizedTest
+    @ValueSource(strings = {"--minutes", "--shrink-minutes", "--schedule", "--faults", "--choose", "--keep-going"})
+    void theHelpOfAHuntShowsItsOptions(String flag) {
+        var asked = new RunOptions();
+        var line = asked.commandLine();
+        assertThat(asked.shown().hidden(), hasItem(flag));
+        line.parseArgs("--tags", "hunt");
+        assertThat(asked.shown().hidden(), not(hasItem(flag)));
+        assertThat(asked.shown().in(line).getUsageMessage(), containsString(flag));
+    }
+}
