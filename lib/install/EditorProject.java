@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import kit.Leftovers;
 import kit.Repository;
@@ -74,7 +75,8 @@ final class EditorProject {
                         checkout
                                 ? "<sourceDirectory>lib</sourceDirectory><testSourceDirectory>cases</testSourceDirectory>"
                                 : "<sourceDirectory>.</sourceDirectory>");
-        return Files.writeString(pom, MARK + Pom.project("local", "cases", "0", build + Pom.dependencies(libraries)));
+        return Files.writeString(
+                pom, MARK + Pom.project("local", "cases", "0", build + Pom.dependencies(libraries, Map.of())));
     }
 
     private static List<String> libraries(Path script) {

@@ -78,7 +78,7 @@ public final class Install {
         }
         boolean isUpdate = place.isInstalled();
         place.install(repository.root());
-        Path kit = MavenKit.install(place.collection(), MavenKit.repository());
+        Path kit = MavenKit.install(place.collection(), LocalRepository.ofUser());
         String version = place.tried();
         out.println(
                 version + (isUpdate ? " replaces the previous installation: " : " is installed: ") + place.command());

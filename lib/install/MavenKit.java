@@ -9,7 +9,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import kit.ChildProcess;
@@ -22,14 +21,21 @@ import kit.TextFile;
 
 /** The kit in the local Maven repository, for {@code //DEPS}, Maven and Gradle. Its jar holds the collection. */
 final class MavenKit {
-    private static final Pattern LOCAL = Pattern.compile("<localRepository>\\s*([^<]+?)\\s*</localRepository>");
-
     private static final Pattern DEPENDENCY = Pattern.compile(
             "<dependency>\\s*<groupId>(.*?)</groupId>\\s*<artifactId>(.*?)</artifactId>\\s*<version>(.*?)</version>");
 
     /** Users choose their logging back end and their release of JUnit. */
     private static final Pattern LEFT_TO_USER =
             Pattern.compile("org\\.slf4j:slf4j-nop|org\\.(junit|opentest4j|apiguardian)");
+
+    /** JBang lists indirect libraries as direct ones, which loses the exclusions in the POMs between them. */
+    private static final Map<String, String> EXCLUSIONS = Map.of(
+            "io.grpc:grpc-protobuf-lite",
+            "com.google.protobuf:protobuf-javalite",
+            "io.netty:netty-codec-protobuf",
+            "com.google.protobuf.nano:protobuf-javanano",
+            "io.netty:netty-codec-marshalling",
+            "org.jboss.marshalling:jboss-marshalling");
 
     /** Cases that name one of these get the current kit. */
     private static final List<String> EARLIER_VERSIONS = List.of("1.1.0");
@@ -79,7 +85,7 @@ final class MavenKit {
             <licenses>
               <license><name>Apache-2.0</name><url>https://www.apache.org/licenses/LICENSE-2.0</url></license>
             </licenses>
-            """ + Pom.dependencies(libraries));
+            """ + Pom.dependencies(libraries, EXCLUSIONS));
     }
 
     private static void pack(Path collection, Path jar) throws IOException {
@@ -111,25 +117,11 @@ final class MavenKit {
 
     static List<Path> remove() throws IOException {
         Leftovers.deleteTree(PackedCollection.cache());
-        Path ours = folder(repository());
+        Path ours = folder(LocalRepository.ofUser());
         return Files.exists(ours) && Leftovers.deleteTree(ours.getParent()) ? List.of(ours.getParent()) : List.of();
     }
 
     private static Path folder(Path maven) {
         return maven.resolve("casebook/casebook");
-    }
-
-    /** Where JBang and Maven look. */
-    static Path repository() throws IOException {
-        Path home = Path.of(System.getProperty("user.home"), ".m2");
-        Path settings = home.resolve("settings.xml");
-        Optional<String> given =
-                Optional.ofNullable(System.getenv("JBANG_REPO")).filter(folder -> !folder.isBlank());
-        if (given.isEmpty() && Files.exists(settings))
-            given = LOCAL.matcher(TextFile.of(settings))
-                    .results()
-                    .map(m -> m.group(1).replace("${user.home}", System.getProperty("user.home")))
-                    .findFirst();
-        return given.map(Path::of).orElse(home.resolve("repository")).toAbsolutePath();
     }
 }

@@ -3,6 +3,7 @@ package install;
 import history.Drawing;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.apache.commons.lang3.StringUtils;
 
@@ -21,8 +22,8 @@ final class Pom {
             """.formatted(group, artifact, version, rest.indent(2));
     }
 
-    /** For coordinates as {@code //DEPS} has them. Those of a BOM end in {@code @pom}. */
-    static String dependencies(List<String> coordinates) {
+    /** For coordinates as {@code //DEPS} has them. Those of a BOM end in {@code @pom}. Exclusions are by {@code GROUP:ARTIFACT}. */
+    static String dependencies(List<String> coordinates, Map<String, String> exclusions) {
         var managed = new StringBuilder();
         var used = new StringBuilder();
         Set<String> seen = new HashSet<>();
@@ -34,6 +35,8 @@ final class Pom {
             String more = bom
                     ? "<type>pom</type><scope>import</scope>"
                     : part.length > 3 ? "<classifier>" + part[3] + "</classifier>" : "";
+            String excluded = exclusions.get(part[0] + ":" + part[1]);
+            if (excluded != null) more += exclusion(excluded);
             (bom ? managed : used)
                     .append(
                             "  <dependency><groupId>%s</groupId><artifactId>%s</artifactId><version>%s</version>%s</dependency>\n"
@@ -44,5 +47,11 @@ final class Pom {
                         : "<dependencyManagement><dependencies>\n" + managed
                                 + "</dependencies></dependencyManagement>\n")
                 + "<dependencies>\n" + used + "</dependencies>\n";
+    }
+
+    private static String exclusion(String library) {
+        String[] part = library.split(":", -1);
+        return "<exclusions><exclusion><groupId>%s</groupId><artifactId>%s</artifactId></exclusion></exclusions>"
+                .formatted(part[0], part[1]);
     }
 }
