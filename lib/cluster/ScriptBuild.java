@@ -55,7 +55,7 @@ record ScriptBuild(Path file, Repository repository, Map<String, String> propert
     }
 
     private static Stream<String> texts(JsonNode script, String field) {
-        return script.path(field).valueStream().map(JsonNode::asText);
+        return Json.values(script.path(field)).map(JsonNode::asText);
     }
 
     private static List<String> libraries(JsonNode script) {
@@ -64,8 +64,7 @@ record ScriptBuild(Path file, Repository repository, Map<String, String> propert
 
     /** Returns the main class. */
     private String compile(JsonNode script) throws IOException {
-        List<Path> sources = script.path("sources")
-                .valueStream()
+        List<Path> sources = Json.values(script.path("sources"))
                 .map(source -> Path.of(source.path("backingResource").asText()))
                 .toList();
         Case.prepares("compiling " + file.getFileName());

@@ -11,10 +11,10 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import kit.ChildProcess;
 import kit.HuntOptions;
+import kit.Repository;
 import kit.Result;
 import kit.Unchecked;
 import kit.cleanup.Lifeline;
-import kit.os.ClassPath;
 import kit.text.Json;
 import org.apache.commons.lang3.ArrayUtils;
 import org.apache.commons.lang3.StringUtils;
@@ -46,7 +46,7 @@ public final class Cases {
         List<String> command = new ArrayList<>(ChildProcess.java(
                 "--enable-native-access=ALL-UNNAMED",
                 "-cp",
-                ClassPath.OWN,
+                new OlderLibraries(Repository.find()).upgradedClassPath(),
                 RunnerMain.class.getName(),
                 "--format=json"));
         command.addAll(List.of(withProperty(arguments)));

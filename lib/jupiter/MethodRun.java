@@ -14,6 +14,8 @@ import kit.Header;
 import kit.Options;
 import kit.Repository;
 import kit.Result;
+import kit.SetupError;
+import kit.SharedJvmHost;
 import kit.TestedSystems;
 import kit.Workspace;
 import kit.cleanup.SharedProcesses;
@@ -26,8 +28,8 @@ import runner.RunResult;
 import runner.Turn;
 
 /** One test method as a run of one case, with the usual reports. */
-final class MethodRun implements Case.Host {
-    /** A case takes the processes and ports of another one in its JVM for its own leftovers. */
+final class MethodRun implements SharedJvmHost {
+    /** A case takes the processes of another one in its JVM for its own leftovers. */
     private static final Object ONE_AT_A_TIME = new Object();
 
     private final Repository repository = Repository.find();
@@ -51,6 +53,18 @@ final class MethodRun implements Case.Host {
     }
 
     void execute(String[] words, Case.Body body) {
+        try {
+            runAndReport(words, body);
+        } catch (LinkageError e) {
+            throw explained(e);
+        }
+    }
+
+    private SetupError explained(LinkageError e) {
+        return new SetupError(e + new OlderLibraries(repository).advice(), e);
+    }
+
+    private void runAndReport(String[] words, Case.Body body) {
         Path folder = Workspace.newRun(repository);
         Options options = Options.parse(header, ArrayUtils.add(Cases.withProperty(words), "--run-folder=" + folder));
         new TargetValidator(options, repository)
@@ -100,6 +114,9 @@ final class MethodRun implements Case.Host {
         } catch (AssertionError e) {
             thrown = e;
             failed.add(String.valueOf(e.getMessage()));
+        } catch (LinkageError e) {
+            thrown = e;
+            throw explained(e);
         } catch (Exception e) {
             thrown = e;
             throw e;

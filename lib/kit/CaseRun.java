@@ -47,7 +47,7 @@ final class CaseRun {
     private final CaseConsole console;
     private final Optional<Case.Host> host;
     private final DoubleSupplier slowdown;
-    private final CaseLeftovers leftovers = new CaseLeftovers();
+    private final CaseLeftovers leftovers;
     volatile Resources resources = new Resources();
     private final List<StepResult> steps = new ArrayList<>();
     private final List<String> notes = new CopyOnWriteArrayList<>();
@@ -82,6 +82,7 @@ final class CaseRun {
 
     /** @param slowdown the worst of late, as {@link Processors#worst} */
     CaseRun(Repository repository, Header header, Options options, Optional<Case.Host> host, DoubleSupplier slowdown) {
+        leftovers = new CaseLeftovers(host.filter(SharedJvmHost.class::isInstance).isPresent());
         this.repository = repository;
         this.header = header;
         this.options = options;
@@ -173,11 +174,12 @@ final class CaseRun {
             while (worker.isAlive() && !patience.isOver()) worker.join(DEADLINE_LOOK);
             if (!worker.isAlive()) return;
             late(limit, "deadline of " + limit.toSeconds() + " s passed" + inStep() + Ending.stack(worker));
-            worker.interrupt();
-            worker.join(TimeUnit.SECONDS.toMillis(2));
         } catch (InterruptedException e) {
             ending = new Ending(Verdict.ERROR, "interrupted");
         }
+        worker.interrupt();
+        Unchecked.await(() -> worker.join(TimeUnit.SECONDS.toMillis(2)));
+        if (worker.isAlive()) List.of(resources, ownResources).forEach(open -> open.refuse(worker));
     }
 
     /** A shorter time than the case asks for gives no finding. */

@@ -15,8 +15,16 @@ final class Resources {
     /** Also those that are closed. */
     private final List<Running> servers = new CopyOnWriteArrayList<>();
     private final Set<String> told = ConcurrentHashMap.newKeySet();
+    private volatile Thread refused;
+
+    /** For a body that outlives its case: nobody would close what it opens from now on. */
+    void refuse(Thread body) { refused = body; }
 
     synchronized <C extends AutoCloseable> C add(C resource) {
+        if (Thread.currentThread().equals(refused)) {
+            close(List.of(resource), (_, _) -> {});
+            throw new SetupError("the case has ended");
+        }
         open.addFirst(resource);
         if (resource instanceof Running r) servers.add(r);
         return resource;

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
+import kit.text.Json;
 import org.HdrHistogram.Histogram;
 
 /**
@@ -51,7 +52,7 @@ public final class Comparison {
     private Comparison(List<JsonNode> results) {
         a = IntStream.range(0, results.size() / 2).mapToObj(i -> results.get(2 * i)).toList();
         b = IntStream.range(0, results.size() / 2).mapToObj(i -> results.get(2 * i + 1)).toList();
-        faults = results.stream().flatMap(r -> r.path(INVALID).valueStream()).map(JsonNode::asText).toList();
+        faults = results.stream().flatMap(r -> Json.values(r.path(INVALID))).map(JsonNode::asText).toList();
         var operations = new TreeSet<String>();
         results.forEach(r -> r.path("whole").fieldNames().forEachRemaining(operations::add));
         for (String operation : operations) {

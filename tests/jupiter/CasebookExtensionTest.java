@@ -6,6 +6,7 @@ import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.is;
 
 import compile.CaseCompiler;
+import compile.Jbang;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -16,6 +17,7 @@ import java.util.stream.Stream;
 import kit.ChildProcess;
 import kit.Repository;
 import kit.os.ClassPath;
+import org.apache.commons.lang3.ArrayUtils;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -47,6 +49,68 @@ class CasebookExtensionTest {
         }
         """;
 
+    private static final String LIFECYCLE = """
+        import java.net.*;
+        import java.util.concurrent.*;
+        import jupiter.*;
+        import kit.*;
+        import org.junit.jupiter.api.*;
+        @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+        class Lifecycle {
+            static final Semaphore NEXT_TEST = new Semaphore(0);
+            static final CompletableFuture<String> LATE = new CompletableFuture<>();
+            static Process fixture;
+            Thread junit = Thread.currentThread();
+            ServerSocket mock;
+            @BeforeAll static void start() throws Exception { fixture = ChildProcess.of("sleep", "600").start(); }
+            @AfterAll static void stop() { fixture.destroy(); }
+            @AfterEach void stopMock() throws Exception { if (mock != null) mock.close(); }
+            @Order(1) @CasebookTest void timesOut(Case c) {
+                junit.interrupt(); // as @Timeout does
+                NEXT_TEST.acquireUninterruptibly();
+                String state = Thread.interrupted() ? "interrupted" : "not interrupted";
+                try {
+                    c.closeAtEnd(() -> {});
+                    LATE.complete(state + ", opened");
+                } catch (SetupError e) {
+                    LATE.complete(state + ", refused");
+                }
+            }
+            @Order(2) @CasebookTest void follows(Case c) {
+                NEXT_TEST.release();
+                Assertions.assertEquals("interrupted, refused", LATE.join());
+            }
+            @CasebookTest void mocks(Case c) throws Exception { mock = new ServerSocket(0, 1, InetAddress.getLoopbackAddress()); }
+            @CasebookTest void keepsFixture(Case c) { Assertions.assertTrue(fixture.isAlive()); }
+            @CasebookTest void leaks(Case c) throws Exception { ChildProcess.of("sleep", "600").start(); }
+        }
+        """;
+    private static final String OLD_JACKSON = "com.fasterxml.jackson.core:jackson-databind:2.18.3";
+    private static final String WITH_OLD_JACKSON = """
+        import jupiter.*;
+        import kit.*;
+        class Old {
+            @CasebookTest void plain(Case c) {}
+            @CasebookTest void linked(Case c) { kit.text.Json.MAPPER.createArrayNode().valueStream(); }
+            @org.junit.jupiter.api.TestFactory Object ready() { return Cases.run("streams.java"); }
+        }
+        """;
+    private static final String STREAMS = """
+        //DESCRIPTION It needs Jackson 2.19.
+        //MAIN Streams
+        //DEPS casebook:casebook:1.2.0
+        //SYSTEM service
+        class Streams {
+            static void main(String[] args) {
+                var values = kit.text.Json.MAPPER.createArrayNode().valueStream();
+                kit.Case.run(args, c -> c.check("array.is-empty", values.count(), org.hamcrest.Matchers.is(0L)));
+            }
+        }
+        """;
+
+    @TempDir
+    private Path folder;
+
     /** Prints a line for each test of these classes. */
     static final class Launcher implements TestExecutionListener {
         static void main(String[] classes) {
@@ -70,25 +134,56 @@ class CasebookExtensionTest {
         }
     }
 
-    @Test
-    void eachVerdictReachesJUnit(@TempDir Path folder) throws IOException {
-        var user = new UserFolder(folder);
-        user.copy("docs/examples", "OrdersTest.java", "orders.py", "orders_survive.java");
-        List<Path> classes = new CaseCompiler(Repository.find())
-                .compile(
-                        List.of(
-                                Files.writeString(folder.resolve("Verdicts.java"), VERDICTS),
-                                folder.resolve("OrdersTest.java")),
-                        List.of());
-        String output = ChildProcess.run(user.command("")
-                        .command(ChildProcess.java(
-                                "-cp",
-                                ClassPath.of(classes, ClassPath.OWN),
-                                Launcher.class.getName(),
-                                "Verdicts",
-                                "OrdersTest")))
+    /** Compiles and runs test classes of the folder, with these libraries ahead of ours. */
+    private String launch(List<Path> libraries, String... names) throws IOException {
+        List<Path> sources =
+                Stream.of(names).map(name -> folder.resolve(name + ".java")).toList();
+        List<Path> classes = new CaseCompiler(Repository.find()).compile(sources, List.of());
+        String path = ClassPath.of(classes, libraries, ClassPath.OWN);
+        List<String> command = ChildProcess.java(ArrayUtils.insert(0, names, "-cp", path, Launcher.class.getName()));
+        return ChildProcess.run(new UserFolder(folder).command("").command(command))
                 .text();
-        for (String line : List.of(
+    }
+
+    private static void assertLines(String output, String... patterns) {
+        for (String line : patterns)
+            assertThat(
+                    line + "\n" + output,
+                    Pattern.compile("(?m)^" + line).matcher(output).find(),
+                    is(true));
+    }
+
+    @Test
+    void aTestIsNotBlamedForFixturesOrForAnEarlierTimeout() throws IOException {
+        Files.writeString(folder.resolve("Lifecycle.java"), LIFECYCLE);
+        assertLines(
+                launch(List.of(), "Lifecycle"),
+                "timesOut FAILED ERROR.*interrupted",
+                "follows SUCCESSFUL",
+                "mocks SUCCESSFUL",
+                "keepsFixture SUCCESSFUL",
+                "leaks FAILED.*leftover.no-process");
+    }
+
+    @Test
+    void anOlderLibraryIsReplacedForTheRunnerAndNamedInAMethod() throws IOException {
+        Path script = Files.writeString(folder.resolve("Jars.java"), "//DEPS " + OLD_JACKSON + "\nclass Jars {}");
+        Files.writeString(folder.resolve("Old.java"), WITH_OLD_JACKSON);
+        Files.writeString(folder.resolve("streams.java"), STREAMS);
+        assertLines(
+                launch(new Jbang(Repository.find()).jars(script, List.of(OLD_JACKSON)), "Old"),
+                "streams SUCCESSFUL",
+                "plain SUCCESSFUL",
+                "linked FAILED.*your project has jackson-databind-2.18.3");
+    }
+
+    @Test
+    void eachVerdictReachesJUnit() throws IOException {
+        new UserFolder(folder).copy("docs/examples", "OrdersTest.java", "orders.py", "orders_survive.java");
+        Files.writeString(folder.resolve("Verdicts.java"), VERDICTS);
+        String output = launch(List.of(), "Verdicts", "OrdersTest");
+        assertLines(
+                output,
                 "passes SUCCESSFUL",
                 "asserts FAILED FAIL.*expected: <1>",
                 "undecided FAILED INCONCLUSIVE.*no fault hit",
@@ -96,11 +191,7 @@ class CasebookExtensionTest {
                 "exits FAILED.*@jupiter.CasebookTest",
                 "ordersSurviveACrash FAILED.*is missing.*report.html",
                 "orders_survive FAILED.*is missing.*report.html",
-                "the run FAILED.*missing.yaml: no such file"))
-            assertThat(
-                    line + "\n" + output,
-                    Pattern.compile("(?m)^" + line).matcher(output).find(),
-                    is(true));
+                "the run FAILED.*missing.yaml: no such file");
         for (var report = Pattern.compile("file:\\S+report.html").matcher(output); report.find(); )
             assertThat(
                     Files.readString(Path.of(URI.create(report.group()))),

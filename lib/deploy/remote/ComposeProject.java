@@ -198,10 +198,7 @@ final class ComposeProject extends RemoteSite {
     }
 
     private String volumeOf(String service) {
-        List<String> targets = config.path("services")
-                .path(service)
-                .path("volumes")
-                .valueStream()
+        List<String> targets = Json.values(config.path("services").path(service).path("volumes"))
                 .filter(mount -> mount.path("type").asText().equals("volume"))
                 .map(m -> m.path("target").asText())
                 .toList();

@@ -24,6 +24,14 @@ public final class CaseLeftovers {
     private static final Map<String, List<String>> TOLD = new ConcurrentHashMap<>();
     private static final int LOOKS_AGAIN = 10;
     private final Set<Integer> portsBefore = listeningPorts();
+    private final boolean sharedJvm;
+    private final List<ProcessHandle> fixtures;
+
+    /** In a JVM that is shared with other tests, its ports and the processes that run already are not the case's. */
+    public CaseLeftovers(boolean sharedJvm) {
+        this.sharedJvm = sharedJvm;
+        fixtures = sharedJvm ? Leftovers.tagged(Lifeline.get().tag()) : List.of();
+    }
 
     /** From now on, each case of this JVM is asked for these, too, at its end; whoever looks also removes what it found. */
     public static void lookFor(String kind, Supplier<List<String>> look) { LOOKS.put(kind, look); }
@@ -36,19 +44,26 @@ public final class CaseLeftovers {
         Map<String, List<String>> left = new TreeMap<>();
         LOOKS.forEach((kind, look) -> left.put(kind, look.get()));
         TOLD.keySet().forEach(kind -> left.put(kind, TOLD.remove(kind)));
-        left.put("process", processes());
-        left.put("listening-port", ports());
+        left.put("process", processesExcept(fixtures));
+        if (!sharedJvm) left.put("listening-port", ports());
         left.put("temporary-folder", temporary(data));
         left.values().removeIf(List::isEmpty);
         return left;
     }
 
     /** Kills and lists the processes that this JVM left running. A Redis of the whole run serves later cases too. */
-    public static List<String> processes() {
-        List<ProcessHandle> left = staying(() -> Leftovers.tagged(Lifeline.get().tag()).stream().filter(p -> !SharedProcesses.contains(p)).toList());
+    public static List<String> processes() { return processesExcept(List.of()); }
+
+    private static List<String> processesExcept(List<ProcessHandle> spared) {
+        List<ProcessHandle> left = staying(() -> Leftovers.tagged(Lifeline.get().tag()).stream()
+            .filter(p -> !SharedProcesses.contains(p) && !belongsTo(spared, p)).toList());
         List<String> described = left.stream().map(p -> p.pid() + " " + p.info().command().orElse("?")).toList();
         left.forEach(ProcessHandle::destroyForcibly);
         return described;
+    }
+
+    private static boolean belongsTo(List<ProcessHandle> roots, ProcessHandle process) {
+        return roots.contains(process) || roots.stream().flatMap(ProcessHandle::descendants).anyMatch(process::equals);
     }
 
     /** Those of processes go with them; this JVM's stay, and make its next case meet a stranger. */

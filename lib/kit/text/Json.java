@@ -1,7 +1,10 @@
 package kit.text;
 
 import com.fasterxml.jackson.core.json.JsonWriteFeature;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 import kit.Unchecked;
 
 /** The JSON mapper that the kit and the runner share. */
@@ -14,6 +17,11 @@ public final class Json {
     public static String line(Object value) {
         return Unchecked.get(
                 () -> MAPPER.writer().with(JsonWriteFeature.ESCAPE_NON_ASCII).writeValueAsString(value));
+    }
+
+    /** Replaces {@code JsonNode.valueStream()}, which a JUnit project with Jackson before 2.19 does not have. */
+    public static Stream<JsonNode> values(JsonNode container) {
+        return StreamSupport.stream(container.spliterator(), false);
     }
 
     public static byte[] indented(Object value) {

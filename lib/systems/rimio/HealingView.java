@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import kit.text.Json;
 
 /** One replica of one slot as its heal routes tell it (docs/contracts/object-store.md#routes-between-nodes). Every call asks anew. */
 public final class HealingView {
@@ -27,7 +28,7 @@ public final class HealingView {
 
     /** Objects counted over all slotlets; tombstones count. */
     public long objects(int prefixLength) {
-        return api.slotlets(slot, prefixLength).json().path("slotlets").valueStream()
+        return Json.values(api.slotlets(slot, prefixLength).json().path("slotlets"))
             .mapToLong(s -> s.path("objects").asLong()).sum();
     }
 

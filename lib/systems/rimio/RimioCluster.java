@@ -118,7 +118,7 @@ public final class RimioCluster extends JudgedCluster implements Breakable {
     }
 
     private Set<String> replicasOf(String path) {
-        return node(1).blobs().resolve(path).json().path("replicas").valueStream().map(JsonNode::asText).collect(Collectors.toSet());
+        return Json.values(node(1).blobs().resolve(path).json().path("replicas")).map(JsonNode::asText).collect(Collectors.toSet());
     }
 
     /** The newest head of a path that any living replica holds, as its internal route tells it. */
@@ -169,7 +169,7 @@ public final class RimioCluster extends JudgedCluster implements Breakable {
     public Set<String> healthyAsSeenBy(RimioNode node) { return c.settingUp(() -> healthySeenBy(node)); }
 
     private static Set<String> healthySeenBy(RimioNode node) {
-        return node.blobs().raw("GET", "/nodes").attempt().stream().flatMap(r -> r.json().path("nodes").valueStream())
+        return node.blobs().raw("GET", "/nodes").attempt().stream().flatMap(r -> Json.values(r.json().path("nodes")))
             .filter(n -> n.path("status").asText().equalsIgnoreCase("healthy")).map(n -> n.path("node_id").asText())
             .collect(Collectors.toCollection(TreeSet::new));
     }

@@ -77,9 +77,7 @@ record EtcdClient(Http http, String versionField, boolean inTransactions) implem
         ObjectNode range = EtcdDriver.key(prefix)
                 .put("range_end", (prefix + Character.MAX_VALUE).getBytes(UTF_8))
                 .put("serializable", true);
-        return single("range", range)
-                .path("kvs")
-                .valueStream()
+        return Json.values(single("range", range).path("kvs"))
                 .collect(Collectors.toMap(pair -> decoded(pair.path("key")), this::versioned));
     }
 

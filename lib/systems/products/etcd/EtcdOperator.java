@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import kit.Leftovers;
+import kit.text.Json;
 import systems.kv.Reconfiguration;
 
 /** What a hunt does to an etcd cluster as its operator. */
@@ -36,8 +37,7 @@ record EtcdOperator(EtcdDriver driver, List<Integer> ids) implements Reconfigura
     /** The read makes the list current: before 3.5 a node lists what it has applied. */
     private Optional<String> memberId(int via, int node) throws Exception {
         driver.client(via).get("barrier");
-        return driver.memberList(via)
-                .valueStream()
+        return Json.values(driver.memberList(via))
                 .filter(member -> member.at("/peerURLs/0").asText().equals(driver.peerUrl(node)))
                 .map(member -> member.path("ID").asText())
                 .findFirst();
@@ -52,8 +52,7 @@ record EtcdOperator(EtcdDriver driver, List<Integer> ids) implements Reconfigura
     /** A new member has a new id, and starts without data. */
     @Override
     public void add(int via, int node) throws Exception {
-        boolean listed = driver.memberList(via)
-                .valueStream()
+        boolean listed = Json.values(driver.memberList(via))
                 .anyMatch(member ->
                         !member.has("name") && member.at("/peerURLs/0").asText().equals(driver.peerUrl(node)));
         if (!listed) driver.client(via).post("cluster/member/add", Map.of("peerURLs", List.of(driver.peerUrl(node))));
