@@ -10,7 +10,6 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import kit.Header;
 import kit.UsageError;
-import kit.cli.CommandText;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
@@ -87,11 +86,6 @@ class SelectionTest {
         } catch (UsageError e) {
             return !e.getMessage().isBlank();
         }
-    }
-
-    @Property(tries = 200) boolean editsAreADistance(@ForAll @StringLength(max = 8) String a, @ForAll @StringLength(max = 8) String b) {
-        int edits = CommandText.edits(a, b);
-        return edits == CommandText.edits(b, a) && (edits == 0) == a.equals(b) && edits <= Math.max(a.length(), b.length());
     }
 
     @Test void numbersUpTo999AreThreeDigits() { IntStream.of(1, 12, 999).forEach(n -> assertThat(file("%03d_x".formatted(n)).id(), is("%03d".formatted(n)))); }

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 /** Many cases, of which most misbehave, in few lanes: each gets its verdict, whatever ran beside it or before it in its worker. */
 @Tag("long")
 class SixtyCasesTest {
+    private static final Sleepers SLEEPERS = new Sleepers(414);
     private static final int EACH = 12;
     private static final String PASS = "c.check(\"it.holds\", 1, is(1));";
 
@@ -21,7 +22,7 @@ class SixtyCasesTest {
         new Kind("sleeps", "", "Thread.sleep(100); " + PASS, Verdict.PASS),
         new Kind("fails", "", "c.check(\"it.holds\", 2, is(1));", Verdict.FAIL),
         new Kind("hangs", "//TIMEOUT 1", PASS + " new java.util.concurrent.Semaphore(0).acquire();", Verdict.ERROR),
-        new Kind("leaks", "", PASS + " new ProcessBuilder(\"sleep\", \"414\").start();", Verdict.FAIL),
+        new Kind("leaks", "", PASS + SLEEPERS.statement(), Verdict.FAIL),
         new Kind("floods", "", "for (int i = 0; i < 6_000; i++) System.out.println(\"x\".repeat(1023)); " + PASS, Verdict.PASS),
     };
 
@@ -39,6 +40,6 @@ class SixtyCasesTest {
             assertThat(ended.output(), containsString("24 PASS, 24 FAIL, 12 ERROR in "));
             assertThat(ended.exitCode(), is(1));
         }
-        assertThat(ProcessHandle.allProcesses().filter(p -> p.info().commandLine().orElse("").endsWith("sleep 414")).count(), is(0L));
+        assertThat(SLEEPERS.count(), is(0L));
     }
 }

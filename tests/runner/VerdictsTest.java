@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 /** One run over cases that misbehave in every way we know: each must get the right verdict, and harm no other. */
 @Tag("long")
 class VerdictsTest {
+    private static final Sleepers SLEEPERS = new Sleepers(313);
     private static final String PASS = "c.check(\"it.holds\", 1, is(1));";
     private static SyntheticRepository repository;
     private static SyntheticRepository.Ended ended;
@@ -27,7 +28,7 @@ class VerdictsTest {
             .withFile("006_broken_header.java", "//MAIN C006\n//DEPS ../lib/Casebook.java\n//SYSTEM none\nclass C006 {}\n")
             .with("007_does_not_compile", "", "int x = \"no number\";")
             .with("008_floods", "", "for (int i = 0; i < 10_000; i++) System.out.println(\"x\".repeat(1023)); " + PASS)
-            .with("009_leaves_process", "", PASS + " new ProcessBuilder(\"sleep\", \"313\").start();")
+            .with("009_leaves_process", "", PASS + SLEEPERS.statement())
             .with("010_gated", "//GATE include-s3", PASS)
             .with("011_known", "", PASS + " c.check(\"it.deviates\", 2, is(1));").known("011/it.deviates")
             .with("012_got_better", "", "c.check(\"it.deviated\", 1, is(1));").known("012/it.deviated")
@@ -48,7 +49,7 @@ class VerdictsTest {
                 + "Thread other = new Thread(() -> { synchronized (b) { try { met.await(); } catch (Exception e) { } synchronized (a) { } } }); other.start();\n"
                 + "c.step(\"embrace\", () -> { synchronized (a) { met.await(); synchronized (b) { } } });")
             .with("026_eats_memory", "", PASS + " var all = new java.util.ArrayList<byte[]>(); while (true) all.add(new byte[64 << 20]);")
-            .with("027_forks", "", PASS + " for (int i = 0; i < 50; i++) new ProcessBuilder(\"sleep\", \"313\").start();")
+            .with("027_forks", "", PASS + " for (int i = 0; i < 50; i++)" + SLEEPERS.statement())
             .with("028_killed", "", PASS + " new ProcessBuilder(\"kill\", \"-9\", \"\" + ProcessHandle.current().pid()).start(); Thread.sleep(10_000);");
         ended = repository.run("--jobs", "3");
     }
@@ -103,7 +104,7 @@ class VerdictsTest {
     }
 
     @Test void noProcessIsLeft() {
-        assertThat(ProcessHandle.allProcesses().filter(p -> p.info().commandLine().orElse("").endsWith("sleep 313")).count(), is(0L));
+        assertThat(SLEEPERS.count(), is(0L));
     }
 
     @Test void failuresAreToldInFullAtOnce() {

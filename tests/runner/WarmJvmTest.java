@@ -31,12 +31,12 @@ class WarmJvmTest {
     private static final int LIMIT_SECONDS = 300; // for one that hangs, not for a slow machine
     private static final int GONE_SECONDS = 10;
     private static final String JAVA = System.getProperty("java.home");
-    private static final String SLEEPER = "sleep 716";
+    private static final Sleepers SLEEPERS = new Sleepers(716);
     private static final String HOLDS = """
-        kit.ChildProcess.of("sleep", "716").start();
+        kit.ChildProcess.of("sleep", "%s").start();
         Files.writeString(Path.of("data"), c.workspace().dataFolder().toString());
         c.step("holds on", () -> Thread.sleep(60_000));\
-        """;
+        """.formatted(SLEEPERS.argument());
 
     @TempDir
     Path temporary;
@@ -325,14 +325,8 @@ class WarmJvmTest {
     private Process holding() throws Exception {
         withCase(HOLDS);
         Process command = start(Map.of(), "./jbang", "cases/001_a.java");
-        await(LIMIT_SECONDS, () -> Files.exists(root.resolve("data")) && sleepers() > 0);
+        await(LIMIT_SECONDS, () -> Files.exists(root.resolve("data")) && SLEEPERS.count() > 0);
         return command;
-    }
-
-    private static long sleepers() {
-        return ProcessHandle.allProcesses()
-                .filter(p -> p.info().commandLine().orElse("").endsWith(SLEEPER))
-                .count();
     }
 
     private ProcessHandle jvmOf(Process command) throws IOException {
@@ -343,8 +337,8 @@ class WarmJvmTest {
 
     private void assertNothingLeft(ProcessHandle jvm) throws Exception {
         Path data = Path.of(Files.readString(root.resolve("data")));
-        await(() -> sleepers() == 0 && !Files.exists(data) && !jvm.isAlive());
-        assertThat(sleepers(), is(0L));
+        await(() -> SLEEPERS.count() == 0 && !Files.exists(data) && !jvm.isAlive());
+        assertThat(SLEEPERS.count(), is(0L));
         assertThat(Files.exists(data), is(false));
         assertThat(jvm.isAlive(), is(false));
         Files.delete(root.resolve("data"));

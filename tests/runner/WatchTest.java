@@ -16,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** (Linux: it reads /proc.) run_all --watch on files that are saved under it. */
 @Tag("long")
 class WatchTest {
+    private static final Sleepers SLEEPERS = new Sleepers(718);
     private static final String PASS = "c.check(\"it.holds\", 1, is(1));";
     private static final String FAIL = "c.check(\"it.holds\", 2, is(1));";
     private static final String WATCHING = "Watching. ";
@@ -76,14 +77,14 @@ class WatchTest {
 
     @Test void aSaveCutsARunShort() throws Exception {
         start("--watch", "001");
-        repository.with("001_first", "", "new ProcessBuilder(\"sleep\", \"718\").start(); c.step(\"a long one\", () -> Thread.sleep(60_000));");
+        repository.with("001_first", "", SLEEPERS.statement() + " c.step(\"a long one\", () -> Thread.sleep(60_000));");
         repository.awaitOutput(2, "=== Running 001_first");
         Thread.sleep(500); // into the step
         repository.with("001_first", "", PASS);
         rounds++;
         awaitRound();
         assertThat(lastRound(), containsString("[001] PASS"));
-        assertThat(ProcessHandle.allProcesses().filter(p -> p.info().commandLine().orElse("").endsWith("sleep 718")).count(), is(0L));
+        assertThat(SLEEPERS.count(), is(0L));
     }
 
     @Test void anEditOfTheKitCountsAtOnce() throws Exception {
