@@ -5,13 +5,15 @@ on:
 permissions: {contents: read}
 
 jobs:
+  everything: # all tests, the linter on all files, and all cases, of which .ci/run takes a part
+    uses: ./.github/workflows/ci.yml
+
   load: # light, and judged: ten manifests a second for a minute, and the cases under load
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 45
     steps:
       - uses: actions/checkout@v7
-      - uses: actions/setup-java@v6
-        with: {distribution: temurin, java-version: 25}
+      - uses: ./.github/actions/prepare
       - run: ./jbang load_test.java --qps 10 --duration 60 --json load-test.json
       - run: ./jbang run_all.java --tags load
         if: always()
@@ -20,12 +22,11 @@ jobs:
         with: {name: load, path: "load-test.json\nruns\n!runs/latest\n!runs/**/data"}
 
   integration: # pipelines whose parts are killed
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 45
     steps:
       - uses: actions/checkout@v7
-      - uses: actions/setup-java@v6
-        with: {distribution: temurin, java-version: 25}
+      - uses: ./.github/actions/prepare
       - run: INTEGRATION_TESTS=1 ./jbang run_all.java --system fetchbox --jobs 2
       - uses: actions/upload-artifact@v7
         if: failure() || cancelled() # a job that times out is cancelled
@@ -48,7 +49,7 @@ jobs:
         with: {name: runs-macos, path: "runs\n!runs/latest\n!runs/**/data"}
 
   slow: # cases that no push waits for: behind a gate, or on more nodes than usual
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: ${{ matrix.minutes }} # more than the deadlines of the cases together, so that a case ends before its job
     strategy:
       fail-fast: false
@@ -63,32 +64,28 @@ jobs:
           - {system: highest-rate, minutes: 25, cases: 605 --find-max --min 1}
     steps:
       - uses: actions/checkout@v7
-      - uses: actions/setup-java@v6
-        with: {distribution: temurin, java-version: 25}
-      - run: sudo apt-get update && sudo apt-get install -y fuse3
+      - uses: ./.github/actions/prepare
       - run: ./jbang run_all.java ${{ matrix.cases }} --jobs 1
       - uses: actions/upload-artifact@v7
         if: failure() || cancelled() # a job that times out is cancelled
         with: {name: "runs-${{ matrix.system }}", path: "runs\n!runs/latest\n!runs/**/data"}
 
   self-checks:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 180
     strategy:
       fail-fast: false
       matrix:
         include:
-          - {name: released, command: tests/released_cases.sh}
+          - {name: first-release, command: "RELEASES=$(head -1 tests/releases.txt) tests/released_cases.sh"}
+          - {name: last-release, command: "RELEASES=$(tail -1 tests/releases.txt) tests/released_cases.sh"}
           - {name: benchmarks, command: ./jbang run_tests.java benchmark --jobs 1}
           - {name: fault-matrix, command: ./jbang run_tests.java nightly --jobs 1}
           - {name: defects, command: "./jbang run_tests.java --defects --kills-only --part $((GITHUB_RUN_NUMBER % 14 + 1))/14"}
     steps:
       - uses: actions/checkout@v7
         with: {fetch-depth: 0} # the released cases come from the history
-      - uses: actions/setup-java@v6
-        with: {distribution: temurin, java-version: 25}
-      - run: sudo apt-get update && sudo apt-get install -y fuse3 etcd-server
-      - run: pip install -r tests/exchange/requirements.txt
+      - uses: ./.github/actions/prepare
       - run: ${{ matrix.command }}
       - uses: actions/upload-artifact@v7
         if: failure() || cancelled() # a job that times out is cancelled

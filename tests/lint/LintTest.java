@@ -3,7 +3,6 @@ package lint;
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.*;
 
-import compile.Directives;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,7 +26,7 @@ class LintTest {
     @Test
     void newerFilesHaveNoKnownMistake() throws Exception {
         assertThat("this file is newer", SourceFiles.linted(), hasItem(Path.of("tests/lint/LintTest.java")));
-        List<Path> files = withSources(SourceFiles.toCheck());
+        List<Path> files = withAllDrivers(SourceFiles.toCheck());
         List<String> findings = files.isEmpty() ? List.of() : ErrorProne.findings(ROOT, files, jarsOf(files), scratch);
         assertThat("\n" + String.join("\n", findings) + "\n", findings, is(empty()));
     }
@@ -57,13 +56,12 @@ class LintTest {
                 is(empty()));
     }
 
-    /** Adds the {@code //SOURCES} of drivers, which are not on the class path of the tests. */
-    private static List<Path> withSources(List<Path> files) {
-        Stream<Path> sources = files.stream()
-                .filter(file -> file.startsWith("drivers"))
-                .flatMap(file -> Directives.of(ROOT.resolve(file)).sources().stream())
-                .map(ROOT::relativize);
-        return Stream.concat(files.stream(), sources).distinct().toList();
+    /** Drivers share sources and libraries, and are not on the class path of the tests: they compile only together. */
+    private static List<Path> withAllDrivers(List<Path> files) throws IOException {
+        if (files.stream().noneMatch(file -> file.startsWith("drivers"))) return files;
+        return SourceFiles.linted().stream()
+                .filter(file -> files.contains(file) || file.startsWith("drivers"))
+                .toList();
     }
 
     /** Libraries that scripts name for themselves. JBang knows where they are, and is asked once for all: each start of it computes for two seconds. */

@@ -3,13 +3,14 @@ package suite;
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.is;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import kit.ChildProcess;
+import kit.Repository;
 import kit.os.OperatingSystem;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -18,12 +19,6 @@ import org.junit.jupiter.api.io.TempDir;
 class ChangesTest {
     @TempDir
     private Path root;
-
-    @Covers("docs")
-    private static final class OfDocs {}
-
-    @Covers("no/such/file")
-    private static final class Outdated {}
 
     @BeforeEach
     void commitSomeFiles() throws IOException {
@@ -59,11 +54,17 @@ class ChangesTest {
 
     @Test
     void aClassIsLeftOutOnlyWhileItsSubjectIsUnchanged() throws IOException {
-        Changes none = Changes.since(root, "base");
-        assertThat(Suite.isAffected(ChangesTest.class, none), is(true));
-        assertThat(Suite.isAffected(OfDocs.class, none), is(false));
-        assertThrows(IllegalStateException.class, () -> Suite.isAffected(Outdated.class, none));
-        shell("mkdir docs; touch docs/page");
-        assertThat(Suite.isAffected(OfDocs.class, Changes.since(root, "base")), is(true));
+        ExpensiveTests expensive = ExpensiveTests.read();
+        assertThat(expensive.leavesOut("suite.ChangesTest", Changes.since(root, "base")), is(false));
+        assertThat(expensive.leavesOut("runner.WrapperTest", Changes.since(root, "base")), is(true));
+        shell("touch jbang");
+        assertThat(expensive.leavesOut("runner.WrapperTest", Changes.since(root, "base")), is(false));
+    }
+
+    @Test
+    void everyCoveredPathExists() throws IOException {
+        for (String[] paths : ExpensiveTests.read().paths().values())
+            for (String path : paths)
+                assertThat(path, Files.exists(Repository.find().root().resolve(path)), is(true));
     }
 }

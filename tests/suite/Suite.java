@@ -17,7 +17,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Collectors;
-import kit.Repository;
 import kit.Together;
 import org.junit.platform.launcher.core.LauncherFactory;
 
@@ -64,24 +63,16 @@ public final class Suite {
         return failed > 0 ? 1 : passed + skipped == 0 ? 4 : 0;
     }
 
-    private List<String> selectClasses() throws URISyntaxException {
+    private List<String> selectClasses() throws IOException, URISyntaxException {
+        ExpensiveTests expensive = ExpensiveTests.read();
         Changes changes = Changes.ofCheckout();
         List<String> selected = new ArrayList<>();
         for (String name : new Wanted(names).classes(LauncherFactory.create())) {
-            if (isAffected(load(name), changes)) selected.add(name);
-            else out.println(name + "  left out: the code that it covers is unchanged");
+            if (expensive.leavesOut(name, changes))
+                out.println(name + "  left out: the code that it covers is unchanged");
+            else selected.add(name);
         }
         return selected;
-    }
-
-    static boolean isAffected(Class<?> test, Changes changes) {
-        Covers covers = test.getAnnotation(Covers.class);
-        if (covers == null) return true;
-        for (String path : covers.value())
-            if (!Files.exists(Repository.find().root().resolve(path)))
-                throw new IllegalStateException(test.getName() + " covers " + path + ", which does not exist");
-        String source = "tests/" + test.getName().replace('.', '/') + ".java";
-        return changes.touch(covers.value()) || changes.touch(source, "lib/Casebook.java");
     }
 
     private static Class<?> load(String className) {
