@@ -1,5 +1,7 @@
 package history.files;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.NullNode;
 import history.linear.Budget;
 import history.linear.CheckerGuard;
 import history.linear.Operation;
@@ -58,6 +60,17 @@ public final class CheckCommand {
     boolean allowNegative;
 
     @Option(
+            names = "--initial",
+            paramLabel = "VALUE",
+            description = "for registers and counters: the value before the first write, in EDN (default: nil)")
+    JsonNode initial = NullNode.instance;
+
+    @Option(
+            names = "--allow-unread-writes",
+            description = "pass a history without final reads, if at least one write was read")
+    boolean allowUnread;
+
+    @Option(
             names = "--timeout",
             paramLabel = "SECONDS",
             description = "CPU time for the search in each file (default: 60)")
@@ -89,6 +102,7 @@ public final class CheckCommand {
         var cli = new CommandLine(command)
                 .setCommandName(CommandText.script("check.java"))
                 .setExpandAtFiles(false)
+                .registerConverter(JsonNode.class, CheckCommand::ednValue)
                 .registerConverter(FileModel.class, name -> named(name, FileModel.values()))
                 .registerConverter(Consistency.class, name -> named(name, Consistency.values()));
         return Commands.execute(cli, args, err, () -> cli.usage(out), _ -> {
@@ -111,7 +125,20 @@ public final class CheckCommand {
                         () -> new CommandLine.TypeConversionException("'" + name + "' is none of " + List.of(all)));
     }
 
+    private static JsonNode ednValue(String text) {
+        try {
+            return EdnEntries.parse("{:value " + text + "}").getFirst().get("value");
+        } catch (BrokenHistory e) {
+            throw new CommandLine.TypeConversionException("'" + text + "' is not one EDN value");
+        }
+    }
+
     private void validate() {
+        boolean takesInitial = model == FileModel.CAS_REGISTER
+                || model == FileModel.RW_REGISTER
+                || (model == FileModel.COUNTER && initial.isLong());
+        if (!initial.isNull() && !takesInitial)
+            throw new UsageError("--initial needs --model cas-register or rw-register, or counter and an integer");
         if (!Set.of("text", "json").contains(format))
             throw new UsageError("--format is that of the output: text or json");
         if (timeoutSeconds < 1) throw new UsageError("--timeout must be at least 1");
@@ -141,7 +168,7 @@ public final class CheckCommand {
         for (Path file : files) {
             CheckResult result =
                     CheckerGuard.run(() -> checkFile(file), why -> new CheckResult(Verdict.INCONCLUSIVE, why));
-            output.print(file, result);
+            output.print(file, withMemoryAdvice(result));
             exitCode = Math.max(
                     exitCode,
                     result.verdict() == Verdict.ERROR
@@ -149,6 +176,15 @@ public final class CheckCommand {
                             : result.verdict().exitCode());
         }
         return exitCode;
+    }
+
+    private static CheckResult withMemoryAdvice(CheckResult result) {
+        if (result.verdict() != Verdict.INCONCLUSIVE || !result.reason().contains(" of memory")) return result;
+        long heapMib = Runtime.getRuntime().maxMemory() >> 20;
+        return new CheckResult(
+                Verdict.INCONCLUSIVE,
+                "the checker needs more memory than its " + heapMib + " MiB: set JAVA_TOOL_OPTIONS=-Xmx" + 3 * heapMib
+                        + "m, or split the history by key");
     }
 
     private CheckResult checkFile(Path path) {
@@ -160,7 +196,8 @@ public final class CheckCommand {
             if (!file.isOurs()) return check(file.operations(), budget);
             if (model != null && model != FileModel.CAS_REGISTER)
                 throw new BrokenHistory("the model of a history.jsonl is cas-register");
-            return LinearizableModels.register(file.ours(), budget);
+            var coverage = new ReadCoverage();
+            return requiringReads(LinearizableModels.register(file.ours(), initial, budget, coverage), coverage);
         } catch (BrokenHistory | IOException e) {
             return new CheckResult(
                     Verdict.ERROR, e instanceof AccessDeniedException ? "permission denied" : e.getMessage());
@@ -171,21 +208,32 @@ public final class CheckCommand {
         if (history.isEmpty()) return new CheckResult(Verdict.INCONCLUSIVE, "the history has no operation of a client");
         if (model == null) throw new BrokenHistory("name its model with --model: " + List.of(FileModel.values()));
         model.requireKnownFunctions(history);
-        return switch (model) {
-            case CAS_REGISTER -> LinearizableModels.register(history, budget);
+        var coverage = new ReadCoverage();
+        CheckResult result = switch (model) {
+            case CAS_REGISTER -> LinearizableModels.register(history, initial, budget, coverage);
             case MUTEX -> LinearizableModels.mutex(history, budget);
-            case KV -> LinearizableModels.strings(history, budget);
+            case KV -> LinearizableModels.strings(history, budget, coverage);
             case LIST_APPEND, RW_REGISTER ->
-                new TransactionModels(model == FileModel.LIST_APPEND)
+                new TransactionModels(model == FileModel.LIST_APPEND, initial)
                         .check(
                                 history,
                                 Objects.requireNonNullElse(consistency, Consistency.STRICT_SERIALIZABLE),
-                                budget);
-            case SET -> InvariantModels.byKey(history, InvariantModels::set);
-            case COUNTER -> InvariantModels.byKey(history, InvariantModels::counter);
+                                budget,
+                                coverage);
+            case SET -> InvariantModels.byKey(history, one -> InvariantModels.set(one, coverage));
+            case COUNTER ->
+                InvariantModels.byKey(history, one -> InvariantModels.counter(one, initial.asLong(), coverage));
             case BANK ->
                 InvariantModels.byKey(
-                        history, one -> InvariantModels.bank(one, Optional.ofNullable(total), allowNegative));
+                        history, one -> InvariantModels.bank(one, Optional.ofNullable(total), allowNegative, coverage));
         };
+        return model == FileModel.MUTEX ? result : requiringReads(result, coverage);
+    }
+
+    private CheckResult requiringReads(CheckResult result, ReadCoverage coverage) {
+        boolean optionHelps = coverage.rule(true).gap().isEmpty();
+        return result.requiring(
+                coverage.rule(allowUnread),
+                optionHelps ? "; end with a read of each key, or add --allow-unread-writes" : "");
     }
 }

@@ -3,6 +3,7 @@ package history.files;
 import history.linear.Judgement;
 import java.util.List;
 import kit.Verdict;
+import kit.verdict.PassRule;
 
 /**
  * The verdict on one file.
@@ -28,16 +29,11 @@ record CheckResult(Verdict verdict, String reason, List<String> counterexample, 
         };
     }
 
-    /** A PASS becomes INCONCLUSIVE without this evidence. */
-    CheckResult requiring(boolean evidence, String missing) {
-        return evidence || verdict != Verdict.PASS
-                ? this
-                : new CheckResult(Verdict.INCONCLUSIVE, "nothing contradicts the model, but " + missing);
-    }
-
-    CheckResult requiringOk(List<Op> history, String... functions) {
-        return requiring(
-                history.stream().anyMatch(op -> op.ok() && List.of(functions).contains(op.function())),
-                "no " + String.join(" or ", functions) + " succeeded");
+    /** A PASS becomes INCONCLUSIVE unless the rule is met. The advice ends the reason. */
+    CheckResult requiring(PassRule rule, String advice) {
+        if (verdict != Verdict.PASS) return this;
+        return rule.gap()
+                .map(gap -> new CheckResult(Verdict.INCONCLUSIVE, "nothing contradicts the model, but " + gap + advice))
+                .orElse(this);
     }
 }

@@ -21,12 +21,13 @@ import org.apache.commons.lang3.StringUtils;
 /** The models that check an invariant of each read, and need no search. Each method takes one object's history. */
 final class InvariantModels {
     private static final int SHOWN_CHARS = 100;
+    private static final CheckResult SET_IS_COMPLETE =
+            new CheckResult(Verdict.PASS, "the last read has each element that was acknowledged before it");
 
     private InvariantModels() {}
 
-    /** Checks each key by itself. One that lacks evidence does not count, unless all do. */
+    /** Checks each key by itself. Returns the first failure, if there is one. */
     static CheckResult byKey(List<Op> history, Function<List<Op>, CheckResult> check) {
-        List<Verdict> order = List.of(Verdict.FAIL, Verdict.PASS, Verdict.INCONCLUSIVE);
         boolean tuples = history.stream().allMatch(op -> Values.isPair(op.input()))
                 && history.stream().anyMatch(op -> op.is("read"));
         return history.stream()
@@ -35,16 +36,29 @@ final class InvariantModels {
                 .values()
                 .stream()
                 .map(check)
-                .min(Comparator.comparingInt(result -> order.indexOf(result.verdict())))
+                .min(Comparator.comparing(result -> result.verdict() == Verdict.PASS))
                 .orElseThrow();
     }
 
-    static CheckResult set(List<Op> history) {
-        var passed = new CheckResult(Verdict.PASS, "the last read has each acknowledged element");
-        Op read = reads(history).stream()
-                .max(Comparator.comparingLong(Op::callNanos))
-                .orElse(null);
-        if (read == null) return passed.requiringOk(history, "read");
+    /** Checks the final reads: those after whose end no other one began. */
+    static CheckResult set(List<Op> history, ReadCoverage coverage) {
+        List<Op> reads = reads(history);
+        long lastCall = reads.stream().mapToLong(Op::callNanos).max().orElse(0);
+        for (Op read : reads) {
+            if (read.returnNanos() < lastCall) continue;
+            CheckResult result = finalRead(history, read);
+            if (result.verdict() != Verdict.PASS) return result;
+            List<String> elements =
+                    read.members(read.output()).stream().map(Values::text).toList();
+            coverage.read(read.key(), read.callNanos(), read.returnNanos(), elements);
+        }
+        for (Op op : history)
+            if (op.is("add") && op.ok())
+                coverage.write(op.key(), op.callNanos(), op.returnNanos(), Values.text(op.argument()));
+        return SET_IS_COMPLETE;
+    }
+
+    private static CheckResult finalRead(List<Op> history, Op read) {
         List<Op> adds = history.stream()
                 .filter(op -> op.is("add") && !op.failed() && op.callNanos() < read.returnNanos())
                 .toList();
@@ -67,7 +81,7 @@ final class InvariantModels {
         List<Op> lost = acknowledged.stream()
                 .filter(add -> !found.containsKey(Values.text(add.argument())))
                 .toList();
-        if (lost.isEmpty()) return passed.requiring(!acknowledged.isEmpty(), "no add succeeded before the last read");
+        if (lost.isEmpty()) return SET_IS_COMPLETE;
         return violation(
                 "lost element",
                 "A was acknowledged before B began, and B lacks it. Lost: " + lost.size() + " of " + acknowledged.size()
@@ -76,7 +90,8 @@ final class InvariantModels {
                 read);
     }
 
-    static CheckResult counter(List<Op> history) {
+    static CheckResult counter(List<Op> history, long initial, ReadCoverage coverage) {
+        coverage.addAll(history, "read");
         List<Op> adds =
                 history.stream().filter(op -> op.is("add") && !op.failed()).toList();
         Sums up = Sums.of(
@@ -85,15 +100,13 @@ final class InvariantModels {
                 adds.stream().filter(add -> add.integer(add.argument()) < 0).toList());
         for (Op read : reads(history)) {
             long value = read.output().isNull() ? 0 : read.integer(read.output());
-            long least = up.certain(read) + down.possible(read);
-            long most = up.possible(read) + down.certain(read);
+            long least = initial + up.certain(read) + down.possible(read);
+            long most = initial + up.possible(read) + down.certain(read);
             if (value < least || value > most)
                 return violation(
                         "counter out of bounds", "The adds until then allow only " + least + " to " + most + ".", read);
         }
-        return new CheckResult(Verdict.PASS, "each read is within its bounds")
-                .requiringOk(history, "add")
-                .requiringOk(history, "read");
+        return new CheckResult(Verdict.PASS, "each read is within its bounds");
     }
 
     /** Running totals of adds, by the time of their acknowledgement and of their invocation. */
@@ -124,7 +137,8 @@ final class InvariantModels {
     }
 
     /** Without a given total, the first read sets it. */
-    static CheckResult bank(List<Op> history, Optional<Long> total, boolean allowNegative) {
+    static CheckResult bank(List<Op> history, Optional<Long> total, boolean allowNegative, ReadCoverage coverage) {
+        coverage.addAll(history, "read");
         List<Op> reads = reads(history);
         for (Op read : reads) {
             if (!read.output().isContainerNode())
@@ -146,9 +160,7 @@ final class InvariantModels {
                         "An account of A is overdrawn; --allow-negative-balances permits that.",
                         read);
         }
-        return new CheckResult(Verdict.PASS, "each read has the same total")
-                .requiringOk(history, "transfer")
-                .requiringOk(history, "read");
+        return new CheckResult(Verdict.PASS, "each read has the same total");
     }
 
     private static long sum(Op read) {

@@ -11,6 +11,7 @@ import history.linear.Invocations;
 import history.linear.Linearizability;
 import history.linear.Model;
 import history.linear.Operation;
+import history.linear.Outcome;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -18,7 +19,9 @@ import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import kit.text.Json;
+import kit.verdict.PassRule;
 
 /** The models that are checked for linearizability. */
 final class LinearizableModels {
@@ -36,29 +39,54 @@ final class LinearizableModels {
         }
     }
 
-    static CheckResult register(List<Op> history, Budget budget) {
+    static CheckResult register(List<Op> history, JsonNode initial, Budget budget, ReadCoverage coverage) {
         boolean tuples = history.stream().allMatch(op -> Values.isPair(op.input()))
                 && history.stream()
                         .anyMatch(op -> op.is("read")
                                 || (op.is("cas") && Values.isPair(op.input().get(1))));
         List<Operation> operations = new ArrayList<>();
         for (Op op : history) operations.add(operation(operations.size(), tuples ? op.untupled() : op));
-        return register(new History(operations), budget);
+        return register(new History(operations), initial, budget, coverage);
     }
 
-    static CheckResult register(History history, Budget budget) {
-        List<Operation> ok = history.operations().stream().filter(Operation::ok).toList();
-        return CheckResult.of(Linearizability.judge(history, budget))
-                .requiring(
-                        ok.stream()
-                                .anyMatch(op -> op.action().written() != null
-                                        && !Boolean.FALSE.equals(op.answer().flag())),
-                        "no write succeeded")
-                .requiring(
-                        ok.stream()
-                                .anyMatch(
-                                        op -> op.action().reads() || op.action().conditional()),
-                        "no read or cas succeeded");
+    static CheckResult register(History history, JsonNode initial, Budget budget, ReadCoverage coverage) {
+        history.operations().stream().filter(Operation::ok).forEach(op -> cover(op, coverage));
+        return CheckResult.of(Linearizability.judge(initial.isNull() ? history : startingAt(initial, history), budget));
+    }
+
+    /** A conditional write also reads. */
+    private static void cover(Operation op, ReadCoverage coverage) {
+        Action action = op.action();
+        boolean writes = !action.reads() && !Boolean.FALSE.equals(op.answer().flag());
+        if (writes) coverage.write(op.key(), op.callNanos(), op.returnNanos(), action.written());
+        if (action.reads())
+            coverage.read(
+                    op.key(),
+                    op.callNanos(),
+                    op.returnNanos(),
+                    Stream.ofNullable(op.answer().value()).toList());
+        else if (action.conditional()) coverage.read(op.key(), op.callNanos(), op.returnNanos(), List.of());
+    }
+
+    /** Writes the value to each key before the first operation. */
+    private static History startingAt(JsonNode value, History history) {
+        List<Operation> all = new ArrayList<>(history.operations());
+        long start = all.stream().mapToLong(Operation::callNanos).min().orElse(0);
+        int number = all.stream().mapToInt(Operation::number).max().orElse(0);
+        var write = new Action.Set(Values.text(value));
+        for (String key : history.byKey().keySet())
+            all.add(new Operation(
+                    ++number,
+                    "--initial",
+                    "the command line",
+                    key,
+                    0,
+                    write,
+                    Outcome.OK,
+                    Answer.done(),
+                    start - 2,
+                    start - 1));
+        return new History(all);
     }
 
     private static Operation operation(int number, Op op) {
@@ -86,14 +114,18 @@ final class LinearizableModels {
                 op.returnNanos());
     }
 
+    /** A lock has no reads: a successful acquire shows its state. */
     static CheckResult mutex(List<Op> history, Budget budget) {
+        var rule = new PassRule("successful acquires");
+        history.stream().filter(op -> op.ok() && op.is("acquire")).forEach(_ -> rule.decided());
         var calls = history.stream()
                 .map(op -> op.invocation(new Request(op.key(), op.function(), ""), true))
                 .toList();
-        return CheckResult.of(Invocations.judge(MUTEX, calls, budget)).requiringOk(history, "acquire");
+        return CheckResult.of(Invocations.judge(MUTEX, calls, budget)).requiring(rule, "");
     }
 
-    static CheckResult strings(List<Op> history, Budget budget) {
+    static CheckResult strings(List<Op> history, Budget budget, ReadCoverage coverage) {
+        coverage.addAll(history, "get");
         var model = new Strings(new HashMap<>());
         List<Invocation<Request, String>> calls = new ArrayList<>();
         for (Op op : history) {
@@ -105,9 +137,7 @@ final class LinearizableModels {
                 calls.add(op.invocation(new Request(op.key(), "get", ""), string(op, op.output())));
             }
         }
-        return CheckResult.of(Invocations.judge(model, calls, budget))
-                .requiringOk(history, "put", "append")
-                .requiringOk(history, "get");
+        return CheckResult.of(Invocations.judge(model, calls, budget));
     }
 
     private static String string(Op op, JsonNode value) {

@@ -1,6 +1,8 @@
 package history.files;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.google.common.collect.HashMultimap;
+import com.google.common.collect.SetMultimap;
 import history.Drawing;
 import history.linear.Budget;
 import history.transactions.Access;
@@ -15,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import kit.Verdict;
 import org.apache.commons.lang3.StringUtils;
 
@@ -24,25 +27,21 @@ final class TransactionModels {
     private static final int FIRST_ALIAS = Integer.MIN_VALUE;
 
     private final boolean lists;
+    private final JsonNode initial;
     private final Map<String, Integer> aliases = new HashMap<>();
     private final Map<Access, Integer> written = new HashMap<>();
 
-    /** For lists, or else for registers. */
-    TransactionModels(boolean lists) {
+    /** For lists, or else for registers with this initial value. */
+    TransactionModels(boolean lists, JsonNode initial) {
         this.lists = lists;
+        this.initial = initial;
     }
 
-    CheckResult check(List<Op> history, Consistency consistency, Budget budget) {
+    CheckResult check(List<Op> history, Consistency consistency, Budget budget, ReadCoverage coverage) {
         List<Transaction> transactions = history.stream().map(this::transaction).toList();
-        List<Access> committed = transactions.stream()
-                .filter(it -> it.ending() == Ending.COMMITTED)
-                .flatMap(it -> it.accesses().stream())
-                .toList();
+        transactions.stream().filter(it -> it.ending() == Ending.COMMITTED).forEach(it -> cover(it, coverage));
         return switch (Isolation.judge(transactions, consistency.level, consistency.order, budget)) {
-            case Judgement.Kept _ ->
-                new CheckResult(Verdict.PASS, consistency.toString())
-                        .requiring(committed.stream().anyMatch(Access::writes), "no write was committed")
-                        .requiring(!committed.stream().allMatch(Access::writes), "no committed transaction has a read");
+            case Judgement.Kept _ -> new CheckResult(Verdict.PASS, consistency.toString());
             case Judgement.Undecided undecided -> new CheckResult(Verdict.INCONCLUSIVE, undecided.reason());
             case Judgement.Broken broken -> {
                 Anomaly anomaly = broken.anomalies().getFirst();
@@ -60,6 +59,33 @@ final class TransactionModels {
                         withoutAliases(anomaly.picture(), Drawing::escaped));
             }
         };
+    }
+
+    /** A transaction that reads its own write shows nothing about what was stored. */
+    private static void cover(Transaction transaction, ReadCoverage coverage) {
+        long began = transaction.beganNanos();
+        long ended = transaction.endedNanos();
+        SetMultimap<String, Long> own = HashMultimap.create();
+        for (Access access : transaction.accesses()) {
+            switch (access) {
+                case Access.Append(String key, long value) -> own.put(key, value);
+                case Access.Write(String key, long value) -> own.put(key, value);
+                case Access.ReadList(String key, List<Long> values) ->
+                    coverage.read(
+                            key,
+                            began,
+                            ended,
+                            values.stream()
+                                    .filter(it -> !own.containsEntry(key, it))
+                                    .toList());
+                case Access.Read(String key, Long value) -> {
+                    if (!own.containsKey(key))
+                        coverage.read(
+                                key, began, ended, Stream.ofNullable(value).toList());
+                }
+            }
+        }
+        own.forEach((key, value) -> coverage.write(key, began, ended, value));
     }
 
     private Transaction transaction(Op op) {
@@ -89,12 +115,17 @@ final class TransactionModels {
         JsonNode value = step.get(2);
         if (function.equals(write)) {
             if (value.isNull()) throw op.broken("nil cannot be written: it stands for the initial state");
+            if (isInitial(value)) throw op.broken(value + " cannot be written: it is the initial value");
             return lists ? new Access.Append(key, number(value)) : new Access.Write(key, number(value));
         }
         return lists
                 ? new Access.ReadList(
                         key, op.members(value).stream().map(this::number).toList())
-                : new Access.Read(key, value.isNull() ? null : number(value));
+                : new Access.Read(key, isInitial(value) ? null : number(value));
+    }
+
+    private boolean isInitial(JsonNode value) {
+        return Values.text(value).equals(Values.text(initial));
     }
 
     private long number(JsonNode value) {

@@ -70,7 +70,9 @@ public sealed interface Access {
     /** Of a long list the end, since that is what differs. */
     private static String shown(List<Long> values) {
         int hidden = values.size() <= LONGEST ? 0 : values.size() - LONGEST + 1;
-        String end = values.stream().skip(hidden).map(String::valueOf).collect(Collectors.joining(" "));
+        String end = values.subList(hidden, values.size()).stream()
+                .map(String::valueOf)
+                .collect(Collectors.joining(" "));
         return "[" + (hidden == 0 ? "" : "… " + hidden + " more … ") + end + "]";
     }
 

@@ -3,6 +3,7 @@ package history.transactions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /** A few transactions in words: who they are, and what one has to do with another. They are T1, T2 and so on. */
@@ -30,20 +31,22 @@ final class Explanation {
 
     /** What it did, as far as others of the tale have to do with the same objects. */
     String introduced(int transaction) {
+        Set<String> ofOthers = objectsOfOthers(transaction);
         List<String> shared = book.transactions.get(transaction).accesses().stream()
-                .filter(a -> concerns(a.object(), transaction))
+                .filter(a -> told.size() == 1 || ofOthers.contains(a.object()))
+                .limit(SHOWN_ACCESSES + 1)
                 .map(Access::toString)
                 .toList();
         String more = shared.size() > SHOWN_ACCESSES ? ", and more" : "";
         return shared.stream().limit(SHOWN_ACCESSES).collect(Collectors.joining(", ")) + more;
     }
 
-    private boolean concerns(String object, int transaction) {
-        return told.size() == 1
-                || told.stream()
-                        .filter(t -> t != transaction)
-                        .anyMatch(t -> book.transactions.get(t).accesses().stream()
-                                .anyMatch(a -> a.object().equals(object)));
+    private Set<String> objectsOfOthers(int transaction) {
+        return told.stream()
+                .filter(t -> t != transaction)
+                .flatMap(t -> book.transactions.get(t).accesses().stream())
+                .map(Access::object)
+                .collect(Collectors.toSet());
     }
 
     /** When it was, and whose. */

@@ -6,7 +6,9 @@ import history.linear.Meter;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Predicate;
 import kit.Evidence;
 
@@ -16,6 +18,9 @@ import kit.Evidence;
  * tell about the order of writes is after Kingsbury and Alvaro, "Elle: inferring isolation anomalies from experimental observations", VLDB 2020.
  */
 public final class Isolation {
+    /** Explaining one finding takes a pass over the history, and every read may be wrong. */
+    private static final int MAX_FINDINGS_PER_KIND = 100;
+
     private final IndexedHistory book;
     private final Level level;
     private final Order order;
@@ -65,7 +70,9 @@ public final class Isolation {
     }
 
     private Judgement judge() {
-        for (Finding f : certain.findings) found.add(anomalies.of(f));
+        Map<String, Integer> counts = new HashMap<>();
+        for (Finding f : certain.findings)
+            if (counts.merge(f.name(), 1, Integer::sum) <= MAX_FINDINGS_PER_KIND) found.add(anomalies.of(f));
         if (certain != versions)
             versions.findings.stream()
                     .filter(f -> found.stream().noneMatch(a -> a.name().equals(f.name())))

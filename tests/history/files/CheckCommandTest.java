@@ -10,11 +10,16 @@ import static org.hamcrest.Matchers.startsWith;
 import com.fasterxml.jackson.databind.JsonNode;
 import history.linear.Action;
 import history.linear.Answer;
+import history.linear.Budget;
 import history.linear.History;
 import history.linear.Operation;
 import history.linear.Outcome;
 import history.transactions.Access;
 import history.transactions.Ending;
+import history.transactions.Isolation;
+import history.transactions.Judgement;
+import history.transactions.Level;
+import history.transactions.Order;
 import history.transactions.Transaction;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -23,9 +28,11 @@ import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import kit.ChildProcess;
 import kit.text.Json;
 import org.apache.commons.lang3.ArrayUtils;
 import org.apache.commons.lang3.StringUtils;
@@ -67,7 +74,7 @@ class CheckCommandTest {
     @CsvSource(delimiter = '|', textBlock = """
         cas-register | 0 PASS         | 0 ok write 1; 0 ok cas [1 2]; 1 fail write 3; 1 ok read 2
         cas-register | 0 PASS         | 0 ok write 1; 0 invoke write 2; 1 ok read 1; 1 ok read 2
-        cas-register | 0 PASS         | 0 ok write [:a 1]; 0 ok write [:b 2]; 1 ok read [:a 1]
+        cas-register | 0 PASS         | 0 ok write [:a 1]; 0 ok write [:b 2]; 1 ok read [:a 1]; 1 ok read [:b 2]
         cas-register | 1 FAIL         | 0 ok write 1; 0 fail write 2; 1 ok read 2
         cas-register | 1 FAIL         | 0 ok write 1; 1 ok read "1"
         cas-register | 1 FAIL         | 0 ok write 1; 1 ok read nil
@@ -77,7 +84,11 @@ class CheckCommandTest {
         mutex        | 1 FAIL         | 0 ok acquire nil; 0 fail release nil; 1 ok acquire nil
         kv           | 0 PASS         | 0 ok append "z"; 0 ok put "a"; 0 ok append "b"; 1 ok get "ab"
         kv           | 1 FAIL         | 0 ok put "a"; 0 ok append "b"; 1 ok get "a"
-        set          | 0 PASS         | 0 ok add 1; 0 info add 2; 2 info add 3; 1 ok read #{1 3}; 1 ok add 4
+        set          | 0 PASS         | 0 ok add 1; 0 info add 2; 2 info add 3; 1 ok read #{1 3}
+        set          | 1 INCONCLUSIVE | 0 ok add 1; 1 ok read #{1}; 1 ok add 4; 1 info read nil
+        set          | 1 INCONCLUSIVE | 0 ok add [0 1]; 0 ok add [1 2]; 1 ok read [0 #{1}]
+        set --allow-unread-writes | 0 PASS | 0 ok add 1; 1 ok read #{1}; 1 ok add 4
+        set --allow-unread-writes | 1 INCONCLUSIVE | 1 ok read #{}; 1 ok add 4
         set          | 1 FAIL         | 0 ok add 1; 0 ok add 2; 1 ok read [1]
         set          | 1 FAIL         | 0 ok add 1; 0 fail add 2; 1 ok read [1 2]
         set          | 1 FAIL         | 0 ok add 1; 1 ok read [1 1]
@@ -96,6 +107,21 @@ class CheckCommandTest {
         list-append  | 2 ERROR        | 0 ok txn [[:append 1 1]]; 1 ok txn [[:append 1 1]]
         rw-register  | 0 PASS         | 0 ok txn [[:w :x "a"]]; 1 ok txn [[:r :x "a"]]
         rw-register  | 1 FAIL         | 0 fail txn [[:w :x "a"]]; 1 ok txn [[:r :x "a"]]
+        cas-register | 1 INCONCLUSIVE | 0 ok write [:a 1]; 0 ok write [:b 2]; 1 ok read [:a 1]
+        cas-register | 1 INCONCLUSIVE | 1 ok read nil; 0 ok write 1
+        kv           | 1 INCONCLUSIVE | 0 ok put "a"; 1 ok get "a"; 0 ok append "b"
+        counter      | 1 INCONCLUSIVE | 0 ok add 5; 1 ok read 5; 0 ok add 5
+        bank         | 1 INCONCLUSIVE | 0 ok read {0 5, 1 5}; 0 ok transfer {}
+        list-append  | 1 INCONCLUSIVE | 0 ok txn [[:append 1 1] [:append 2 1]]; 1 ok txn [[:r 1 [1]]]
+        list-append  | 1 INCONCLUSIVE | 0 ok txn [[:append 1 1] [:r 1 [1]]]
+        rw-register  | 1 INCONCLUSIVE | 0 ok txn [[:w :x 1] [:r :x 1]]
+        cas-register --initial 0 | 0 PASS | 1 ok read 0; 0 ok cas [0 1]; 1 ok read 1
+        cas-register --initial 0 | 1 FAIL | 0 ok write 1; 1 ok read 0
+        cas-register --initial 0 | 1 FAIL | 1 ok read nil
+        cas-register --initial 0 | 1 INCONCLUSIVE | 1 ok read 0
+        counter --initial 7      | 0 PASS | 0 ok add 5; 1 ok read 12
+        rw-register --initial 0  | 0 PASS | 0 ok txn [[:r :x 0] [:w :x 1]]; 1 ok txn [[:r :x 1]]
+        rw-register --initial 0  | 1 FAIL | 0 ok txn [[:w :x 1]]; 1 ok txn [[:r :x 0]]
         """)
     void eachModelDecides(String model, String expected, String operations) throws IOException {
         assertThat(check(model, edn(operations)), startsWith(expected));
@@ -177,5 +203,50 @@ class CheckCommandTest {
                 new Transaction(1, 1, 2, Ending.COMMITTED, List.of(new Access.Append("x", 1))),
                 new Transaction(1, 3, 4, Ending.COMMITTED, List.of(new Access.ReadList("x", List.of(read)))));
         assertThat(check("list-append", EdnExport.transactions(transactions, true)), startsWith(expected));
+    }
+
+    @Test
+    void eachOfOverlappingFinalReadsCounts() throws IOException {
+        String history = edn("0 ok add 1; 1 invoke read nil; 2 ok read [1]") + "{:process 1, :type :ok, :value []}";
+        assertThat(check("set", history), startsWith("1 FAIL"));
+    }
+
+    @Test
+    void aConcurrentReadCoversAWriteThatItReturns() throws IOException {
+        String acknowledged = "{:process 0, :type :ok, :value 1}";
+        assertThat(check("set", edn("0 invoke add 1; 1 ok read [1]") + acknowledged), startsWith("0 PASS"));
+        assertThat(check("set", edn("0 invoke add 1; 1 ok read []") + acknowledged), startsWith("1 INCONCLUSIVE"));
+    }
+
+    @Test
+    void aLongListOfRepeatedElementsIsExplained() throws IOException {
+        String history = edn("0 ok txn [[:append 1 1]]; 0 ok txn [[:r 1 [" + "1 ".repeat(65_000) + "]]]");
+        assertThat(check("list-append", history), allOf(startsWith("1 FAIL"), containsString("64993 more")));
+    }
+
+    @Test
+    void onlyTheFirstAnomaliesOfAKindAreExplained() {
+        var invented = new Transaction(1, 1, 2, Ending.COMMITTED, List.of(new Access.Read("x", 1L)));
+        var broken = (Judgement.Broken)
+                Isolation.judge(Collections.nCopies(500, invented), Level.SERIALIZABLE, Order.FREE, Budget.standard());
+        assertThat(broken.anomalies().size(), is(100));
+    }
+
+    /** The command, for a JVM with a small heap. */
+    static void main(String[] args) {
+        CheckCommand.execute(args, System.out, System.out);
+    }
+
+    @Test
+    void lackOfMemoryNamesItsRemedy() throws IOException {
+        Path file = Files.writeString(folder.resolve("history"), STALE.repeat(60_000));
+        String output = ChildProcess.output(ChildProcess.java(
+                "-Xmx32m",
+                "-cp",
+                System.getProperty("java.class.path"),
+                getClass().getName(),
+                "--model=cas-register",
+                file.toString()));
+        assertThat(output, allOf(containsString("INCONCLUSIVE"), containsString("JAVA_TOOL_OPTIONS=-Xmx")));
     }
 }

@@ -1,0 +1,61 @@
+package history.files;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import kit.verdict.PassRule;
+
+/**
+ * Finds the acknowledged writes of a history that no read covers. A successful read covers a write of its key if it
+ * began after the acknowledgement, or returned the written value.
+ */
+final class ReadCoverage {
+    private final Map<String, Key> keys = new LinkedHashMap<>();
+
+    private record Write(long callNanos, long returnNanos, Object value) {}
+
+    private static final class Key {
+        private final List<Write> writes = new ArrayList<>();
+        private final Map<Object, Long> lastSeenNanos = new HashMap<>();
+        private long lastReadNanos = Long.MIN_VALUE;
+
+        boolean covers(Write write) {
+            return write.returnNanos < lastReadNanos
+                    || write.callNanos < lastSeenNanos.getOrDefault(write.value, Long.MIN_VALUE);
+        }
+    }
+
+    /** Adds an acknowledged write. The value is null if no read could identify it. */
+    void write(String key, long callNanos, long returnNanos, Object value) {
+        keys.computeIfAbsent(key, _ -> new Key()).writes.add(new Write(callNanos, returnNanos, value));
+    }
+
+    void read(String key, long callNanos, long returnNanos, Collection<?> values) {
+        Key read = keys.computeIfAbsent(key, _ -> new Key());
+        read.lastReadNanos = Math.max(read.lastReadNanos, callNanos);
+        values.forEach(value -> read.lastSeenNanos.merge(value, returnNanos, Math::max));
+    }
+
+    /** Adds the successful operations of a model whose reads identify no single write. All others are writes. */
+    void addAll(List<Op> history, String readFunction) {
+        for (Op op : history) {
+            if (!op.ok()) continue;
+            if (op.is(readFunction)) read(op.key(), op.callNanos(), op.returnNanos(), List.of());
+            else write(op.key(), op.callNanos(), op.returnNanos(), null);
+        }
+    }
+
+    /** Reports each key with acknowledged writes as an attempt. If unread writes are allowed, they are left out. */
+    PassRule rule(boolean allowUnread) {
+        var rule = new PassRule(allowUnread ? "keys with a write and a later read" : "keys with acknowledged writes");
+        keys.forEach((name, key) -> {
+            long read = key.writes.stream().filter(key::covers).count();
+            long counted = allowUnread ? read : key.writes.size();
+            if (counted > 0) rule.ended(name, counted, counted - read);
+        });
+        return rule;
+    }
+}
