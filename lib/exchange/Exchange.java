@@ -10,6 +10,13 @@ import java.util.stream.Stream;
  * @param number its position among all exchanges of the recording, from 1
  */
 public record Exchange(String caller, String dependency, String label, int number) {
+    /** Begins the label of an answer to a request from before the recording, such as a blocking read or a subscription. */
+    static final String EARLIER = "earlier ";
+
+    boolean wasSentEarlier() {
+        return label.startsWith(EARLIER);
+    }
+
     /** What its repetitions have in common, as one word of a command line. */
     String key() {
         return Stream.of(caller, dependency, label)

@@ -1,11 +1,9 @@
 package exchange;
 
-import static kit.FailureKind.liveness;
-
-import hunt.Counterexamples;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,14 +13,20 @@ import java.util.TreeSet;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
+import kit.Assertions;
 import kit.Case;
 import kit.Inconclusive;
 import kit.Observation;
 import kit.Result;
 import kit.SetupError;
 import kit.Together;
+import kit.Verdict;
+import kit.cli.FailureText;
 import org.apache.commons.lang3.StringUtils;
+import search.Attempt;
+import search.Choices;
 import search.PointSearch;
+import search.RehearsedFailures;
 
 /**
  * Runs a scenario once and records its exchanges. Then repeats it with each {@link ExchangeFault} at each of them, until
@@ -34,12 +38,11 @@ public final class ExchangeSearch {
     private final Case c;
     private final Exchanges exchanges;
     private final PointSearch<FaultPoint> points;
-    private final Set<String> tested = new TreeSet<>();
+    private final Set<FaultPoint> hits = new HashSet<>();
     private final Set<String> outwaited = new TreeSet<>();
     private Set<ExchangeFault> faults = EnumSet.allOf(ExchangeFault.class);
-    private String lastGap = "";
+    private boolean faultsAreNamed;
     private int runs;
-    private int hits;
 
     /** Starts the service, calls {@link ExchangeTrial#during}, and checks the invariant. What it opens ends with each run. */
     @FunctionalInterface
@@ -47,17 +50,17 @@ public final class ExchangeSearch {
         void run(ExchangeTrial trial) throws Exception;
     }
 
-    private record Violation(FaultPoint point, ExchangeTrial trial, Observation.Finding finding, boolean ofSafety) {
+    private record Violation(FaultPoint point, ExchangeTrial trial, List<Result.CheckResult> checks) {
         @Override
         public String toString() {
-            return finding.check();
+            return checks.stream().map(FailureText::folded).collect(Collectors.joining("; "));
         }
     }
 
     private ExchangeSearch(Case c) {
         this.c = c;
         exchanges = Exchanges.of(c);
-        points = new PointSearch<>(c, "exchange");
+        points = new PointSearch<>(c, "exchange", point -> Choices.word(point.fault()));
     }
 
     /** To be called before the services start. */
@@ -65,9 +68,10 @@ public final class ExchangeSearch {
         return new ExchangeSearch(c);
     }
 
-    /** Tries only these faults. */
+    /** Tries only these faults. Each of them must hit. */
     public ExchangeSearch faults(ExchangeFault first, ExchangeFault... more) {
         faults = EnumSet.of(first, more);
+        faultsAreNamed = true;
         return this;
     }
 
@@ -79,19 +83,20 @@ public final class ExchangeSearch {
 
     /** Searches for up to {@code --minutes}, or replays the fault of {@code --moment}. */
     public void run(Scenario scenario) {
-        Optional<FaultPoint> replayed = points.replayed().map(FaultPoint::parse);
+        List<FaultPoint> replayed =
+                points.replayed().stream().map(FaultPoint::parse).toList();
         List<Exchange> recorded = new ArrayList<>();
         c.step("run the scenario without a fault", () -> recorded.addAll(record(scenario)));
         if (recorded.isEmpty()) return;
-        if (replayed.isPresent()) c.step("replay " + replayed.get(), () -> replay(replayed.get(), scenario));
-        else c.step("try each fault at each exchange", () -> search(recorded, scenario));
+        if (replayed.isEmpty()) c.step("try each fault at each exchange", () -> search(recorded, scenario));
+        else c.step("replay " + StringUtils.join(replayed, ", "), () -> replay(replayed, scenario));
     }
 
     /** Returns no exchanges if a check fails even without a fault. */
     private List<Exchange> record(Scenario scenario) throws Exception {
         var trial = new ExchangeTrial(c, exchanges, "run" + ++runs, Optional.empty());
         var observed = new AtomicReference<Observation>();
-        c.scoped(() -> observed.set(c.observe(() -> scenario.run(trial))));
+        c.scoped(() -> observed.set(observe(scenario, trial)));
         Observation seen = observed.get();
         if (!seen.findings().isEmpty()) return List.of();
         if (!seen.gaps().isEmpty()) throw new Inconclusive(seen.gaps().getFirst());
@@ -105,63 +110,79 @@ public final class ExchangeSearch {
                                 + " it each dependency by n.to(…)"));
     }
 
-    private void replay(FaultPoint point, Scenario scenario) {
-        tryOnce(point, scenario).ifPresent(this::report);
-        if (hits == 0) c.untested(lastGap);
+    private Observation observe(Scenario scenario, ExchangeTrial trial) {
+        return c.observe(() -> Assertions.asCheck(c, () -> scenario.run(trial)));
+    }
+
+    private void replay(List<FaultPoint> replayed, Scenario scenario) {
+        for (FaultPoint point : replayed)
+            points.replay(point, () -> tryOnce(point, scenario)).ifPresent(this::report);
+        points.conclude();
     }
 
     private void search(List<Exchange> recorded, Scenario scenario) {
         Map<String, Long> counts = recorded.stream()
                 .collect(Collectors.groupingBy(Exchange::key, LinkedHashMap::new, Collectors.counting()));
-        for (ExchangeFault fault : faults)
-            // a delay takes seconds, so it is tried at the first occurrence only
-            counts.forEach((key, count) -> points.add(
-                    fault == ExchangeFault.ANSWER_LATE ? 1 : count,
-                    fault.ordinal(),
-                    nth -> List.of(new FaultPoint(fault, key, (int) nth))));
-        Optional<Violation> found =
-                points.firstFailure(point -> points.confirmed(point, () -> tryOnce(point, scenario)));
+        Set<String> sentEarlier = recorded.stream()
+                .filter(Exchange::wasSentEarlier)
+                .map(Exchange::key)
+                .collect(Collectors.toSet());
+        for (ExchangeFault fault : faults) {
+            if (faultsAreNamed) points.requireFault(Choices.word(fault));
+            counts.forEach((key, count) -> {
+                if (fault.deliversRequest() || !sentEarlier.contains(key)) addPoints(fault, key, count);
+            });
+        }
+        Optional<Violation> found = points.firstFailure(point -> points.explore(point, () -> tryOnce(point, scenario)));
         c.announce("%d exchanges, %d distinct; %d of %d faults tried, %d hit"
-                .formatted(
-                        recorded.size(), counts.size(), points.tried(), points.size(), Math.min(hits, points.tried())));
+                .formatted(recorded.size(), counts.size(), points.tried(), points.size(), hits.size()));
         found.ifPresentOrElse(this::report, () -> reportGaps(counts.keySet()));
     }
 
+    /** A delay takes seconds, so it is tried at the first occurrence only. */
+    private void addPoints(ExchangeFault fault, String key, long occurrences) {
+        points.add(
+                fault == ExchangeFault.ANSWER_LATE ? 1 : occurrences,
+                fault.ordinal(),
+                nth -> List.of(new FaultPoint(fault, key, (int) nth)));
+    }
+
     private void reportGaps(Set<String> keys) {
+        Set<String> tested = hits.stream().map(FaultPoint::key).collect(Collectors.toSet());
         List<String> untested =
                 keys.stream().filter(key -> !tested.contains(key)).toList();
         if (!untested.isEmpty()) c.announce("never hit: " + String.join(", ", untested));
         if (!outwaited.isEmpty())
             c.announce("no time-out within " + exchanges.longestDelay().toMillis() + " ms, which lateBy() raises: "
                     + String.join(", ", outwaited));
-        if (!points.triedEachEvent())
-            c.untested("the time was over before each fault was tried at each distinct exchange: raise --minutes");
-        else if (2 * hits <= points.tried())
-            c.untested("only " + hits + " of " + points.tried() + " runs tested their fault; the last of the others: "
-                    + lastGap);
+        points.requireEachEvent();
+        points.conclude();
     }
 
-    private Optional<Violation> tryOnce(FaultPoint point, Scenario scenario) {
+    private Attempt<Violation> tryOnce(FaultPoint point, Scenario scenario) {
         var trial = new ExchangeTrial(c, exchanges, "run" + ++runs, Optional.of(point));
         c.trail().note(trial.name() + ": " + point);
-        Observation seen = rehearse(() -> scenario.run(trial));
-        if (trial.effect().isPresent() && seen.gaps().isEmpty() && seen.checked()) {
-            hits++;
-            tested.add(point.key());
-        } else
-            lastGap = seen.gaps().isEmpty()
-                    ? "the scenario checked nothing after " + point
-                    : seen.gaps().getFirst();
+        Observation seen = rehearse(scenario, trial);
+        if (trial.effect().isPresent()) hits.add(point);
         if (trial.outwaitedDelay()) outwaited.add(point.key());
-        return seen.findings().stream()
-                .findFirst()
-                .map(finding ->
-                        new Violation(point, trial, finding, c.lastRehearsal().violatedSafety()));
+        // a failure that the ledger lists does not end the search
+        RehearsedFailures.of(c, Verdict.XFAIL).forEach(check -> RehearsedFailures.report(c, check, causeIn(trial)));
+        List<Result.CheckResult> failed = RehearsedFailures.of(c, Verdict.FAIL);
+        if (!failed.isEmpty()) {
+            boolean certain =
+                    c.lastRehearsal().violatedSafety() || !points.replayed().isEmpty();
+            return new Attempt.Failed<>(new Violation(point, trial, failed), certain);
+        }
+        List<String> gaps = new ArrayList<>(seen.gaps());
+        gaps.addAll(c.lastRehearsal().untested());
+        if (!seen.checked()) gaps.add("the scenario checked nothing");
+        if (trial.recorded().isEmpty()) gaps.add("the scenario ended before trial.during(…)");
+        return Attempt.withoutFailure(gaps, trial.miss());
     }
 
     /** A rehearsal would swallow an error of the scenario itself. */
-    private Observation rehearse(Case.Work work) {
-        var run = new FutureTask<>(() -> c.observe(work));
+    private Observation rehearse(Scenario scenario, ExchangeTrial trial) {
+        var run = new FutureTask<>(() -> observe(scenario, trial));
         c.rehearse(() -> {
             c.closeAtEnd(exchanges);
             run.run();
@@ -169,26 +190,22 @@ public final class ExchangeSearch {
         return Together.result(run);
     }
 
-    /** Fails the scenario's own check, with the fault that broke it. */
-    private void report(Violation violation) {
-        Result.Failure failure = violation.finding.failure();
-        String cause = violation
-                .trial
-                .effect()
+    private static String causeIn(ExchangeTrial trial) {
+        return trial.effect()
                 .map(effect -> " when " + effect)
-                .orElse(" in " + violation.trial.name() + ", before any fault: do the runs share state?");
-        String verdict = failure.got() + cause;
+                .orElse(" in " + trial.name() + ", before any fault: do the runs share state?");
+    }
+
+    /** Fails the scenario's own checks, with the fault that broke them. */
+    private void report(Violation violation) {
+        String cause = causeIn(violation.trial);
         List<Exchange> all = violation.trial.recorded().orElse(List.of());
         c.note("the exchanges of that run:"
                 + all.stream().limit(EXCHANGES_SHOWN).map(it -> "\n    " + it).collect(Collectors.joining())
                 + (all.size() > EXCHANGES_SHOWN ? "\n    and more, in case.log" : ""));
-        c.announce(verdict);
-        if (points.replayed().isEmpty()) c.announce("replay: " + points.store(violation.point, 1));
-        c.trail().forget();
-        var holds = Counterexamples.noneAgainst(failure.expected());
-        c.check(
-                StringUtils.substringAfter(violation.finding.check(), "/"),
-                List.of(verdict),
-                violation.ofSafety ? holds : liveness(holds));
+        violation.checks.forEach(
+                check -> c.announce(RehearsedFailures.worst(check).got() + cause));
+        if (points.replayed().isEmpty()) c.announce("replay: " + points.store(violation.point));
+        violation.checks.forEach(check -> RehearsedFailures.report(c, check, cause));
     }
 }

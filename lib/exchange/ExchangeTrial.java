@@ -1,5 +1,7 @@
 package exchange;
 
+import fault.Injected;
+import fault.MissedFaults;
 import http.NoAnswer;
 import java.io.IOException;
 import java.time.Duration;
@@ -25,6 +27,7 @@ public final class ExchangeTrial {
     private final Optional<Trap> trap;
     private Optional<Supervisor> supervisor = Optional.empty();
     private Optional<List<Exchange>> recorded = Optional.empty();
+    private Optional<String> miss = Optional.empty();
     private final AtomicInteger attempts = new AtomicInteger();
     private final AtomicInteger successes = new AtomicInteger();
 
@@ -45,6 +48,7 @@ public final class ExchangeTrial {
     /** Does the work in which the fault lands. Set-up comes before it, and the checks after it. */
     public void during(Case.Work work) throws Exception {
         if (recorded.isPresent()) throw new SetupError("a scenario calls trial.during() once");
+        settle(); // a worker that has just started begins its wait before the recording, in every run
         exchanges.startRecording();
         try {
             if (trap.isPresent()) underFault(trap.get(), work);
@@ -60,7 +64,8 @@ public final class ExchangeTrial {
     private void underFault(Trap armed, Case.Work work) throws Exception {
         try (var restarts = new Supervisor(armed, exchanges.runningCallers())) {
             supervisor = Optional.of(restarts);
-            try (var _ = exchanges.arm(armed, point.orElseThrow().key())) {
+            Injected injected = exchanges.arm(armed, point.orElseThrow().key());
+            try {
                 work.run();
                 settle();
             } catch (NoAnswer | IOException e) {
@@ -68,10 +73,19 @@ public final class ExchangeTrial {
                 throw new SetupError("a request of the scenario failed when "
                         + armed.effect().get() + ". That is to be expected: send it by trial.attempt(() -> …). "
                         + e.getMessage());
+            } finally {
+                undo(injected);
             }
             restarts.awaitCallers();
         } finally {
             supervisor = Optional.empty();
+        }
+    }
+
+    /** The search decides what a miss means. */
+    private void undo(Injected injected) {
+        try (var _ = new MissedFaults(c, reason -> miss = Optional.of(reason))) {
+            injected.undo();
         }
     }
 
@@ -110,6 +124,11 @@ public final class ExchangeTrial {
 
     Optional<String> effect() {
         return trap.flatMap(Trap::effect);
+    }
+
+    /** The reason, if the fault's exchange did not come. */
+    Optional<String> miss() {
+        return miss;
     }
 
     boolean outwaitedDelay() {

@@ -1,5 +1,6 @@
 package exchange;
 
+import exchange.protocol.Dependency;
 import fault.BreakableNode;
 import fault.Fault;
 import fault.Impact;
@@ -8,8 +9,11 @@ import fault.Witness;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import kit.Case;
@@ -32,6 +36,8 @@ public final class Exchanges implements AutoCloseable {
     private final List<Exchange> recorded = new ArrayList<>();
     private final List<Trap> traps = new CopyOnWriteArrayList<>();
     private final List<Supplier<BreakableNode>> callers = new CopyOnWriteArrayList<>();
+    private final Map<String, Dependency> dependencies = new ConcurrentHashMap<>();
+    private final AtomicInteger recordings = new AtomicInteger();
     private Duration longestDelay = Duration.ofSeconds(2);
     private int count;
     private volatile long lastNanos = System.nanoTime();
@@ -63,8 +69,10 @@ public final class Exchanges implements AutoCloseable {
     public String between(String caller, Supplier<BreakableNode> node, String dependency, String upstream) {
         callers.add(node);
         c.closeAtEnd(() -> callers.remove(node));
-        Wire.Relay relay = (client, server) ->
-                new TappedConnection(client, server, label -> begin(caller, dependency, label, node)).carry();
+        Dependency known = dependencies.computeIfAbsent(dependency + " at " + upstream, _ -> new Dependency());
+        Wire.Relay relay = (client, server) -> new TappedConnection(
+                        client, server, known, recordings::get, label -> begin(caller, dependency, label, node))
+                .carry();
         return c.closeAtEnd(Wire.relayedBy(caller + "-to-" + dependency, "127.0.0.1:0", Wire.to(upstream), relay))
                 .address();
     }
@@ -142,6 +150,7 @@ public final class Exchanges implements AutoCloseable {
     synchronized void startRecording() {
         recorded.clear();
         count = 0;
+        recordings.incrementAndGet();
     }
 
     long lastNanos() {

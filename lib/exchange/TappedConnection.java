@@ -1,6 +1,7 @@
 package exchange;
 
 import exchange.protocol.Conversation;
+import exchange.protocol.Dependency;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetSocketAddress;
@@ -10,6 +11,7 @@ import java.util.Arrays;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
+import java.util.function.IntSupplier;
 import kit.Unchecked;
 
 /** Carries one connection of a caller, reports each exchange, and applies the fault of a trap that catches it. */
@@ -23,13 +25,31 @@ final class TappedConnection {
     private final Conversation conversation;
     private final AtomicReference<Trap> awaitingAnswer = new AtomicReference<>();
     private volatile Optional<Trap> lastTrap = Optional.empty();
+    private final IntSupplier recording;
+    /** The recording in which the connection was opened, or had its last exchange. */
+    private int lastRecording;
 
-    /** The function is given the label of each exchange before its request is passed on. */
-    TappedConnection(Socket client, Socket server, Function<String, Optional<Trap>> begins) {
+    private String lastLabel = "connection";
+
+    /**
+     * Carries nothing before {@link #carry}.
+     *
+     * @param recording the number of the current recording
+     * @param begins is given the label of each exchange before its request is passed on
+     */
+    TappedConnection(
+            Socket client,
+            Socket server,
+            Dependency dependency,
+            IntSupplier recording,
+            Function<String, Optional<Trap>> begins) {
+        this.recording = recording;
+        lastRecording = recording.getAsInt();
         this.client = client;
         this.server = server;
         this.begins = begins;
-        conversation = new Conversation((InetSocketAddress) server.getRemoteSocketAddress(), client.getLocalPort());
+        conversation = new Conversation(
+                (InetSocketAddress) server.getRemoteSocketAddress(), client.getLocalPort(), dependency);
     }
 
     void carry() throws IOException {
@@ -61,16 +81,37 @@ final class TappedConnection {
 
     private boolean pass(Conversation.Request request) throws IOException {
         lastTrap.ifPresent(Trap::releaseAnswer);
-        Optional<Trap> trap = request.label().isEmpty() ? Optional.empty() : begins.apply(request.label());
+        Optional<Trap> trap = request.label().isEmpty() ? Optional.empty() : begin(request.label());
         if (trap.isPresent()) {
             if (!trap.get().fault.deliversRequest() && trap.get().fire()) return false;
-            lastTrap = trap;
-            awaitingAnswer.set(trap.get());
+            awaitAnswer(trap.get());
         }
         byte[] bytes = new byte[request.bytes().remaining()];
         request.bytes().get(bytes);
         server.getOutputStream().write(bytes);
         return true;
+    }
+
+    private synchronized Optional<Trap> begin(String label) {
+        lastRecording = recording.getAsInt();
+        lastLabel = label;
+        return begins.apply(label);
+    }
+
+    private void awaitAnswer(Trap trap) {
+        lastTrap = Optional.of(trap);
+        awaitingAnswer.set(trap);
+    }
+
+    /** Returns null if no trap waits. The answer to a request from before the recording is an exchange of its own. */
+    private synchronized Trap trapOfAnswer() {
+        if (lastRecording != recording.getAsInt()) {
+            lastRecording = recording.getAsInt();
+            begins.apply(Exchange.EARLIER + lastLabel)
+                    .filter(trap -> trap.fault.deliversRequest())
+                    .ifPresent(this::awaitAnswer);
+        }
+        return awaitingAnswer.getAndSet(null);
     }
 
     private void carryAnswers() throws IOException {
@@ -79,7 +120,7 @@ final class TappedConnection {
             InputStream in = server.getInputStream();
             for (int length = in.read(buffer); length >= 0; length = in.read(buffer)) {
                 byte[] answer = conversation.answered(Arrays.copyOf(buffer, length));
-                Trap trap = conversation.isInterim(answer) ? null : awaitingAnswer.getAndSet(null);
+                Trap trap = conversation.isInterim(answer) ? null : trapOfAnswer();
                 if (trap != null && trap.fire()) {
                     if (trap.fault != ExchangeFault.ANSWER_LATE) return;
                     trap.holdAnswer();

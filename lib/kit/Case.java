@@ -210,10 +210,13 @@ public final class Case {
     /** Ends this attempt; the case then starts from its beginning. Returns what to throw. */
     public Relaunch relaunchOnPrivateNetwork(String reason) { return run.relaunch(reason); }
 
-    /** The findings of a rehearsal beside its failed checks: a safety failure, and the reasons of {@link #untested}. */
+    /** The findings of a rehearsal beside its failed checks: a safety failure, and why it proves nothing. */
     public record Rehearsal(boolean violatedSafety, List<String> untested) {}
 
     public Rehearsal lastRehearsal() { return run.lastRehearsal; }
+
+    /** The checks of the last rehearsal, including those made while it was closed. */
+    public List<Result.CheckResult> rehearsedChecks() { return run.rehearsedChecks; }
 
     /** The command that runs this case again, with these words in place of its seed. */
     public String again(String... words) { return FailureText.again(CommandText.aCase(header().file(), header().isOwn()), 0, Stream.concat(options().flagsGiven().stream(), Stream.of(words)).toList()); }

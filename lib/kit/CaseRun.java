@@ -69,6 +69,8 @@ final class CaseRun {
     private volatile boolean rehearsing;
     private final Set<String> rehearsedFaults = ConcurrentHashMap.newKeySet();
     volatile Case.Rehearsal lastRehearsal = new Case.Rehearsal(false, List.of());
+    volatile List<Result.CheckResult> rehearsedChecks = List.of();
+    volatile boolean usesAssertions;
     volatile BooleanSupplier hasVerdictSoFar = () -> false;
     /** The recorder and the resources of the case itself, also during a rehearsal. */
     private final Recorder ownRecorder;
@@ -294,23 +296,44 @@ final class CaseRun {
         recorder = new Recorder(header.id());
         resources = new Resources();
         try {
-            work.run();
-        } catch (Exception e) {
-            trail.note("rehearsal ended by " + e);
-        }
-        try {
-            resources.close((r, e) -> trail.note("closing " + r + " failed: " + e));
+            runAndClose(work);
             if (relaunch != null) throw relaunch;
             if (Thread.interrupted() || abortReason != null) throw new SetupError("interrupted");
             return recorder.unexpected(ledger);
         } finally {
             rehearsedFaults.addAll(recorder.appliedFaults());
-            lastRehearsal = new Case.Rehearsal(recorder.violated.get(), recorder.gaps());
+            rehearsedChecks = recorder.judged(ledger, false);
+            lastRehearsal = new Case.Rehearsal(recorder.violated.get(), gapsOfRehearsal());
             judged.clientError.compareAndSet(null, bugOf(recorder));
             rehearsing = nested;
             recorder = judged;
             resources = kept;
         }
+    }
+
+    private void runAndClose(Case.Work rehearsal) {
+        try {
+            rehearsal.run();
+        } catch (Exception e) {
+            trail.note("rehearsal ended by " + e);
+            if (!(e instanceof CheckFailed)) recorder.addGap(Excerpt.of("broken off by " + e));
+        } finally {
+            resources.close((resource, e) -> {
+                String reason = "closing " + resource + " failed: " + e;
+                trail.note(reason);
+                recorder.addGap(Excerpt.of(reason));
+            });
+        }
+    }
+
+    private List<String> gapsOfRehearsal() {
+        List<String> gaps = new ArrayList<>(recorder.gaps());
+        for (Result.CheckResult check : rehearsedChecks)
+            if (check.verdict() == Verdict.INCONCLUSIVE) gaps.add("undecided: " + FailureText.folded(check));
+        Optional.ofNullable(recorder.clientError.get()).map(Ending::reason).ifPresent(gaps::add);
+        if (!recorder.faults().isEmpty() && !recorder.checkedSinceFirstFault())
+            gaps.add("nothing was checked after the fault");
+        return List.copyOf(gaps);
     }
 
     Observation observe(Case.Work work) {

@@ -13,6 +13,9 @@ import org.hamcrest.Matcher;
  * the last fault, is consistent whatever the server does: a check that holds on it is INCONCLUSIVE.
  */
 public final class Evidence {
+    /** The words of the gap of a workload without an acknowledged write. */
+    public static final String NO_WRITE = "no write was acknowledged";
+
     private static final List<Attachment> ATTACHMENTS = new ArrayList<>();
     private static final ScopedValue<List<Evidence>> OF_MATCH = ScopedValue.newInstance();
     private final int requests;
@@ -70,7 +73,7 @@ public final class Evidence {
     Optional<String> gap(OptionalLong lastFaultNanos) {
         String counts = " (%d requests, %d acknowledged writes, %d successful observations)"
                 .formatted(requests, acknowledgedWrites, observationNanos.length);
-        if (acknowledgedWrites == 0) return Optional.of("no write was acknowledged" + counts);
+        if (acknowledgedWrites == 0) return Optional.of(NO_WRITE + counts);
         if (observationNanos.length == 0) return Optional.of("no write was read back" + counts);
         boolean recent = lastFaultNanos.isEmpty()
                 || LongStream.of(observationNanos).anyMatch(nanos -> nanos >= lastFaultNanos.getAsLong());

@@ -43,6 +43,7 @@ final class Recorder {
     private final String caseNumber;
     private final Map<String, Entry> entries = new LinkedHashMap<>();
     private final List<FaultBand> faults = new ArrayList<>();
+    private int evaluationsAtFirstFault;
     private final Set<String> gaps = new LinkedHashSet<>();
     /** Whether a failed check has left work {@link Diagnosis#unfinished unfinished}. */
     volatile boolean unfinished;
@@ -82,9 +83,12 @@ final class Recorder {
     }
 
     synchronized FaultBand add(FaultBand fault) {
+        if (faults.isEmpty()) evaluationsAtFirstFault = evaluations();
         faults.add(fault);
         return fault;
     }
+
+    synchronized boolean checkedSinceFirstFault() { return evaluations() > evaluationsAtFirstFault; }
 
     synchronized List<Result.FaultResult> faults() { return faults.stream().map(FaultBand::result).toList(); }
 

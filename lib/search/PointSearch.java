@@ -10,6 +10,7 @@ import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import java.util.stream.DoubleStream;
 import kit.Case;
+import kit.verdict.PassRule;
 
 /**
  * The engine of systematic searches. A first run of a scenario shows the points at which a fault can land; each is then
@@ -19,29 +20,44 @@ public final class PointSearch<P> {
     /** The occurrences of a repeated event that are tried. The first and the last one differ most from the others. */
     private static final double[] QUANTILES = {0, 1, 0.5, 0.25, 0.75, 0.125, 0.375, 0.625, 0.875};
 
+    private static final int MAX_RUNS_PER_POINT = 3;
+
     private final Case c;
     private final String step;
     private final List<Candidate<P>> candidates = new ArrayList<>();
+    private final PassRule rule = new PassRule("points");
+    private final Function<P, String> faultOf;
+    private int nodes = 1;
     private int tried;
+    private int misses;
+    private String lastMiss = "";
 
     private record Candidate<P>(P point, int round, long cost) {}
 
-    /** The step is the name under which schedule.json stores a point. */
-    public PointSearch(Case c, String step) {
+    /**
+     * Starts with no points.
+     *
+     * @param step the name under which schedule.json stores a point
+     * @param faultOf the name of a point's fault, for {@link #requireFault}
+     */
+    public PointSearch(Case c, String step, Function<P, String> faultOf) {
         this.c = c;
         this.step = step;
+        this.faultOf = faultOf;
+        rule.requireAnyFault();
     }
 
-    /** The point of {@code --moment} or {@code --schedule}. The schedule of another case of the same run has none. */
-    public Optional<String> replayed() {
+    /** The points of {@code --moment} or {@code --schedule}. The schedule of another case of the same run has none. */
+    public List<String> replayed() {
         return c.options()
                 .log()
                 .moment()
-                .or(() -> FaultSchedule.replayed(c).stream()
+                .map(List::of)
+                .orElseGet(() -> FaultSchedule.replayed(c).stream()
                         .flatMap(schedule -> schedule.steps().stream())
                         .filter(it -> it.name().equals(step))
                         .map(it -> String.join(" ", it.arguments()))
-                        .findFirst());
+                        .toList());
     }
 
     /**
@@ -75,25 +91,98 @@ public final class PointSearch<P> {
         return found;
     }
 
-    /** Runs a trial, which is a {@link Case#rehearse rehearsal}. A failure that is not one of safety must come twice. */
-    public <F> Optional<F> confirmed(P point, Supplier<Optional<F>> trial) {
-        Optional<F> failure = trial.get();
-        if (failure.isEmpty()
-                || c.lastRehearsal().violatedSafety()
-                || trial.get().isPresent()) return failure;
-        c.note(point + " fails " + failure.get() + ", and not a second time");
-        return Optional.empty();
+    /** Returns the failure of a point, if it has one. The run may miss the point, since no two runs are alike. */
+    public <F> Optional<F> explore(P point, Supplier<Attempt<F>> run) {
+        return report(point, repeat(point, run, false));
+    }
+
+    /** As {@link #explore}, for a point that must be hit. */
+    public <F> Optional<F> replay(P point, Supplier<Attempt<F>> run) {
+        Attempt<F> attempt = repeat(point, run, true);
+        return report(
+                point, attempt instanceof Attempt.Missed<F>(String reason) ? new Attempt.Undecided<>(reason) : attempt);
+    }
+
+    /** Runs a point until it is decided. A later pass does not cancel a failure, nor a miss an undecided run. */
+    private <F> Attempt<F> repeat(P point, Supplier<Attempt<F>> run, boolean mustHit) {
+        Optional<F> unconfirmed = Optional.empty();
+        Attempt<F> open = null;
+        for (int i = 0; i < MAX_RUNS_PER_POINT; i++) {
+            Attempt<F> attempt = run.get();
+            switch (attempt) {
+                case Attempt.Failed<F>(F failure, boolean certain) -> {
+                    if (certain || unconfirmed.isPresent()) return attempt;
+                    c.note(point + " fails " + failure + ", and is repeated");
+                    unconfirmed = Optional.of(failure);
+                }
+                case Attempt.Passed<F> _ -> {
+                    if (unconfirmed.isEmpty()) return attempt;
+                }
+                case Attempt.Missed<F> _ -> {
+                    if (i == 0 && !mustHit) return attempt;
+                    if (open == null) open = attempt;
+                }
+                case Attempt.Undecided<F>(String reason) -> {
+                    c.note("a run of " + point + " is undecided: " + reason);
+                    open = attempt;
+                }
+            }
+        }
+        if (unconfirmed.isEmpty()) return open;
+        return new Attempt.Undecided<>("one of " + MAX_RUNS_PER_POINT + " runs fails " + unconfirmed.get());
+    }
+
+    private <F> Optional<F> report(P point, Attempt<F> attempt) {
+        switch (attempt) {
+            case Attempt.Undecided<F>(String reason) -> {
+                rule.undecided(point + ": " + reason);
+                c.announce(point + " is undecided; replay: " + store(point));
+            }
+            case Attempt.Missed<F>(String reason) -> {
+                rule.decided();
+                misses++;
+                lastMiss = reason;
+            }
+            case Attempt.Passed<F> _, Attempt.Failed<F> _ -> {
+                rule.decided();
+                rule.faultHit(faultOf.apply(point));
+            }
+        }
+        return attempt instanceof Attempt.Failed<F> failed ? Optional.of(failed.failure()) : Optional.empty();
+    }
+
+    /** This fault must hit at some point. */
+    public void requireFault(String name) {
+        rule.requireFault(name);
+    }
+
+    /** After a search that promises to cover each event: reports the points that were left out as undecided. */
+    public void requireEachEvent() {
+        candidates.stream()
+                .skip(tried)
+                .filter(it -> it.round == 0)
+                .forEach(it -> rule.undecided("the time was over before " + it.point + " was tried: raise --minutes"));
+        if (misses > 0 && 2 * misses >= tried)
+            rule.undecided(
+                    "the runs differ too much, as " + misses + " of " + tried + " missed their point: " + lastMiss);
+    }
+
+    /** Ends a search without a failure. The case is INCONCLUSIVE unless the {@link PassRule} is met. */
+    public void conclude() {
+        rule.gap().ifPresent(c::untested);
     }
 
     /** Writes schedule.json, and returns the command that replays the point. */
-    public String store(P point, int nodes) {
+    public String store(P point) {
         new FaultSchedule(c.seed(), nodes, List.of(new ScheduleStep(step, List.of(point.toString()))))
                 .store(c, List.of());
         return c.again("--moment", point.toString());
     }
 
-    public void clear() {
+    /** Forgets all points, before those of a cluster of this size are added. */
+    public void reset(int clusterSize) {
         candidates.clear();
+        nodes = clusterSize;
     }
 
     public int size() {
@@ -102,10 +191,5 @@ public final class PointSearch<P> {
 
     public int tried() {
         return tried;
-    }
-
-    /** Whether the first occurrence of every event was tried. */
-    public boolean triedEachEvent() {
-        return candidates.stream().skip(tried).noneMatch(it -> it.round == 0);
     }
 }

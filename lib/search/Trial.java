@@ -52,4 +52,12 @@ public final class Trial {
                 .map(at -> (at - stepNanos.getFirst()) / 1_000_000)
                 .toList();
     }
+
+    /** The steps of its schedule that have not begun. */
+    List<ScheduleStep> remainingSteps() {
+        return schedule.stream()
+                .flatMap(it -> it.steps().stream())
+                .skip(stepNanos.size())
+                .toList();
+    }
 }

@@ -2,6 +2,7 @@ package fault;
 
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.*;
+import static org.hamcrest.Matchers.containsString;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import cluster.LossyDisks;
@@ -24,6 +25,8 @@ import kit.TestCase;
 import kit.Verdict;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * A program replaces its file by a rename. Only a loss of power right after it shows that the new file was not fsynced.
@@ -42,9 +45,11 @@ class BadMomentsTest {
             var moments = new BadMoments(c);
             found.set(moments.search(trial -> replace(c, trial, writing)));
             onlyOnStrictDisks = moments.unsynced();
+            c.check("search.ends", true, is(true));
         });
         assumeTrue(result.verdict() != Verdict.SKIP, String.valueOf(result.reason()));
         assertThat(result.reason(), found.get(), is(notNullValue()));
+        assertThat(result.reason(), result.verdict(), is(Verdict.PASS));
         return found.get();
     }
 
@@ -102,5 +107,24 @@ class BadMomentsTest {
     void aFileThatWasFsyncedFirstIsAlwaysWhole() {
         assertThat(search("conv=fsync"), is(Optional.empty()));
         assertThat(onlyOnStrictDisks, is(List.of()));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "--moment, 1:after:rename:/other:1, was not reached",
+        "--minutes, 0, no fault hit",
+        "--minutes, 1, the client broke"
+    })
+    void anUntestedPointIsNoPass(String flag, String value, String reason) {
+        var result = TestCase.run(temp, List.of(flag, value), c -> {
+            Optional<String> found = new BadMoments(c).search(trial -> {
+                if (List.of("try2", "try3", "try4").contains(trial.name())) throw new IOException("the client broke");
+                replace(c, trial, "conv=fsync");
+            });
+            c.check("moment.none-hurts", found, is(Optional.empty()));
+        });
+        assumeTrue(result.verdict() != Verdict.SKIP, String.valueOf(result.reason()));
+        assertThat(result.reason(), result.verdict(), is(Verdict.INCONCLUSIVE));
+        assertThat(result.reason(), containsString(reason));
     }
 }

@@ -14,6 +14,7 @@ public final class Conversation {
 
     private final InetSocketAddress server;
     private final int proxyPort;
+    private final Dependency dependency;
     /** Null until either side has sent something. */
     private Protocol protocol;
 
@@ -22,9 +23,10 @@ public final class Conversation {
     /** Whole messages that were sent together. The label is empty if they begin no exchange. */
     public record Request(String label, ByteBuffer bytes) {}
 
-    public Conversation(InetSocketAddress server, int proxyPort) {
+    public Conversation(InetSocketAddress server, int proxyPort, Dependency dependency) {
         this.server = server;
         this.proxyPort = proxyPort;
+        this.dependency = dependency;
     }
 
     /** Takes bytes of the client. Those of an incomplete message are held back. */
@@ -78,7 +80,10 @@ public final class Conversation {
     private Protocol detect(ByteBuffer first) {
         if (HttpProtocol.begins(first)) return new HttpProtocol();
         if (RedisProtocol.begins(first)) return new RedisProtocol();
-        if (PostgresProtocol.begins(first)) return new PostgresProtocol();
-        return KafkaProtocol.begins(first) ? new KafkaProtocol(server, proxyPort) : new OpaqueProtocol();
+        if (dependency.speaksKafka || KafkaProtocol.begins(first)) {
+            dependency.speaksKafka = true;
+            return new KafkaProtocol(server, proxyPort);
+        }
+        return PostgresProtocol.begins(first) ? new PostgresProtocol() : new OpaqueProtocol();
     }
 }

@@ -1,9 +1,6 @@
 package exchange.protocol;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import com.google.common.primitives.Bytes;
-import com.google.common.primitives.Ints;
 import java.io.ByteArrayOutputStream;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
@@ -20,26 +17,29 @@ final class KafkaProtocol implements Protocol {
     private static final Set<ApiKeys> NAMING_BROKERS =
             Set.of(ApiKeys.METADATA, ApiKeys.FIND_COORDINATOR, ApiKeys.DESCRIBE_CLUSTER);
 
-    private final byte[] broker;
-    private final byte[] proxy;
+    private final KafkaRedirect redirect;
     /** The correlation ids of the answers to rewrite. */
     private final Set<Integer> namingBrokers = new HashSet<>();
 
     private byte[] incomplete = {};
 
     KafkaProtocol(InetSocketAddress broker, int proxyPort) {
-        byte[] host = broker.getAddress().getHostAddress().getBytes(UTF_8);
-        this.broker = Bytes.concat(host, Ints.toByteArray(broker.getPort()));
-        proxy = Bytes.concat(host, Ints.toByteArray(proxyPort));
+        redirect = new KafkaRedirect(broker, proxyPort);
     }
 
-    /** Clients begin by asking for versions or metadata. */
+    /** Without a client id, a header is so unspecific that only a request for versions or metadata counts. */
     static boolean begins(ByteBuffer first) {
-        return first.limit() >= HEADER_BYTES
-                && first.getInt(0) == first.limit() - Integer.BYTES
-                && (first.getShort(4) == ApiKeys.API_VERSIONS.id || first.getShort(4) == ApiKeys.METADATA.id)
-                && Short.toUnsignedInt(first.getShort(6)) < MAX_VERSION
-                && first.getShort(CLIENT_ID_OFFSET) <= first.limit() - HEADER_BYTES;
+        if (first.limit() < HEADER_BYTES) return false;
+        int frameBytes = Integer.BYTES + first.getInt(0);
+        short api = first.getShort(4);
+        int idBytes = first.getShort(CLIENT_ID_OFFSET);
+        boolean plausible = frameBytes >= HEADER_BYTES + Math.max(0, idBytes)
+                && frameBytes <= first.limit()
+                && ApiKeys.hasId(api)
+                && Short.toUnsignedInt(first.getShort(6)) < MAX_VERSION;
+        if (!plausible) return false;
+        if (idBytes <= 0) return api == ApiKeys.API_VERSIONS.id || api == ApiKeys.METADATA.id;
+        return Protocol.text(first.slice(HEADER_BYTES, idBytes)).chars().noneMatch(Character::isISOControl);
     }
 
     @Override
@@ -60,17 +60,11 @@ final class KafkaProtocol implements Protocol {
             byte[] answer = new byte[Integer.BYTES + rest.getInt(rest.position())];
             rest.get(answer);
             if (answer.length >= 2 * Integer.BYTES
-                    && namingBrokers.remove(ByteBuffer.wrap(answer).getInt(Integer.BYTES))) redirect(answer);
+                    && namingBrokers.remove(ByteBuffer.wrap(answer).getInt(Integer.BYTES)))
+                answer = redirect.applyTo(answer);
             whole.writeBytes(answer);
         }
         incomplete = Arrays.copyOfRange(rest.array(), rest.position(), rest.limit());
         return whole.toByteArray();
-    }
-
-    /** In every version of these answers, the port follows the host directly. */
-    private void redirect(byte[] answer) {
-        for (int at = 0; at + broker.length <= answer.length; at++)
-            if (Arrays.equals(answer, at, at + broker.length, broker, 0, broker.length))
-                System.arraycopy(proxy, 0, answer, at, proxy.length);
     }
 }

@@ -37,11 +37,13 @@ public final class RandomKills {
     public static void search(
             Case c, Supplier<Pipeline> start, int count, BiConsumer<Pipeline, Supplier<RandomKills>> body) {
         var first = new Trial("run", c.seed(), FaultSchedule.replayed(c));
-        new Search(c, ScheduleRunner.RULES).run("random kills, seed " + first.seed(), first, trial -> {
+        var search = new Search(c, ScheduleRunner.RULES);
+        boolean passed = search.run("random kills, seed " + first.seed(), first, trial -> {
             try (Pipeline box = start.get()) {
                 body.accept(box, () -> new RandomKills(c, box, count, trial));
             }
         });
+        if (passed) search.conclude();
     }
 
     private static FaultSchedule draw(Case c, Deployment deployment, int count) {

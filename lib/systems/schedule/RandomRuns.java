@@ -61,6 +61,7 @@ public final class RandomRuns {
                     title, new Trial("run" + number, schedule.stored()), trial -> body.accept(new RandomRun(trial))))
                 return;
         }
+        search.conclude();
     }
 
     /** The smallest clusters first: what they show needs no larger ones. */

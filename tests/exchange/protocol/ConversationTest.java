@@ -22,7 +22,8 @@ class ConversationTest {
     private static final InetSocketAddress SERVER = new InetSocketAddress(InetAddress.getLoopbackAddress(), 9092);
     private static final byte[] POSTGRES_LOGIN = {0, 0, 0, 9, 0, 3, 0, 0, 0};
 
-    private final Conversation conversation = new Conversation(SERVER, 20_000);
+    private final Dependency dependency = new Dependency();
+    private final Conversation conversation = new Conversation(SERVER, 20_000, dependency);
 
     private static byte[] bytes(String text) {
         return text.getBytes(StandardCharsets.ISO_8859_1);
@@ -116,7 +117,7 @@ class ConversationTest {
         List<byte[]> openings = List.of(
                 POSTGRES_LOGIN, bytes("*1\r\n"), bytes("GET / HTTP/1.1\r\n"), bytes("\0\0\0\n\0\022\0\0\0\0\0\1\0\0"));
         for (int run = 0; run < 2000; run++) {
-            var fresh = new Conversation(SERVER, 1);
+            var fresh = new Conversation(SERVER, 1, new Dependency());
             if (run % 5 == 0) fresh.answered(mysql(0, "\n10.11\0"));
             ByteBuffer sent = ByteBuffer.allocate(200);
             ByteBuffer passed = ByteBuffer.allocate(200);
@@ -131,5 +132,37 @@ class ConversationTest {
             }
             assertThat(passed.put(fresh.flush().bytes()).flip(), is(sent.flip()));
         }
+    }
+
+    private static byte[] kafka(String body) {
+        return Bytes.concat(Ints.toByteArray(body.length()), bytes(body));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0,Produce", "3,Metadata", "10,FindCoordinator"})
+    void kafkaMayBeginWithAnyRequest(int api, String expected) {
+        byte[] request = kafka("\0" + (char) api + "\0\0\0\0\0\1\0\3app\0\0\0\0");
+        assertThat(label(request, request), is(expected));
+        byte[] withoutClientId = kafka("\0\0\0\0\0\0\0\1\0\0");
+        assertThat(
+                new Conversation(SERVER, 1, dependency)
+                        .requested(withoutClientId)
+                        .label(),
+                is("Produce"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"127.0.0.1,false", "localhost,true", "broker.example.org,false", "kafka,true"})
+    void kafkaMetadataNamesTheProxy(String advertised, boolean compact) {
+        assertThat(label(kafka("\0\3\0\1\0\0\0\1\0\0")), is("Metadata"));
+        assertThat(
+                conversation.answered(metadata(advertised, SERVER.getPort(), compact)),
+                is(metadata("127.0.0.1", 20_000, compact)));
+    }
+
+    private static byte[] metadata(String host, int port, boolean compact) {
+        String length = compact ? "" + (char) (host.length() + 1) : "\0" + (char) host.length();
+        return kafka("\0\0\0\1\0\0\0\1\0\0\0\0" + length + host
+                + new String(Ints.toByteArray(port), StandardCharsets.ISO_8859_1) + "\0\0");
     }
 }

@@ -1,0 +1,27 @@
+package kit;
+
+import kit.verdict.Diagnosis;
+
+/** Lets searches treat the assertions of JUnit, Hamcrest or AssertJ as a check. */
+public final class Assertions {
+    private static final String CHECK = "assertions.hold";
+
+    private Assertions() {}
+
+    /** Declares that the case checks by assertions. These leave no trace when they hold. */
+    public static void areUsedBy(Case c) {
+        c.run.usesAssertions = true;
+    }
+
+    /** Does the work. A failed assertion stops it, as a failed {@link Case#require} would. */
+    public static void asCheck(Case c, Case.Work work) throws Exception {
+        try {
+            work.run();
+        } catch (AssertionError e) {
+            String message = e.getMessage() == null ? e.toString() : e.getMessage();
+            c.run.failed(CHECK, "the assertions of the test hold", message, "", Claim.MUST, Diagnosis.WRONG);
+            throw new CheckFailed(CHECK);
+        }
+        if (c.run.usesAssertions) c.run.passed(CHECK, Claim.MUST);
+    }
+}
