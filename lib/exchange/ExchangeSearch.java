@@ -187,6 +187,7 @@ public final class ExchangeSearch {
             c.closeAtEnd(exchanges);
             run.run();
         });
+        trial.end();
         return Together.result(run);
     }
 

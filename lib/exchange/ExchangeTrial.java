@@ -27,6 +27,7 @@ public final class ExchangeTrial {
     private final Optional<Trap> trap;
     private Optional<Supervisor> supervisor = Optional.empty();
     private Optional<List<Exchange>> recorded = Optional.empty();
+    private Runnable atEnd = () -> {};
     private Optional<String> miss = Optional.empty();
     private final AtomicInteger attempts = new AtomicInteger();
     private final AtomicInteger successes = new AtomicInteger();
@@ -64,6 +65,7 @@ public final class ExchangeTrial {
     private void underFault(Trap armed, Case.Work work) throws Exception {
         try (var restarts = new Supervisor(armed, exchanges.runningCallers())) {
             supervisor = Optional.of(restarts);
+            atEnd = restarts::endRun;
             Injected injected = exchanges.arm(armed, point.orElseThrow().key());
             try {
                 work.run();
@@ -116,6 +118,11 @@ public final class ExchangeTrial {
         } finally {
             supervisor.ifPresent(Supervisor::awaitCallers);
         }
+    }
+
+    /** To be called when all that the run has started is closed. */
+    void end() {
+        atEnd.run();
     }
 
     boolean failedEachAttempt() {

@@ -2,6 +2,7 @@ package exchange;
 
 import fault.BreakableNode;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -43,10 +44,19 @@ final class Supervisor implements AutoCloseable {
         starting.clear();
     }
 
+    /** A caller may be slow to exit after the fault. Its one exit stays excused until {@link #endRun}. */
     @Override
     public void close() {
         timer.close();
-        callers.stream()
+        requireRunning(trap.effect().isPresent() ? restarted : callers);
+    }
+
+    void endRun() {
+        requireRunning(callers);
+    }
+
+    private static void requireRunning(Collection<BreakableNode> nodes) {
+        nodes.stream()
                 .filter(BreakableNode::runs)
                 .forEach(node -> node.process().mustRun());
     }

@@ -143,4 +143,17 @@ class ExchangeSearchTest {
         assertThat(result.checksWith(Verdict.FAIL).toString(), result.reason(), containsString(reason));
         assertThat(result.verdict(), is(verdict));
     }
+
+    @Test
+    void aCallerMayBeSlowToExitAfterTheFault() {
+        Result result = search("--moment answer-lost:front:counter:request_1:1", c -> trial -> {
+            var front = start(c, "once");
+            trial.during(() -> trial.attempt(() -> front.post("/", "").status() == 200));
+            c.check("count.is-one", front.get("/").text(), is("1"));
+            if (trial.effect().isEmpty()) return;
+            ProcessHandle.of(front.process().pid()).orElseThrow().destroyForcibly();
+            c.requireWithin(Duration.ofSeconds(20), "front.exits", front::runs, is(false));
+        });
+        assertThat(result.reason(), result.verdict(), is(Verdict.PASS));
+    }
 }
