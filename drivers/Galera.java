@@ -3,20 +3,26 @@
 import driver.FaultModel;
 import driver.Place;
 import driver.SqlServer;
-import history.transactions.Isolation;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** MariaDB Galera Cluster. All nodes take writes. */
 public class Galera implements SqlServer {
     private static final String INSTALL = "apt install mariadb-server galera-4 rsync lsof";
+    /** Where packages and binary archives have the provider, below their prefix. */
+    private static final List<String> PROVIDERS = Stream.of("lib", "lib64")
+            .flatMap(lib -> Stream.of("/galera-4", "/galera4", "/galera", "").map(in -> lib + in + "/libgalera_smm.so"))
+            .toList();
 
     /** Run in the node's folder, with the server and, for the founder, mariadb-install-db. */
     private static final String FIRST_START = """
@@ -87,6 +93,27 @@ public class Galera implements SqlServer {
         return node.installed(node.program("mariadbd"), INSTALL);
     }
 
+    /** Looks in the server's own installation, and then in the system's. A remote server has none on this machine. */
+    private static Optional<String> findInstalled(Place node, List<String> files) throws IOException {
+        Path server = Path.of(server(node));
+        if (!Files.exists(server)) return Optional.empty();
+        return Stream.of(server.toRealPath().resolveSibling("..").normalize(), Path.of("/usr"), Path.of("/usr/local"))
+                .flatMap(prefix -> files.stream().map(prefix::resolve))
+                .filter(Files::isRegularFile)
+                .map(Path::toString)
+                .findFirst();
+    }
+
+    private static String providerLibrary(Place node) throws IOException {
+        return findInstalled(node, PROVIDERS)
+                .orElseGet(() -> node.installed("/usr/lib/galera/libgalera_smm.so", INSTALL));
+    }
+
+    private static String installer(Place node) throws IOException {
+        return findInstalled(node, List.of("bin/mariadb-install-db", "scripts/mariadb-install-db"))
+                .orElseGet(() -> node.installed("mariadb-install-db", INSTALL));
+    }
+
     @Override
     public List<String> command(Place node, List<Integer> members) throws IOException {
         List.of("rsync", "lsof").forEach(program -> node.installed(program, INSTALL));
@@ -94,7 +121,7 @@ public class Galera implements SqlServer {
         Files.write(
                 node.folder().resolve("init.sql"),
                 List.of("create user casebook identified by '" + password + "';", "grant all on *.* to casebook;"));
-        String founder = node.id() == members.getFirst() ? node.installed("mariadb-install-db", INSTALL) : "";
+        String founder = node.id() == members.getFirst() ? installer(node) : "";
         return List.of("sh", "-c", FIRST_START, "galera", "" + node.folder(), server(node), founder);
     }
 
@@ -103,7 +130,7 @@ public class Galera implements SqlServer {
         return List.of("sh", "-c", RESTART, "galera", "" + node.folder(), server(node));
     }
 
-    private static List<String> configuration(Place node, List<Integer> members) {
+    private static List<String> configuration(Place node, List<Integer> members) throws IOException {
         // without ist.recv_bind, Galera takes the port after that of the group
         String provider = String.join(
                 ";",
@@ -131,7 +158,7 @@ public class Galera implements SqlServer {
                 "wsrep_sync_wait=" + syncWait(node),
                 "wsrep_slave_threads=" + node.choose("wsrep_slave_threads", 1, 4),
                 "wsrep_on=ON",
-                "wsrep_provider=/usr/lib/galera/libgalera_smm.so",
+                "wsrep_provider=" + providerLibrary(node),
                 "wsrep_provider_options=\"" + provider + "\"",
                 "wsrep_cluster_address=gcomm://"
                         + members.stream()
