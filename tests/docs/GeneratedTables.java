@@ -15,6 +15,7 @@ import kit.TestedSystem;
 import kit.TestedSystems;
 import kit.Unchecked;
 import kit.cli.SystemNames;
+import nemesis.FaultMatrix;
 import nemesis.kinds.FaultKind;
 import nemesis.kinds.FaultKinds;
 
@@ -45,7 +46,7 @@ public final class GeneratedTables {
     }
 
     /** A row for each kind of fault, and a column for each kind of server. */
-    private static String faults() {
+    static String faults() {
         List<TestedSystem> systems = TestedSystems.all().stream()
                 .filter(system -> !system.faults().isEmpty())
                 .toList();
@@ -62,7 +63,8 @@ public final class GeneratedTables {
                     == 0;
             for (TestedSystem system : systems) {
                 String source = system.faults().getOrDefault(kind.label(), "");
-                table.append(" " + (namesCases && source.matches("\\d+") ? source : "yes") + " |");
+                String offered = namesCases && source.matches("\\d+") ? source : "yes";
+                table.append(" " + (FaultMatrix.offers(system.name(), kind) ? offered : "no") + " |");
             }
             table.append("\n");
         }

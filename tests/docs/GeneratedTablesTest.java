@@ -3,6 +3,7 @@ package docs;
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.*;
 
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -15,5 +16,18 @@ class GeneratedTablesTest {
                 .map(Map.Entry::getKey)
                 .toList();
         assertThat("run " + ClauseTables.COMMAND, stale, is(empty()));
+    }
+
+    @Test
+    void theFaultTableDeniesWhatAKindOfServerLacks() {
+        List<List<String>> rows = GeneratedTables.faults()
+                .lines()
+                .map(line -> List.of(line.split(" ?\\| ?", -1)))
+                .toList();
+        List<String> upgrade = rows.stream()
+                .filter(row -> row.contains("`upgrade NODE`"))
+                .findFirst()
+                .orElseThrow();
+        assertThat(upgrade.get(rows.getFirst().indexOf("sql")), is("no"));
     }
 }

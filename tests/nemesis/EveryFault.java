@@ -31,10 +31,19 @@ final class EveryFault {
 
     private EveryFault() {}
 
-    /** The case fails unless each kind but the excused ones was proven, and undone. */
+    /** The case fails unless each kind that the matrix offers was proven and undone, except for the excused ones. */
     static void apply(Case c, Deployed cluster, String... excused) {
         for (FaultKind kind : FaultKinds.ALL)
-            if (!List.of(excused).contains(kind.name()) && !kind.damagesNode())
+            if (!FaultMatrix.offers(c.header().system(), kind))
+                c.check(
+                        kind.name() + ".is-unavailable",
+                        new ScheduleGenerator(
+                                        cluster.deployment(),
+                                        cluster.deployment().ids())
+                                .unavailable(kind)
+                                .isPresent(),
+                        is(true));
+            else if (!List.of(excused).contains(kind.name()) && !kind.damagesNode())
                 c.step(
                         kind.name(),
                         () -> c.check(kind.name() + ".hits", hit(c, cluster.deployment(), kind), is("hit")));

@@ -20,6 +20,8 @@ import kit.Case;
 import kit.Repository;
 import kit.TestCase;
 import kit.os.OperatingSystem;
+import nemesis.kinds.FaultKind;
+import nemesis.kinds.FaultKinds;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -39,6 +41,7 @@ import systems.rimio.Rimio;
 import systems.s3.JudgedBucket;
 import systems.s3.LinkedBucket;
 import systems.s3.ObjectClients;
+import systems.sql.SqlCluster;
 
 /** The table of docs/faults.md: each fault hits each kind of server. {@link NemesisTest} does so for services. */
 @Tag("nightly")
@@ -134,14 +137,7 @@ class FaultMatrixTest {
             var linked = LinkedBucket.of(c, JudgedBucket.onLossyDisk(c));
             try (var _ = ObjectClients.on(c, linked.bucket(), "objects", false)) {
                 EveryFault.apply(
-                        c,
-                        linked,
-                        NO_PEERS,
-                        "cut-between",
-                        "upgrade",
-                        "slow-disk",
-                        "stall-disk",
-                        "torn-write"); // S3Proxy never calls fsync
+                        c, linked, "upgrade", "slow-disk", "stall-disk", "torn-write"); // S3Proxy never calls fsync
             }
         });
     }
@@ -161,6 +157,21 @@ class FaultMatrixTest {
             orders.awaitMore();
             orders.stop();
             c.check("acknowledged.is-there", Orders.missing(database, orders.acknowledged()), is(empty()));
+        });
+    }
+
+    /** Its network faults need a private network, which a case within this JVM cannot enter. */
+    @Test
+    void sql() {
+        String[] ofNetwork = FaultKinds.ALL.stream()
+                .filter(kind -> kind.scope() == FaultKind.Scope.NETWORK)
+                .map(FaultKind::name)
+                .toArray(String[]::new);
+        run("sql", List.of(), c -> {
+            var cluster = SqlCluster.start(c, SqlCluster.Need.LOSSY_DISKS);
+            var work = cluster.work();
+            EveryFault.apply(c, cluster, ofNetwork);
+            work.check();
         });
     }
 
