@@ -54,6 +54,11 @@ public class Patroni implements SqlServer {
     }
 
     @Override
+    public boolean showsUnreplicatedCommits() {
+        return true;
+    }
+
+    @Override
     public boolean refusesRoot() {
         return true;
     }

@@ -54,6 +54,14 @@ public interface SqlServer extends Server {
         return EnumSet.allOf(Guarantee.class);
     }
 
+    /**
+     * Whether a primary may show an unacknowledged commit that a failover then drops. PostgreSQL does so after a restart, even
+     * with synchronous replication. Such a read is then a warning, and is left out of the isolation check.
+     */
+    default boolean showsUnreplicatedCommits() {
+        return false;
+    }
+
     /** False if all nodes take writes. */
     default boolean hasSinglePrimary() {
         return true;

@@ -19,7 +19,10 @@ import org.apache.commons.lang3.ArrayUtils;
 import org.apache.commons.lang3.StringUtils;
 
 /** Reads what servers say of their own bugs: panics, reports of race detectors and sanitizers, and failed assertions. */
-final class ServerSignals {
+public final class ServerSignals {
+    /** SIGILL, SIGTRAP, SIGABRT, SIGBUS, SIGFPE and SIGSEGV. No fault sends one of these. */
+    private static final String CRASH_SIGNAL = "signal:? ([4-8]|11)\\b";
+
     private static final Pattern REPORT = Pattern.compile(String.join(
             "|",
             "panic: ",
@@ -31,6 +34,9 @@ final class ServerSignals {
             "\\S+:\\d+:\\d+: runtime error: ", // C and C++
             "\\S+: \\S+:\\d+: .*Assertion .* failed",
             "TRAP: [Ff]ailed",
+            ".*\\bPANIC:  ", // PostgreSQL
+            ".*(terminated by|crashed by|exited on|(mysqld|mariadbd) got) " + CRASH_SIGNAL,
+            "# A fatal error has been detected by the Java Runtime",
             "(Exception in thread .* )?java\\.lang\\.AssertionError"));
     private static final int LINES_SHOWN = 14;
     private static final int MAX_REPORTS = 3;
@@ -40,7 +46,7 @@ final class ServerSignals {
     private final Map<Path, Long> offsets = new HashMap<>();
 
     /** The first reports among the lines that the log has gained since the last call. */
-    List<String> newReports(String node, Path log) {
+    public List<String> newReports(String node, Path log) {
         List<List<String>> reports = new ArrayList<>();
         forEachNewLine(log, whole -> {
             String line = TextFile.plain(StringUtils.abbreviate(whole, MAX_LINE_CHARS));

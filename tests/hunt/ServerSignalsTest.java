@@ -38,6 +38,15 @@ class ServerSignalsTest {
                 "thread 'tokio-runtime-worker' (12) panicked at src/main.rs:1:1:",
                 "\u001b[1m==12==ERROR: AddressSanitizer: heap-use-after-free",
                 "WARNING: ThreadSanitizer: data race (pid=1)",
+                "2026-01-02 03:04:05.678 UTC [7] LOG:  server process (PID 9) was terminated by signal 11:"
+                        + " Segmentation fault",
+                "LOG:  background worker \"x\" (PID 9) was terminated by signal 6: Aborted",
+                "2026-01-02 03:04:05.678 UTC [7] PANIC:  could not locate a valid checkpoint record",
+                "260102  3:04:05 [ERROR] /usr/sbin/mariadbd got signal 11 ;",
+                "2026-01-02T03:04:05Z UTC - mysqld got signal 6 ;",
+                "9:C 02 Jan 2026 03:04:05.678 # Redis 7.0.15 crashed by signal: 11, si_code: 1",
+                "2026/01/02 03:04:05 [alert] 7#7: worker process 9 exited on signal 11",
+                "# A fatal error has been detected by the Java Runtime Environment:",
                 "a.c:3:5: runtime error: signed integer overflow",
                 "Exception in thread \"raft\" java.lang.AssertionError: term"
             })
@@ -69,5 +78,17 @@ class ServerSignalsTest {
         Map<String, Boolean> reached = new HashMap<>();
         assertThat(signals.newFailedAssertions("n1", file, reached::put), hasSize(failures));
         assertThat(reached, is(Map.of("m", satisfied)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "LOG:  server process (PID 9) was terminated by signal 9: Killed",
+                "LOG:  startup process (PID 9) was terminated by signal 15: Terminated",
+                "LOG:  archive command was terminated by signal 3: Quit",
+                "INFO ON_PANIC: restart"
+            })
+    void theSignalsOfFaultsAreNoReports(String line) throws IOException {
+        assertThat(signals.newReports("n1", append(line + "\n")), is(empty()));
     }
 }

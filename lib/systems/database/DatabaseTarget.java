@@ -58,13 +58,12 @@ final class DatabaseTarget implements Target {
                     LockSupport.parkNanos(random.nextLong(MAX_GAP_MS * 1_000_000L));
                     if (round.isIdle()) return;
                     long callNanos = System.nanoTime();
-                    Outcome outcome = lists.transact(session, random).outcome();
-                    requests.record("transaction", true, callNanos, outcome.isCommitted());
+                    lists.transact(session, random).recordIn(requests, callNanos);
                 })) {
             round.applyFaults();
             long healed = System.nanoTime();
             clients.until(
-                    "a transaction commits after the faults",
+                    "a write commits after the faults",
                     database.bounds().ready(),
                     () -> requests.wasServedSince(healed));
             clients.stop();

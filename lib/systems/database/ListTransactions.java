@@ -6,6 +6,7 @@ import history.transactions.Level;
 import history.transactions.Order;
 import history.transactions.Transaction;
 import history.transactions.TransactionRecorder;
+import hunt.Requests;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
@@ -44,7 +45,11 @@ public final class ListTransactions {
     }
 
     /** How a transaction ended, and whether it had tried to write. */
-    public record Turn(Outcome outcome, boolean writes) {}
+    public record Turn(Outcome outcome, boolean writes) {
+        public void recordIn(Requests requests, long callNanos) {
+            requests.record(writes ? "write" : "read", writes, callNanos, outcome.isCommitted());
+        }
+    }
 
     public Turn transact(Session session, SplittableRandom random) {
         int oldest = turns.incrementAndGet() / turnsPerList;
@@ -77,7 +82,12 @@ public final class ListTransactions {
     }
 
     public Judgement judge(Case c) {
-        return SavedTransactions.judge(c, history(), level, Order.FREE);
+        return judge(c, history());
+    }
+
+    /** Judges a part of its history. */
+    public Judgement judge(Case c, List<Transaction> transactions) {
+        return SavedTransactions.judge(c, transactions, level, Order.FREE);
     }
 
     /** The id of the check of its level. */

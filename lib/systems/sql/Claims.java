@@ -18,6 +18,7 @@ final class Claims {
     private final Case c;
     private final Level isolation;
     private final Set<Guarantee> guarantees;
+    private final boolean readsAreDurable;
 
     Claims(Case c, SqlServer server, Place node) {
         this.c = c;
@@ -28,6 +29,11 @@ final class Claims {
         isolation =
                 all ? Level.SERIALIZABLE : Level.valueOf(server.isolation(node).name());
         guarantees = all ? EnumSet.allOf(Guarantee.class) : server.guarantees(node);
+        readsAreDurable = all || !server.showsUnreplicatedCommits();
+    }
+
+    boolean readsAreDurable() {
+        return readsAreDurable;
     }
 
     Level isolation() {

@@ -83,9 +83,8 @@ final class SqlClients implements AutoCloseable {
     private void transact(Session session, int node, SplittableRandom random) {
         long callNanos = System.nanoTime();
         ListTransactions.Turn turn = lists.transact(session, random);
-        boolean committed = turn.outcome().isCommitted();
-        if (committed && turn.writes()) commits.get(node).incrementAndGet();
-        requests.ifPresent(all -> all.record(turn.writes() ? "write" : "read", turn.writes(), callNanos, committed));
+        if (turn.outcome().isCommitted() && turn.writes()) commits.get(node).incrementAndGet();
+        requests.ifPresent(all -> turn.recordIn(all, callNanos));
     }
 
     /** The number of writes that these nodes have acknowledged. */

@@ -64,6 +64,7 @@ public final class SqlCluster extends JudgedCluster {
     final OwnNodes nodes;
     final Claims claims;
     private final DamageWatch damage;
+    private final CrashWatch crashes;
     private final Address address;
     /** Null until the cluster serves. */
     private Schema schema;
@@ -101,6 +102,7 @@ public final class SqlCluster extends JudgedCluster {
                     driver.name() + ".url() must begin with jdbc:postgresql: or, also for MySQL, jdbc:mariadb:");
         claims = new Claims(c, server, nodes.place(ids.getFirst()));
         damage = new DamageWatch(c);
+        crashes = new CrashWatch(c);
         consistsOf(new Cluster(ids.stream().map(nodes::process).toList()));
     }
 
@@ -191,6 +193,7 @@ public final class SqlCluster extends JudgedCluster {
     }
 
     Session session(Connection connection, int client) throws SQLException {
+        if (address.dialect() == Dialect.POSTGRESQL) crashes.sample(SqlClients.nodeOf(client), connection);
         return new Session(connection, address.dialect(), schema.name(), client, damage::failed);
     }
 
@@ -289,9 +292,15 @@ public final class SqlCluster extends JudgedCluster {
         down.forEach(node -> node.awaitAnswer(bound()));
     }
 
+    void checkForCrashes() {
+        crashes.check(processes.nodes());
+    }
+
     @Override
     protected void judgeAtEnd() {
-        if (schema != null) super.judgeAtEnd();
+        if (schema == null) return;
+        checkForCrashes();
+        super.judgeAtEnd();
     }
 
     @Override

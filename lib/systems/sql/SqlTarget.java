@@ -48,8 +48,10 @@ public final class SqlTarget implements Target {
                 new ListTransactions(round.name(), round.choices().chooseFrom("isolation", levels), round.choices());
         try (var work = new SqlWorkload(cluster, lists, new SplittableRandom(round.seed()), round::isIdle)) {
             round.applyFaults();
-            stored =
-                    work.check(stored, round.damagedNodes(), Guarantee.DURABLE_IN_FAILOVER, Guarantee.DURABLE_IN_CRASH);
+            boolean failsOver =
+                    cluster.ids().size() > 1 && cluster.server.operator().isEmpty();
+            Guarantee[] needed = NeededGuarantees.of(round.faults(), failsOver).toArray(Guarantee[]::new);
+            stored = work.check(stored, round.damagedNodes(), needed);
         }
     }
 

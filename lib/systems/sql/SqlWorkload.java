@@ -74,11 +74,12 @@ public final class SqlWorkload implements AutoCloseable {
         var log = new CommitLog(lists.history());
         Replicas replicas = Replicas.await(cluster, log.lastWriter(), damaged);
         c.trail().forget();
+        cluster.checkForCrashes();
         replicas.ofPrimary().ifPresent(stored -> {
             boolean durable = cluster.claims.has(needed);
             boolean kept = checkCommits(log, stored, earlier, durable);
             // lost commits show as anomalies, too
-            if (kept) checkReads(log, replicas.primary(), durable);
+            if (kept) checkReads(log, replicas.primary(), stored, durable);
         });
         c.check(
                 "replicas.have-no-diverged-rows",
@@ -121,14 +122,14 @@ public final class SqlWorkload implements AutoCloseable {
         return lost.isEmpty() && wrong.isEmpty();
     }
 
-    private void checkReads(CommitLog log, int primary, boolean durable) {
+    private void checkReads(CommitLog log, int primary, StoredLists stored, boolean durable) {
         cluster.within("commits-in-time", () -> {
             try (Session session = cluster.session(primary)) {
                 var outcome = lists.read(session);
                 return Seen.when(outcome.isCommitted(), outcome.said());
             }
         });
-        cluster.claims.check(durable && cluster.claims.has(lists.level()), lists.check(), lists.judge(c), isolated());
+        checkIsolation(stored, durable);
         // a node that has lost its peers serves reads until it notices
         if (c.faults().isEmpty() && !Choices.isHunt(c))
             cluster.claims.check(
@@ -136,6 +137,18 @@ public final class SqlWorkload implements AutoCloseable {
                     "reads.are-fresh",
                     log.staleReads(),
                     noneAgainst("reads that see all earlier commits"));
+    }
+
+    private void checkIsolation(StoredLists stored, boolean durable) {
+        List<Transaction> history = lists.history();
+        var dropped = new DroppedWrites(history, stored);
+        List<String> reads = dropped.reads();
+        if (!reads.isEmpty() && !(durable && cluster.claims.readsAreDurable())) {
+            if (!c.recommend("unclaimed.reads.are-durable", reads, noneAgainst("no read of a lost commit")))
+                c.announce("not claimed with these settings: " + reads.getFirst());
+            history = dropped.historyWithoutTheirReads();
+        }
+        cluster.claims.check(cluster.claims.has(lists.level()), lists.check(), lists.judge(c, history), isolated());
     }
 
     @Override

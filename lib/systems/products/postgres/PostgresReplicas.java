@@ -97,6 +97,11 @@ public class PostgresReplicas implements SqlServer, SqlServer.Operator {
     }
 
     @Override
+    public boolean showsUnreplicatedCommits() {
+        return true;
+    }
+
+    @Override
     public boolean refusesRoot() {
         return true;
     }
