@@ -54,6 +54,7 @@ public final class SecretFiles {
     }
 
     private void maskFile(Path file) {
+        if (file.toFile().length() == 0) return; // reading a lock file would release the lock
         if (!Unchecked.orElse(false, () -> copyMasked(file, Writer.nullWriter()))) return;
         Path masked = file.resolveSibling(file.getFileName() + ".masked");
         try {
