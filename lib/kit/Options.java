@@ -67,7 +67,7 @@ public final class Options {
     String internalPrefix;
     @Option(names = "--fetchbox-cmd", paramLabel = "COMMAND", description = "pipeline under test: a command with {config} and {address} (FETCHBOX_CMD; default: the reference server)")
     String fetchboxCmd;
-    @Option(names = "--time-scale", paramLabel = "FACTOR", description = "multiplies every time limit of a replicated log or key-value cluster, and the deadlines of its cases (default: ${DEFAULT-VALUE})", defaultValue = "1")
+    @Option(names = "--time-scale", paramLabel = "FACTOR", description = "multiplies every time limit of a cluster, and the deadlines of its cases (default: ${DEFAULT-VALUE})", defaultValue = "1")
     double timeScale;
     @Option(names = "--max-nodes", paramLabel = "N", description = "skip cases of a replicated log or key-value cluster that need more nodes (default: ${DEFAULT-VALUE})", defaultValue = "5")
     int maxNodes;
