@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import kit.text.Json;
 
 /** Ways to falsify an answer, those that most checks notice first. A check that holds under all of them looks at nothing that was answered. */
 public enum Tamper {
@@ -33,7 +34,7 @@ public enum Tamper {
     TEXTS_GONE(r -> xml(json(r, n -> n.isTextual() ? new TextNode("") : n), ">[^<\\s][^<]*<", "><")),
     LISTS_DOUBLED(r -> json(r, n -> n instanceof ArrayNode a ? a.deepCopy().addAll(a.deepCopy()) : n)),
     LISTS_REVERSED(r -> json(r,
-        n -> n instanceof ArrayNode a ? a.arrayNode().addAll(a.valueStream().toList().reversed()) : n));
+        n -> n instanceof ArrayNode a ? a.arrayNode().addAll(Json.values(a).toList().reversed()) : n));
 
     private final UnaryOperator<Reply> change;
 

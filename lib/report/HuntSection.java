@@ -41,8 +41,7 @@ final class HuntSection {
     }
 
     private static String throughput(JsonNode slices) {
-        double[] rates = slices.path("right")
-                .valueStream()
+        double[] rates = Json.values(slices.path("right"))
                 .mapToDouble(count ->
                         1000 * count.asDouble() / slices.path("sliceMs").asDouble())
                 .toArray();
@@ -62,7 +61,7 @@ final class HuntSection {
     /** One band for each stretch of slices with the same faults. */
     private static String bands(JsonNode slices) {
         List<String> faults =
-                slices.path("faults").valueStream().map(JsonNode::asText).toList();
+                Json.values(slices.path("faults")).map(JsonNode::asText).toList();
         var svg = new StringBuilder();
         int from = 0;
         for (int to = 1; to <= faults.size(); to++) {

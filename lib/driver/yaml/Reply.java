@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import kit.Unchecked;
+import kit.text.Json;
 
 /** A reply with the outcome ok. A missing or mistyped field is the client's mistake, and never taken for data. */
 record Reply(ClientProgram program, String operation, JsonNode json) {
@@ -43,11 +44,10 @@ record Reply(ClientProgram program, String operation, JsonNode json) {
 
     /** Go writes an empty slice as null. */
     Stream<JsonNode> list(String name, String of, Predicate<JsonNode> fits) throws IOException {
-        return field(
-                        name,
-                        "a list of " + of,
-                        it -> it.isNull() || (it.isArray() && it.valueStream().allMatch(fits)))
-                .valueStream();
+        return Json.values(field(
+                name,
+                "a list of " + of,
+                it -> it.isNull() || (it.isArray() && Json.values(it).allMatch(fits))));
     }
 
     static Optional<byte[]> decode(JsonNode text) {

@@ -3,7 +3,6 @@ package driver.yaml;
 import driver.Place;
 import driver.SqlServer;
 import driver.Told;
-import history.transactions.Isolation;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
