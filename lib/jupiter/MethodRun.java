@@ -1,14 +1,13 @@
 package jupiter;
 
-import hunt.Counterexamples;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.logging.Handler;
 import java.util.logging.Logger;
+import kit.Assertions;
 import kit.Case;
 import kit.Header;
 import kit.Options;
@@ -20,6 +19,7 @@ import kit.TestedSystems;
 import kit.Workspace;
 import kit.cleanup.SharedProcesses;
 import kit.cli.TargetValidator;
+import kit.text.Secrets;
 import org.apache.commons.lang3.ArrayUtils;
 import report.Reports;
 import runner.CaseFile;
@@ -61,7 +61,7 @@ final class MethodRun implements SharedJvmHost {
     }
 
     private SetupError explained(LinkageError e) {
-        return new SetupError(e + new OlderLibraries(repository).advice(), e);
+        return new SetupError(Secrets.mask(e + new OlderLibraries(repository).advice()), MaskedException.of(e));
     }
 
     private void runAndReport(String[] words, Case.Body body) {
@@ -108,20 +108,18 @@ final class MethodRun implements SharedJvmHost {
     }
 
     private void runBody(Case c, Case.Body body) throws Exception {
-        List<String> failed = new ArrayList<>();
-        try {
-            body.run(c);
-        } catch (AssertionError e) {
-            thrown = e;
-            failed.add(String.valueOf(e.getMessage()));
-        } catch (LinkageError e) {
-            thrown = e;
-            throw explained(e);
-        } catch (Exception e) {
-            thrown = e;
-            throw e;
-        }
-        c.check("assertions.hold", failed, Counterexamples.noneAgainst("the assertions of the test hold"));
+        Assertions.areUsedBy(c);
+        Assertions.asCheck(c, () -> {
+            try {
+                body.run(c);
+            } catch (AssertionError | Exception e) {
+                thrown = e;
+                throw e;
+            } catch (LinkageError e) {
+                thrown = e;
+                throw explained(e);
+            }
+        });
     }
 
     @Override
