@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicLong;
 import kit.Leftovers;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
@@ -154,6 +155,35 @@ class DiskTest {
     void isThatWhereFoldersMustBeSynced(
             @ForAll("steps") Step first, @ForAll List<@net.jqwik.api.From("steps") Step> more) throws IOException {
         same(first, more, new StrictModel());
+    }
+
+    /** Commits and write-backs never change what programs see, and a torn write spares a synced file. */
+    @Property(tries = 200, seed = "7")
+    void ext4KeepsWhatWasSynced(@ForAll List<@net.jqwik.api.From("steps") Step> steps) throws IOException {
+        Path folder = Files.createTempDirectory("disk");
+        try {
+            Files.createDirectory(folder.resolve("in"));
+            var nanos = new AtomicLong();
+            var disk = new Disk(folder, nanos::get);
+            disk.command("ext4", 0);
+            var model = new Model();
+            for (Step s : steps) {
+                nanos.addAndGet(Duration.ofMillis(s.at).toNanos());
+                disk.runTimers();
+                if (s.deed == Deed.LOSE) continue;
+                model.take(s);
+                take(disk, s);
+                for (var file : model.names.entrySet())
+                    assertThat(bytes(disk, file.getKey()), is(Optional.of(ByteBuffer.wrap(file.getValue().seen))));
+            }
+            Optional<ByteBuffer> synced = bytes(disk, "/a");
+            disk.fsync(synced.isPresent() ? "/a" : "/", Optional.empty(), true);
+            disk.command("tear", 50);
+            disk.command("lose", 0);
+            assertThat(bytes(disk, "/a"), is(synced));
+        } finally {
+            Leftovers.deleteTree(folder);
+        }
     }
 
     private static void same(Step first, List<Step> more, Model model) throws IOException {
