@@ -60,7 +60,7 @@ public enum LogRule {
     private static void leadersOfOneTerm(LogHistory h, List<String> found) {
         Map<Integer, LeaderSample> first = new HashMap<>();
         for (LeaderSample s : h.samples()) {
-            if (s.leader().isEmpty() || s.term().isEmpty()) continue;
+            if (!s.claims() || s.term().isEmpty()) continue; // a candidate may report its new term with the old leader
             LeaderSample known = first.putIfAbsent(s.term().getAsInt(), s);
             if (known != null && !known.leader().equals(s.leader())) found.add("two leaders in one term: " + known + "; " + s);
         }

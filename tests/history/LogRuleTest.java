@@ -78,9 +78,9 @@ class LogRuleTest {
         breaks(LogRule.R1);
     }
 
-    @Test void twoNodesThatNameDifferentLeadersOfOneTerm() {
+    @Test void aCandidateMayNameAnotherLeaderWithItsNewTerm() {
         legal().samples.add(new LeaderSample(4100, 1, true, OptionalInt.of(3), OptionalInt.of(3)));
-        breaks(LogRule.R1);
+        breaks();
     }
 
     @Test void anotherLeaderInALaterTermIsLegal() {
