@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -14,9 +15,10 @@ import org.apache.commons.lang3.StringUtils;
 /** What a server said, without colour codes. */
 record ServerLog(Path file) {
     private static final Pattern USAGE = Pattern.compile("(default )?usage\\b", Pattern.CASE_INSENSITIVE);
+    private static final Pattern TRACE = Pattern.compile("|\\s.*|goroutine .*|created by .*|\\S+\\(.*\\)");
     private static final int LINES_BEFORE_USAGE = 2;
     private static final int TAIL_LINES = 20;
-    private static final int TAIL_BYTES = 16_384;
+    private static final int TAIL_BYTES = 65_536;
     /** Of a line; who needs more has the whole log beside the report. */
     private static final int LINE_CHARS = 300;
 
@@ -35,9 +37,23 @@ record ServerLog(Path file) {
                 .stripTrailing()
                 .split("\n");
         int last = Math.max(0, lines.length - most);
-        return Stream.concat(beforeUsage(lines, last), Arrays.stream(lines).skip(last))
+        return Stream.of(
+                        crashMessage(lines, last),
+                        beforeUsage(lines, last),
+                        Arrays.stream(lines).skip(last))
+                .flatMap(part -> part)
                 .map(l -> "    | " + StringUtils.abbreviate(Secrets.mask(l), "…", LINE_CHARS + 1))
                 .collect(Collectors.joining("\n"));
+    }
+
+    /** The head of a stack trace that begins before the lines that are shown. */
+    private static Stream<String> crashMessage(String[] lines, int firstShown) {
+        int index = CrashMessage.indexIn(List.of(lines)).orElse(firstShown);
+        if (index >= firstShown) return Stream.empty();
+        long otherLines = Arrays.stream(lines, index + 1, lines.length)
+                .filter(line -> !TRACE.matcher(line).matches())
+                .count();
+        return otherLines > TAIL_LINES ? Stream.empty() : Stream.of(lines[index], "…");
     }
 
     /** @param last from which on the lines are told anyway */

@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import kit.Patience;
 import kit.SetupError;
+import kit.WaitObserver;
 
 /** Waiting that has a condition and a deadline, says what it last saw, and ends at once when a node died. */
 public final class Wait {
@@ -55,6 +56,7 @@ public final class Wait {
         String last = "nothing";
         while (!patience.isOver()) {
             server.requireAlive();
+            WaitObserver.poll(what + "; last seen: " + last);
             try {
                 Seen<T> seen = probe.call();
                 if (seen.value().isPresent()) return seen.value().get();
@@ -66,6 +68,7 @@ public final class Wait {
             patience.pause(period);
         }
         server.requireAlive();
-        throw server.late("waited " + limit.toSeconds() + " s until " + what + "; last seen: " + last).asTimeout();
+        SetupError late = server.late("waited " + limit.toSeconds() + " s until " + what + "; last seen: " + last);
+        throw patience.hadCpuTime() ? late.asStall() : late.asTimeout();
     }
 }

@@ -52,7 +52,12 @@ final class ProcessState {
     /** A server that goes on and does not answer breaks more than the fault. */
     private static String answers(Node node, BooleanSupplier answers) {
         return Unchecked.reword(NoWitness.class, () -> Witness.of("it answers", ANSWER_LIMIT,
-                () -> answers.getAsBoolean() ? "it answers" : "no answer", "it answers"::equals),
+                () -> answer(node, answers), "it answers"::equals),
             e -> node.late(node.id() + ": " + e.getMessage()));
+    }
+
+    private static String answer(Node node, BooleanSupplier answers) {
+        node.requireAlive();
+        return answers.getAsBoolean() ? "it answers" : "no answer";
     }
 }

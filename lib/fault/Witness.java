@@ -5,6 +5,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import kit.NoWitness;
 import kit.Patience;
+import kit.WaitObserver;
 
 /**
  * The measured proof that a fault took effect, and the way to undo it, which brings a proof of its own.
@@ -19,7 +20,10 @@ public record Witness(String effect, Supplier<String> undoing) {
      * @param what for the message of {@link NoWitness} when the time is over, as in "pid 4711 is stopped"
      */
     public static String of(String what, Duration limit, Supplier<String> measure, Predicate<String> proof) {
-        String seen = Patience.lastWhile(proof.negate(), limit, measure);
+        String seen = Patience.lastWhile(proof.negate(), limit, () -> {
+            WaitObserver.poll(what);
+            return measure.get();
+        });
         if (proof.test(seen)) return seen;
         throw new NoWitness("no witness within " + limit.toMillis() + " ms that " + what + "; last seen: " + seen);
     }

@@ -114,7 +114,7 @@ public final class Case {
         var mismatch = new StringDescription();
         expected.describeMismatch(actual, mismatch);
         String picture = actual instanceof Pictured seen ? seen.picture() : "";
-        Diagnosis diagnosis = claim == Claim.IN_TIME ? Diagnosis.UNFINISHED
+        Diagnosis diagnosis = claim == Claim.IN_TIME ? Diagnosis.UNFINISHED : claim == Claim.STALLED ? Diagnosis.STALLED
             : Diagnosis.of(id, actual, expected, trail().failedRequests(), run.recorder.unfinished);
         return run.failed(id, StringDescription.toString(expected), mismatch.toString(), picture, claim, diagnosis);
     }
@@ -155,8 +155,12 @@ public final class Case {
 
     /** A check on something that may take up to {@code limit}: asks again until it holds or the time is over, which comes sooner where the target is known to fail it at times. */
     public <T> boolean checkWithin(Duration limit, String id, Supplier<T> actual, Matcher<? super T> expected) {
-        Duration patience = ledger().patience(header().id() + "/" + id, limit);
-        return judge(id, Patience.lastWhile(it -> !expected.matches(it), patience, actual), expected, Claim.IN_TIME);
+        var patience = Patience.of(ledger().patience(header().id() + "/" + id, limit));
+        T last = Patience.lastWhile(it -> !expected.matches(it), patience::isOver, () -> {
+            WaitObserver.poll(id + " holds");
+            return actual.get();
+        });
+        return judge(id, last, expected, patience.hadCpuTime() ? Claim.STALLED : Claim.IN_TIME);
     }
 
     /** As {@link #checkWithin}, but nothing after it makes sense when it fails: the case stops. */
@@ -181,6 +185,9 @@ public final class Case {
      * are not listed.
      */
     public Observation observe(Work work) { return run.observe(work); }
+
+    /** Makes a finding of a {@link #rehearse rehearsal} count for the case. */
+    public void adopt(Observation.Finding finding) { run.adopt(finding); }
 
     /** Lets Ctrl-C give the verdict so far, if the supplier, which is called then, says that there is one. */
     public void onInterrupt(BooleanSupplier hasVerdict) { run.hasVerdictSoFar = hasVerdict; }

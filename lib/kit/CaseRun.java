@@ -273,7 +273,7 @@ final class CaseRun {
         Optional<String> damage = result.verdict().good() ? Optional.empty() : workspace.damage();
         if (damage.isPresent())
             result = result.judged(Verdict.ERROR, damage.get() + "; the checks are not valid", elapsedMs());
-        boolean keep = options.keepArtifacts() || !result.verdict().good() && !abandoned;
+        boolean keep = options.keepArtifacts() || !result.verdict().good() && (!abandoned || result.verdict() != Verdict.ERROR);
         workspace.close(keep, !abandoned); // a case that is broken off may be starting a server at this moment
         if (keep) trail.note("data kept in data/ beside this log");
         result.write(workspace.file("result.json"));
@@ -436,7 +436,7 @@ final class CaseRun {
         List<String> asked = picture.isEmpty() ? trail.recent() : List.of(); // what is drawn has many exchanges behind it, and the last ones explain nothing
         var failure = new Failure(currentStep, asked, Excerpt.of(expected), Excerpt.of(got), picture.isEmpty() ? null : workspace.keepPicture(Secrets.mask(picture)),
             elapsedMs(), log.isEmpty() ? null : log.stream().map(Secrets::mask).toList(), diagnosis.kind());
-        boolean explained = diagnosis.kind() != FailureKind.SAFETY && Starved.at(slowdown.getAsDouble());
+        boolean explained = diagnosis.kind() != FailureKind.SAFETY && !diagnosis.stalled() && Starved.at(slowdown.getAsDouble());
         if (diagnosis.unfinished()) recorder.unfinished = true;
         if (diagnosis.unfinished() && explained) recorder.offCourse = true;
         explained |= diagnosis.kind() != FailureKind.SAFETY && recorder.offCourse;
@@ -446,6 +446,10 @@ final class CaseRun {
         trail.note((explained ? "UNDECIDED " : "FAILED ") + full + ": expected " + failure.expected() + ", but " + failure.got());
         if (diagnosis.kind() == FailureKind.SAFETY) reportViolation(full, failure);
         return false;
+    }
+
+    void adopt(Observation.Finding finding) {
+        ownRecorder.record(finding.check().substring(header.id().length() + 1), finding.failure(), elapsedMs(), Claim.MUST);
     }
 
     /** A case may run for minutes after its verdict is certain. */

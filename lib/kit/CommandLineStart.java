@@ -22,7 +22,7 @@ final class CommandLineStart {
     static Options parse(Header header, String[] args) {
         Options options = new Options();
         options.given(Unchecked.reword(CommandLine.ParameterException.class, () -> commandLine(options, header).parseArgs(args),
-            e -> new UsageError(e.getMessage())), List.of("--seed", "--run-folder"));
+            e -> new UsageError(e.getMessage())), List.of("--seed", "--run-folder", "--retry-of"));
         return options;
     }
 

@@ -16,6 +16,11 @@ public enum FailureKind {
     /** A matcher that declares the type of its mismatches. */
     public interface Declared {
         FailureKind failureKind();
+
+        /** Whether a mismatch is a missed deadline that starvation cannot explain. */
+        default boolean isStall() {
+            return false;
+        }
     }
 
     /** Declares that a mismatch is wrong data, even if requests timed out before it. */
@@ -28,12 +33,22 @@ public enum FailureKind {
         return LIVENESS.of(expected);
     }
 
+    /** As {@link #liveness}, for a server that could run and made no progress. Starvation does not excuse that. */
+    public static <T> Matcher<T> stall(Matcher<T> expected) {
+        return new TypedMatcher<>(LIVENESS, expected) {
+            @Override
+            public boolean isStall() {
+                return true;
+            }
+        };
+    }
+
     /** The same matcher, with mismatches of this type. */
     public <T> Matcher<T> of(Matcher<T> expected) {
         return new TypedMatcher<>(this, expected);
     }
 
-    private static final class TypedMatcher<T> extends BaseMatcher<T> implements Declared {
+    private static class TypedMatcher<T> extends BaseMatcher<T> implements Declared {
         private final Matcher<T> delegate;
         private final FailureKind kind;
 

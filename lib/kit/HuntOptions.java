@@ -1,5 +1,6 @@
 package kit;
 
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -36,9 +37,16 @@ public final class HuntOptions {
     @Option(names = "--keep-going", description = "continue the hunt after a finding, and group duplicates")
     boolean keepGoing;
 
+    @Option(names = "--retry-of", hidden = true, description = "folder of an earlier attempt, given by the runner")
+    List<Path> earlierAttempts = new ArrayList<>();
+
     /** The flags that a system with a hunt shows in its help. */
     public static Set<String> flagsAnd(Set<String> own) {
         return Stream.concat(FLAGS.stream(), own.stream()).collect(Collectors.toSet());
+    }
+
+    public List<Path> earlierAttempts() {
+        return earlierAttempts;
     }
 
     public List<String> faults() {

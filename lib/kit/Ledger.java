@@ -53,7 +53,7 @@ public record Ledger(String target, Map<String, Row> rows) {
         }
 
         /** Whether this is the deviation that is known. */
-        boolean excuses(Failure failure) { return got.isEmpty() || got.stream().anyMatch(known -> known.is(failure.got()) && !known.isAlso(failure.expected())); }
+        boolean excuses(Failure failure) { return got.isEmpty() || got.stream().anyMatch(known -> (known.is(failure.got()) || known.is(failure.counterexample())) && !known.isAlso(failure.expected())); }
     }
 
     /** Begins the id of a row that is about a check of every case; it must be a race. */

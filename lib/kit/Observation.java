@@ -9,6 +9,7 @@ public final class Observation {
     private final List<Finding> findings = new CopyOnWriteArrayList<>();
     private final List<String> gaps = new CopyOnWriteArrayList<>();
     private volatile boolean checked;
+    private volatile boolean undecidedCheck;
 
     /** A failed check. It is known if the target's ledger lists it. */
     public record Finding(String check, Result.Failure failure, boolean known) {}
@@ -21,8 +22,10 @@ public final class Observation {
     void add(String check, Result.Failure failure, Claim claim) {
         checked = true;
         if (failure == null || claim == Claim.SHOULD) return;
-        if (claim == Claim.UNDECIDED) gaps.add(check + " failed on a starved machine");
-        else
+        if (claim == Claim.UNDECIDED) {
+            undecidedCheck = true;
+            gaps.add(check + " failed on a starved machine: " + failure.got());
+        } else
             findings.add(new Finding(
                     check,
                     failure,
@@ -36,6 +39,11 @@ public final class Observation {
     /** Whether any check was evaluated. */
     public boolean checked() {
         return checked;
+    }
+
+    /** Whether one of its gaps is a check that failed on a starved machine. */
+    public boolean hasUndecidedCheck() {
+        return undecidedCheck;
     }
 
     public List<Finding> findings() {

@@ -21,6 +21,10 @@ public final class Patience {
     private static final int LONGEST_PAUSE_MS = 50;
     private static final ScheduledThreadPoolExecutor ALARMS = new ScheduledThreadPoolExecutor(
             1, Thread.ofPlatform().daemon().name("alarms").factory());
+    /** A heartbeat that was lost before a wait can explain a shorter outage. */
+    private static final long MIN_STALL_NANOS = Duration.ofSeconds(8).toNanos();
+
+    private final long grantedBefore = Processors.grantedNanos();
     private final long limit;
     private final DoubleSupplier slowdown;
     private final LongSupplier clockNanos;
@@ -64,6 +68,11 @@ public final class Patience {
             pace = pace();
         }
         return false;
+    }
+
+    /** Whether all processes had so much CPU time during this wait that starvation cannot explain a timeout. */
+    public boolean hadCpuTime() {
+        return Processors.grantedNanos() - grantedBefore >= Math.max(limit / 2, MIN_STALL_NANOS);
     }
 
     /** Ends a blocking call: runs the action when the time is over, and again until the result is cancelled. */

@@ -4,6 +4,7 @@ import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import kit.os.CpuTime;
 import kit.os.CpuTime.Spent;
 import kit.os.OperatingSystem;
@@ -25,6 +26,7 @@ public final class Processors {
 
     private static final int COUNT = Runtime.getRuntime().availableProcessors();
     private static final Deque<Double> PERIODS = new ArrayDeque<>();
+    private static long grantedNanos;
     private static int watching;
     private static Thread looking;
 
@@ -38,6 +40,24 @@ public final class Processors {
     /** The highest value of the last two minutes. */
     static synchronized double worst() {
         return PERIODS.stream().mapToDouble(d -> d).max().orElse(1);
+    }
+
+    /** A clock that advances only as fast as the slowest process gets the CPU time that it asks for. */
+    static synchronized long grantedNanos() {
+        return grantedNanos;
+    }
+
+    /**
+     * The share of a period that the slowest process could use. A mostly idle process loses only its time in the run
+     * queue, and a busy one runs at the ratio of its CPU time to its demand.
+     */
+    static double grantedShare(List<Spent> processes, double nanos) {
+        return processes.stream()
+                .mapToDouble(spent -> Math.max(
+                        1 - spent.waitedNanos() / nanos,
+                        spent.ranNanos() / Math.max(1, spent.ranNanos() + spent.waitedNanos())))
+                .min()
+                .orElse(0);
     }
 
     /** A limit for something that a server does, in the time of a machine that others slow down. */
@@ -88,7 +108,9 @@ public final class Processors {
             long to = System.nanoTime(), busy = OperatingSystem.here().busyNanos();
             CpuTime now = CpuTime.now();
             double used = Math.min(COUNT, (double) (busy - busyBefore) / (to - from));
-            keep(now.ranAndWaited().isEmpty() ? byLoad() : slowdown(now.since(before), to - from, used));
+            double slowdown = now.ranAndWaited().isEmpty() ? byLoad() : slowdown(now.since(before), to - from, used);
+            double share = slowdown > USUAL ? grantedShare(now.byProcessSince(before), to - from) : 1;
+            keep(slowdown, (long) (share * PERIOD_NANOS));
             before = now;
             busyBefore = busy;
             from = to;
@@ -106,8 +128,9 @@ public final class Processors {
         return ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage() / (BEARABLE_LOAD * COUNT);
     }
 
-    private static synchronized void keep(double slowdown) {
+    private static synchronized void keep(double slowdown, long granted) {
         if (Thread.currentThread() != looking) return;
+        grantedNanos += granted;
         PERIODS.addLast(slowdown > USUAL ? slowdown : 1);
         if (PERIODS.size() > PERIODS_KEPT) PERIODS.removeFirst();
     }

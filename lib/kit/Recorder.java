@@ -77,7 +77,7 @@ final class Recorder {
             if (entry.failures.size() < FAILURES_KEPT || newKind) entry.failures.add(failure);
             boolean unknown = observation != null && observation.findings().stream().anyMatch(it -> !it.known());
             if (entry.different.size() < (unknown ? 2 : 1) * DIFFERENT_KEPT) // known ones must not crowd it out
-                entry.different.putIfAbsent(failure.got(), failure);
+                entry.different.putIfAbsent(failure.counterexample(), failure);
         }
         return id;
     }

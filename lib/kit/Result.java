@@ -10,6 +10,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import kit.text.Json;
 import kit.text.ResultFile;
 
@@ -70,6 +71,11 @@ public record Result(String name, String description, String target, long seed, 
         public Failure(String step, List<String> asked, String expected, String got, String picture) { this(step, asked, expected, got, picture, null, null); }
 
         public Failure(String step, List<String> asked, String expected, String got) { this(step, asked, expected, got, null); }
+
+        /** What it got; for a node's exit, with the node's last log lines. */
+        public String counterexample() {
+            return Stream.ofNullable(log).flatMap(List::stream).filter(lines -> lines.startsWith(got)).findFirst().orElse(got);
+        }
 
         Failure expecting(String other) { return new Failure(step, asked, other, got, picture, atMs, log, kind); }
     }

@@ -10,6 +10,7 @@ public final class SetupError extends RuntimeException {
     /** Its message without a log. */
     private final String what;
     private boolean timeout;
+    private boolean stall;
 
     public SetupError(String message) { this(message, (Throwable) null); }
 
@@ -45,4 +46,15 @@ public final class SetupError extends RuntimeException {
     }
 
     public boolean isTimeout() { return timeout; }
+
+    /** Marks it as a missed deadline that starvation cannot explain. Returns this. */
+    public SetupError asStall() {
+        stall = true;
+        return asTimeout();
+    }
+
+    /** Whether this exception or one of its causes is marked by {@link #asStall}. */
+    public static boolean isStall(Throwable e) {
+        return e != null && ((e instanceof SetupError error && error.stall) || isStall(e.getCause()));
+    }
 }

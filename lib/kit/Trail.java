@@ -30,6 +30,8 @@ public final class Trail implements Listener, AutoCloseable {
     private final PrintWriter out;
     private final NodeStates nodes;
     private final ThreadLocal<Deque<String>> recent = ThreadLocal.withInitial(ArrayDeque::new);
+    private final Deque<String> unlogged = new ArrayDeque<>();
+    private long unloggedChars;
     private long writtenChars;
     private volatile Tamper tamper;
     private volatile boolean tampering;
@@ -79,6 +81,21 @@ public final class Trail implements Listener, AutoCloseable {
         if (mine.size() == QUOTED) mine.removeFirst();
         mine.addLast(Secrets.mask(line));
         if (exchangesLogged) note(line);
+        else holdBack(LocalTime.now().format(CLOCK) + " " + mine.getLast());
+    }
+
+    private synchronized void holdBack(String line) {
+        unlogged.addLast(line);
+        unloggedChars += line.length();
+        while (unloggedChars > LIMIT_CHARS) unloggedChars -= unlogged.removeFirst().length();
+    }
+
+    /** The latest exchanges since the previous call that did not go to the log. */
+    public synchronized List<String> takeUnloggedExchanges() {
+        List<String> lines = List.copyOf(unlogged);
+        unlogged.clear();
+        unloggedChars = 0;
+        return lines;
     }
 
     /** Whether exchanges go to the log. Those of a hunt would fill it within a minute. */

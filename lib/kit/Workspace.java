@@ -97,7 +97,7 @@ public final class Workspace {
     void close(boolean keep, boolean isLast) {
         renameForStores();
         SecretFiles.maskBelow(caseFolder);
-        if (keep) moveData();
+        if (keep) move(dataFolder, file("data"));
         if (Leftovers.deleteTree(dataFolder) && isLast) Lifeline.get().deleted(dataFolder);
     }
 
@@ -109,11 +109,17 @@ public final class Workspace {
         }
     }
 
+    /** Moves an entry of the data folder to {@code data/NAME} beside the result, where it stays whatever the verdict. */
+    public void keepData(Path entry, String name) {
+        Unchecked.quietly(() -> Files.createDirectories(file("data")));
+        move(entry, file("data").resolve(name));
+        Leftovers.deleteTree(entry);
+    }
+
     /** A rename where both are on one file system, else a copy. What cannot be kept is not worth an error. */
-    private void moveData() {
-        Path kept = caseFolder.resolve("data");
-        if (dataFolder.toFile().renameTo(kept.toFile())) return;
-        for (Path from : Leftovers.tree(dataFolder).toList())
-            Unchecked.quietly(() -> Files.copy(from, kept.resolve(dataFolder.relativize(from).toString())));
+    private static void move(Path data, Path kept) {
+        if (data.toFile().renameTo(kept.toFile())) return;
+        for (Path from : Leftovers.tree(data).toList())
+            Unchecked.quietly(() -> Files.copy(from, kept.resolve(data.relativize(from).toString())));
     }
 }

@@ -25,6 +25,8 @@ public final class FailureText {
             .forEach(l -> lines.add("    " + l)));
         failed.stream().skip(1).limit(FOLDED_SHOWN).forEach(check -> lines.add("    " + ink.red("then") + " " + folded(check)));
         if (failed.size() > 1 + FOLDED_SHOWN) lines.add("    " + ink.red("then") + " " + (failed.size() - 1 - FOLDED_SHOWN) + " more, all of them in report.html and result.json");
+        if (failed.isEmpty()) result.telling(Verdict.INCONCLUSIVE).stream().flatMap(check -> check.failures().stream()).limit(1)
+            .forEach(f -> facts(f, ink::dim, t -> t.replace("\n", "\n    ")).forEach(l -> lines.add("      " + l)));
         for (CheckResult check : result.checksWith(Verdict.WARN))
             lines.add("    " + ink.yellow("WARN") + " " + check.id() + ": expected " + check.failures().getFirst().expected() + ", got " + check.failures().getFirst().got());
         if (!result.verdict().good()) lines.add("    " + ink.dim("again") + "    " + again);

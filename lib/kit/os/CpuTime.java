@@ -1,6 +1,8 @@
 package kit.os;
 
+import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -16,6 +18,17 @@ public record CpuTime(Map<String, long[]> ranAndWaited) {
         ProcessTable.withDescendants(ProcessHandle.current())
                 .forEach(p -> threads.putAll(OperatingSystem.here().threads(p.pid())));
         return new CpuTime(threads);
+    }
+
+    /** As {@link #since}, for each process. A thread's key is a path below that of its process. */
+    public List<Spent> byProcessSince(CpuTime before) {
+        Map<Path, Map<String, long[]>> processes = new HashMap<>();
+        ranAndWaited.forEach((thread, times) -> processes
+                .computeIfAbsent(Path.of(thread).getParent(), _ -> new HashMap<>())
+                .put(thread, times));
+        return processes.values().stream()
+                .map(threads -> new CpuTime(threads).since(before))
+                .toList();
     }
 
     /** A thread that ended in between is left out, one that began in between counts whole. */

@@ -190,6 +190,16 @@ final class Linux extends OperatingSystem {
         return all;
     }
 
+    @Override
+    public List<String> threadWaits(long pid) {
+        List<String> lines = new ArrayList<>();
+        for (Path task : tasks(pid))
+            lines.add(task.getFileName() + " "
+                    + String.join(" ", words(task.resolve("comm"))).strip() + ": "
+                    + words(task.resolve("wchan"))[0].replaceFirst("^0$", "running"));
+        return lines;
+    }
+
     /** The columns are hundredths of a second; 4 and 5 are idle. */
     @Override
     public long busyNanos() {

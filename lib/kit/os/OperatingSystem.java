@@ -102,6 +102,11 @@ public abstract class OperatingSystem {
         throw new Skipped("this operating system does not expose process information as files");
     }
 
+    /** A line for each thread of a process: its name, and where the kernel has it wait. Empty where that is unknown. */
+    public List<String> threadWaits(long pid) {
+        return List.of();
+    }
+
     /** By thread, for how many nanoseconds it ran and for how many it waited for a processor; nothing where the system does not tell. */
     public abstract Map<String, long[]> threads(long pid);
 

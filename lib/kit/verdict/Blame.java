@@ -49,6 +49,7 @@ public record Blame(String check, String expected, String got) {
     /** The type of the failure, given the exception that it was made from. */
     public Diagnosis diagnosis(Throwable e, FailedRequests requests, boolean afterUnfinished) {
         if (check.equals(CRASHED)) return Diagnosis.WRONG;
+        if (SetupError.isStall(e)) return Diagnosis.STALLED;
         boolean late = TimingAdapter.isTimingId(check) || RequestOutcome.of(e) == RequestOutcome.TIMED_OUT;
         return late ? Diagnosis.UNFINISHED : Diagnosis.undeclared(requests, afterUnfinished);
     }

@@ -38,7 +38,7 @@ public record Ending(Verdict verdict, String reason, Cause cause) {
 
     /** The same, or undecided where the set-up took too long on a starved machine. */
     public Ending on(double slowdown, Throwable e) {
-        boolean late = verdict == Verdict.ERROR && Starved.at(slowdown)
+        boolean late = verdict == Verdict.ERROR && Starved.at(slowdown) && !SetupError.isStall(e)
             && RequestOutcome.of(e) == RequestOutcome.TIMED_OUT;
         return late ? new Ending(Verdict.INCONCLUSIVE, reason + "; " + Starved.WORDS, Cause.STARVED) : this;
     }

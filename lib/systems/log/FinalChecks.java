@@ -16,6 +16,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import kit.Case;
 import kit.Evidence;
 import kit.FailureKind;
@@ -29,11 +30,12 @@ record FinalChecks(Case c, Driver driver, LogCluster cluster, List<Topic> topics
 
     /** @param limit how long the living nodes may take to converge; then whatever is there is judged */
     void judge(Duration limit) {
-        LogHistory history = observe(limit);
+        var stalled = new AtomicBoolean();
+        LogHistory history = observe(limit, stalled);
         for (LogRule rule : LogRule.values()) {
             List<String> violations = cluster.violations(rule, rule == LogRule.R10 ? ordered(history) : history);
             FailureKind kind = violations.isEmpty() ? FailureKind.SAFETY : rule.kind(history);
-            c.check(rule.id(), violations, kind.of(empty()));
+            c.check(rule.id(), violations, kind == FailureKind.LIVENESS && stalled.get() ? FailureKind.stall(empty()) : kind.of(empty()));
         }
         if (history.appends().isEmpty()) return; // the case is about elections or metadata
         long acknowledged = history.appends().stream().filter(Append::acked).count();
@@ -47,15 +49,15 @@ record FinalChecks(Case c, Driver driver, LogCluster cluster, List<Topic> topics
         return new LogHistory(h.appends().stream().filter(Append::acked).toList(), h.sights(), h.samples(), h.reads(), h.ends(), h.replicas(), h.listings());
     }
 
-    private LogHistory observe(Duration limit) {
+    private LogHistory observe(Duration limit, AtomicBoolean stalled) {
         try (var admin = driver.logAdmin(driver.clientBootstrap(cluster.living()), LogAdmin.LIMIT); var reader = new LogReader(driver, driver.clientBootstrap(cluster.living()), appends)) {
-            Map<Integer, String> listed = converge(admin, limit);
+            Map<Integer, String> listed = converge(admin, limit, stalled);
             return new LogHistory(appends.all(), appends.sights(), samples.all(), reader.readAll(topics, limit), ends(), replicas(), listed);
         }
     }
 
     /** Just after a fault a node may still list what was, or lack the last record though it is in sync (docs/contracts/log.md#how-kafka-is-run). Returns what nodes list. */
-    private Map<Integer, String> converge(LogAdmin admin, Duration limit) {
+    private Map<Integer, String> converge(LogAdmin admin, Duration limit, AtomicBoolean stalled) {
         try {
             return Wait.until("all living nodes hold and list the same", limit, POLL, () -> {}, () -> {
                 Map<String, Long> ends = topics.isEmpty() ? Map.of() : admin.ends(topics);
@@ -66,6 +68,7 @@ record FinalChecks(Case c, Driver driver, LogCluster cluster, List<Topic> topics
             });
         } catch (SetupError e) {
             c.trail().note(e.getMessage()); // a rule tells what is wrong
+            stalled.set(SetupError.isStall(e));
             return listings();
         }
     }

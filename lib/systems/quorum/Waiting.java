@@ -3,6 +3,7 @@ package systems.quorum;
 import static org.hamcrest.Matchers.is;
 
 import cluster.Cluster;
+import cluster.Stacks;
 import cluster.Wait;
 import cluster.Wait.Seen;
 import java.time.Duration;
@@ -10,6 +11,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 import kit.Case;
+import kit.FailureKind;
 import kit.SetupError;
 import kit.verdict.RequestOutcome;
 
@@ -33,6 +35,7 @@ public final class Waiting {
         long from = System.nanoTime();
         Optional<T> value = Optional.empty();
         String outcome = "in time";
+        boolean stalled = false;
         try {
             value = Optional.of(Wait.until(id, bound, POLL, processes, probe));
             c.served();
@@ -40,10 +43,12 @@ public final class Waiting {
         } catch (SetupError e) {
             processes.requireAlive(); // one that ended by itself says more
             missed = true;
+            stalled = SetupError.isStall(e);
+            Stacks.save(processes.nodes());
             outcome = e.getMessage() + "\n" + lastWords.get();
             c.trail().failedRequests().add(RequestOutcome.TIMED_OUT, e.getMessage(), outcome);
         }
-        c.require("cluster." + id, outcome, is("in time"));
+        c.require("cluster." + id, outcome, stalled ? FailureKind.stall(is("in time")) : is("in time"));
         return value.orElseThrow();
     }
 

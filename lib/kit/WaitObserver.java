@@ -1,0 +1,21 @@
+package kit;
+
+/** Is told at each poll what the waits of one thread wait for. It ends a pointless wait by throwing. */
+public abstract class WaitObserver {
+    private static final ScopedValue<WaitObserver> CURRENT = ScopedValue.newInstance();
+
+    protected abstract void polled(String condition);
+
+    /** Observes the waits of this work. */
+    protected final void observe(Case.Work work) throws Exception {
+        ScopedValue.where(CURRENT, this).call(() -> {
+            work.run();
+            return null;
+        });
+    }
+
+    /** A wait calls this before each poll. */
+    public static void poll(String condition) {
+        if (CURRENT.isBound()) CURRENT.get().polled(condition);
+    }
+}
