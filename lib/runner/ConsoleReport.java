@@ -142,7 +142,8 @@ record ConsoleReport(PrintStream out, Ink ink, StatusLine status, Repository rep
         if (!lines.isEmpty()) lines.addFirst("FLAKY cases:");
         var skipped = result.cases().stream().filter(o -> o.verdict() == Verdict.SKIP).map(o -> o.file().id()).toList();
         if (!skipped.isEmpty()) lines.add("Skipped, so not judged: " + String.join(", ", Few.of(skipped)));
-        lines.add("All integration cases passed.");
+        lines.add(result.flaky().isEmpty() ? "All integration cases passed."
+            : "FLAKY: " + result.flaky().size() + " of " + result.cases().size() + " cases needed a retry. The first attempt may have met a real bug.");
         return lines;
     }
 }

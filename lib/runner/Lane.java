@@ -71,19 +71,20 @@ final class Lane {
     private CaseOutcome attempts(Turn t) {
         run.tell(l -> l.caseBegins(t));
         List<CaseOutcome> earlier = new ArrayList<>();
-        CaseOutcome attempt = attempt(t, 0, false);
+        CaseOutcome attempt = attempt(t, earlier, false);
         while (run.triesAgain(attempt, earlier.size())) {
             earlier.add(attempt);
-            attempt = attempt(t, earlier.size(), attempt.wasStarved());
+            attempt = attempt(t, earlier, attempt.wasStarved());
         }
         return attempt.after(earlier);
     }
 
-    private CaseOutcome attempt(Turn t, int retry, boolean alone) {
+    private CaseOutcome attempt(Turn t, List<CaseOutcome> earlier, boolean alone) {
+        int retry = earlier.size();
         var share = alone ? run.machine.writeLock() : run.machine.readLock();
         share.lock();
         try {
-            return judge(t, retry, t.file().header().orElseThrow());
+            return judge(t, earlier, t.file().header().orElseThrow());
         } catch (CompileError | SetupError e) {
             return run.unrun(t, retry, Verdict.ERROR, e.getMessage());
         } catch (RuntimeException e) {
@@ -93,11 +94,12 @@ final class Lane {
         }
     }
 
-    private CaseOutcome judge(Turn t, int retry, Header header) {
+    private CaseOutcome judge(Turn t, List<CaseOutcome> earlier, Header header) {
+        int retry = earlier.size();
         Path folder = run.folder(t, retry);
         Path log = folder.resolve("output.log");
         CaseBuild build = run.awaitBuild(t.file());
-        var order = new Wire.Order(Wire.Order.Kind.CASE, t.file().file().toString(), List.of(build.classes().toString()), arguments(t, folder.getParent()), log.toString());
+        var order = new Wire.Order(Wire.Order.Kind.CASE, t.file().file().toString(), List.of(build.classes().toString()), arguments(t, folder.getParent(), earlier), log.toString());
         Duration limit = Patience.longest(run.options.limit(header)).plus(GRACE); // the case heeds its own
         folder.toFile().mkdirs();
         long startNanos = System.nanoTime();
@@ -144,9 +146,12 @@ final class Lane {
         return mine.release(END_LIMIT.toMillis());
     }
 
-    private List<String> arguments(Turn t, Path runFolder) {
+    /** A retry gets the seed of the first attempt, and a hunt also the schedules that earlier attempts saved. */
+    private List<String> arguments(Turn t, Path runFolder, List<CaseOutcome> earlier) {
         List<String> words = new ArrayList<>(t.file().header().map(run.options::flagsGiven).orElseGet(run.options::flagsGiven));
-        run.seed(t).ifPresent(seed -> words.addAll(List.of("--seed", seed.toString())));
+        run.seed(t).or(() -> earlier.stream().map(it -> it.result().seed()).filter(seed -> seed != 0).findFirst())
+            .ifPresent(seed -> words.addAll(List.of("--seed", seed.toString())));
+        earlier.forEach(attempt -> words.addAll(List.of("--retry-of", attempt.folder().toString())));
         words.addAll(List.of("--run-folder", runFolder.toString()));
         return words;
     }

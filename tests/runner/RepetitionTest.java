@@ -5,6 +5,7 @@ import static org.hamcrest.Matchers.*;
 
 import java.nio.file.Files;
 import java.util.Map;
+import kit.Result;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -64,7 +65,9 @@ class RepetitionTest {
         assertThat(ended.output(), containsString("FLAKY 002_flaky: good at attempt 3; before it:\nFAIL 002_flaky: 002/it.holds\n"));
         assertThat("both bad attempts", ended.output().split("got      was <", -1).length - 1, is(2));
         assertThat(ended.output(), matchesPattern("(?s).*folder   runs/[0-9-]+/retry-1/002_flaky\n.*"));
-        assertThat(ended.output(), endsWith("FLAKY cases:\n- 002_flaky\nAll integration cases passed.\n"));
+        assertThat(ended.output(), endsWith("FLAKY cases:\n- 002_flaky\nFLAKY: 1 of 2 cases needed a retry. The first attempt may have met a real bug.\n"));
+        assertThat(Result.read(repository.root.resolve("runs/latest/retry-2/002_flaky/result.json")).seed(),
+            is(Result.read(repository.root.resolve("runs/latest/002_flaky/result.json")).seed()));
         assertThat(Files.readString(repository.root.resolve("runs/latest/run.json")), containsString("\"earlier\" : [ \"FAIL 002/it.holds\", \"FAIL 002/it.holds\" ]"));
     }
 
