@@ -16,6 +16,7 @@ import kit.Case;
 import kit.SetupError;
 import kit.Skipped;
 import kit.UsageError;
+import kit.verdict.PassRule;
 import nemesis.kinds.FaultKind;
 import nemesis.kinds.FaultKinds;
 import search.FaultSchedule;
@@ -43,6 +44,7 @@ public final class Nemesis {
     /** For the label of each fault that was scheduled, whether one of them hit the server. */
     private final Map<String, Boolean> hits = new TreeMap<>();
 
+    private final PassRule rule = new PassRule("runs");
     private String lastMiss = "";
     private List<FaultKind> chosen = List.of();
     private Optional<String> role = Optional.empty();
@@ -89,6 +91,7 @@ public final class Nemesis {
         for (int number = 1; number <= count; number++) {
             var trial = new Trial("run" + number, c.seed() + number - 1, replayed);
             if (!search.run("run " + number + ", seed " + trial.seed(), trial, it -> runOnce(it, body))) return;
+            rule.decided();
         }
         requireHits(!chosen.isEmpty() || replayed.isPresent());
     }
@@ -104,10 +107,15 @@ public final class Nemesis {
     private void requireHits(boolean ofEachKind) {
         List<String> missed =
                 hits.keySet().stream().filter(label -> !hits.get(label)).toList();
-        if (missed.isEmpty()) return;
-        String message = "no " + String.join(", no ", missed) + " hit the server; the last miss: " + lastMiss;
-        if (ofEachKind || missed.size() == hits.size()) c.untested(message);
-        else c.note(message);
+        if (!hits.isEmpty()) rule.requireAnyFault();
+        hits.forEach((label, hit) -> {
+            if (hit) rule.faultHit(label);
+            if (ofEachKind) rule.requireFault(label, "no " + label + " hit the server");
+        });
+        String last = "; the last miss: " + lastMiss;
+        Optional<String> gap = rule.gap();
+        if (gap.isPresent()) c.untested(gap.get() + last);
+        else if (!missed.isEmpty()) c.note("no " + String.join(", no ", missed) + " hit the server" + last);
     }
 
     private FaultSchedule draw(Deployment deployment, long seed) {

@@ -6,10 +6,13 @@ import fault.DiskError;
 import fault.Injected;
 import java.time.Duration;
 import kit.Case;
+import kit.Patience;
 import search.ScheduleStep;
 
 /** One write or fsync fails. The server may exit then, and is started again afterwards. */
 record DiskErrorKind(String call) implements DiskKind {
+    private static final Duration START_LIMIT = Duration.ofSeconds(10);
+    private static final Duration TIME_ON_CACHE = Duration.ofSeconds(1);
 
     @Override
     public String syntax() {
@@ -33,10 +36,19 @@ record DiskErrorKind(String call) implements DiskKind {
         Injected armed = new DiskError(disk(deployment, step), call).in(c);
         return () -> {
             armed.undo();
-            node.process().stopWithin(Duration.ZERO); // it may be exiting just now
-            node.launch();
-            if (damagesNode() && deployment.ids().size() >= 3) node.process().mayExit();
+            restart(deployment, node, () -> {});
+            if (!damagesNode()) return;
+            // the pages of a failed fsync stay in the cache, where the restarted server may take them for durable
+            Patience.lastWhile(starting -> starting, START_LIMIT, () -> node.runs() && !node.isReady());
+            if (node.process().runsFor(TIME_ON_CACHE)) restart(deployment, node, disk(deployment, step)::dropCache);
         };
+    }
+
+    private void restart(Deployment deployment, BreakableNode node, Runnable whileDown) {
+        node.process().stopWithin(Duration.ZERO); // it may be exiting just now
+        whileDown.run();
+        node.launch();
+        if (damagesNode() && deployment.ids().size() >= 3) node.process().mayExit();
     }
 
     @Override

@@ -7,6 +7,11 @@ import search.ScheduleStep;
 
 /** A kind of fault that needs a lossy disk under the node. */
 interface DiskKind extends FaultKind {
+    @Override
+    default boolean needsLossyDisk() {
+        return true;
+    }
+
     default LossyDisk disk(Deployment deployment, ScheduleStep step) {
         return deployment.node(step.number(0)).findLossyDisk().orElseThrow();
     }

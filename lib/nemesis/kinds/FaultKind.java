@@ -57,6 +57,11 @@ public interface FaultKind {
         return true;
     }
 
+    /** Whether it acts on a lossy disk. */
+    default boolean needsLossyDisk() {
+        return false;
+    }
+
     /** Whether a schedule may have the same step more than once. */
     default boolean isRepeatable() {
         return true;
