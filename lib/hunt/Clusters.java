@@ -1,43 +1,42 @@
 package hunt;
 
 import cluster.LossyDisks;
+import cluster.Stacks;
 import deploy.AssertionFiles;
 import deploy.Deployment;
 import deploy.LoopbackOnly;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import fault.BreakableNode;
 import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Predicate;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import kit.Case;
 import kit.Inconclusive;
-import kit.Leftovers;
 import kit.Observation;
 import kit.SetupError;
 import kit.Skipped;
-import kit.Unchecked;
 import kit.os.Namespaces;
 import search.Choices;
 
 /** Starts and ends the clusters of a hunt. It does without the faults that the server or the machine cannot have. */
 final class Clusters {
+    private static final int REPETITIONS = 2;
+
     private final Case c;
     private final Target.Factory factory;
-    private final Set<Path> spentFiles = new HashSet<>();
+    private final Findings findings;
+    private Optional<ClusterRun> previous = Optional.empty();
+    private volatile Optional<HuntedCluster> running = Optional.empty();
     private boolean links = true;
     private boolean lossyDisks;
     private boolean served;
     private int started;
 
-    Clusters(Case c, Target.Factory factory) {
+    Clusters(Case c, Target.Factory factory, Findings findings) {
+        this.findings = findings;
         this.c = c;
         this.factory = factory;
         Optional<String> noDisks = LossyDisks.unavailable(c);
@@ -45,15 +44,19 @@ final class Clusters {
         lossyDisks = noDisks.isEmpty();
     }
 
-    /**
-     * Runs work on a new cluster, and ends the cluster. Returns the checks that failed at its start or end.
-     *
-     * @param work returns whether the cluster's logs and data are to be kept
-     */
-    List<Observation.Finding> use(Choices settings, Coverage coverage, Predicate<HuntedCluster> work) {
+    /** Runs work on a new cluster, and ends the cluster. The function makes its settings from the fixed ones. */
+    ClusterRun use(
+            Map<String, String> fixed,
+            Function<Map<String, String>, Choices> settings,
+            Coverage coverage,
+            Consumer<HuntedCluster> work) {
         while (true) {
+            previous.ifPresent(run -> run.files().deleteIfSpent());
+            var run = new ClusterRun(c, "c" + ++started, settings.apply(fixed), coverage, findings);
+            previous = Optional.of(run);
             try {
-                return useOnce(settings, coverage, work);
+                useOnce(run, fixed, work);
+                return run;
             } catch (Skipped | SetupError e) {
                 if (served || !doWithLess(e)) throw e;
             }
@@ -69,74 +72,80 @@ final class Clusters {
         return true;
     }
 
-    private List<Observation.Finding> useOnce(Choices settings, Coverage coverage, Predicate<HuntedCluster> work) {
-        spentFiles.forEach(Leftovers::deleteTree);
-        spentFiles.clear();
-        Set<Path> before = files();
-        var keep = new AtomicBoolean();
+    private void useOnce(ClusterRun run, Map<String, String> fixed, Consumer<HuntedCluster> work) {
         Observation seen = c.observe(() -> c.scoped(() -> {
-            HuntedCluster cluster = start(settings, coverage);
+            HuntedCluster cluster = start(run, DiskSetting.select(c, fixed, run.settings()));
+            running = Optional.of(cluster);
             try {
-                keep.set(work.test(cluster));
+                work.accept(cluster);
             } finally {
+                running = Optional.empty();
                 cluster.target().deployment().markJudged();
             }
         }));
         if (!served && !seen.gaps().isEmpty())
             throw new Inconclusive(seen.gaps().getFirst());
-        List<Path> own = files().stream().filter(file -> !before.contains(file)).toList();
-        if (keep.get() || !seen.findings().isEmpty() || c.options().keepArtifacts()) own.forEach(this::setLogAside);
-        else spentFiles.addAll(own);
-        return seen.findings();
+        run.found(seen.findings(), false);
+        if (!seen.gaps().isEmpty() && run.findings().isEmpty() && !run.isUndecided())
+            run.undecided(seen.gaps().getFirst(), seen.hasUndecidedCheck());
+        run.files().clusterEnded();
     }
 
-    /** The next cluster may have the same names, and must not append to these logs. */
-    private void setLogAside(Path file) {
-        String prefix = "c" + started + "-";
-        if (file.startsWith(c.workspace().file("nodes"))
-                && !file.getFileName().toString().startsWith(prefix))
-            Unchecked.run(() -> Files.move(file, file.resolveSibling(prefix + file.getFileName())));
-    }
-
-    private HuntedCluster start(Choices settings, Coverage coverage) throws Exception {
-        c.closeAtEnd(settings);
-        c.closeAtEnd(coverage.requests);
+    private HuntedCluster start(ClusterRun run, boolean wantsLossyDisks) throws Exception {
+        c.closeAtEnd(run.settings());
+        c.closeAtEnd(run.coverage().requests);
         if (!links) c.closeAtEnd(new LoopbackOnly());
         var assertions = c.closeAtEnd(new AssertionFiles(c));
-        Target target = factory.start(new Target.Setup("c" + ++started, links, lossyDisks, settings));
+        Target target = launch(new Target.Setup(run.name(), links, lossyDisks && wantsLossyDisks, run.settings()));
         served = true;
         Deployment deployment = target.deployment();
         if (Repertoire.of(target, c.options().hunt().faults()).hasNetworkFaults()) {
             deployment.network().requireTraffic();
             deployment.network().links().stopProbing();
         }
-        return new HuntedCluster(c, target, settings, coverage, assertions);
+        return new HuntedCluster(c, target, run, assertions);
     }
 
-    /** Logs and data, which would fill the disk in a long hunt. */
-    private Set<Path> files() {
-        Stream<Path> ofNodes = Stream.of(
-                        c.workspace().dataFolder(), c.workspace().file("nodes"))
-                .flatMap(folder -> Leftovers.entries(folder).stream());
-        Stream<Path> ofClients = Leftovers.entries(c.workspace().caseFolder()).stream()
-                .filter(file -> file.getFileName().toString().matches("c\\d+-.*"));
-        return Stream.concat(ofNodes, ofClients).collect(Collectors.toSet());
+    private Target launch(Target.Setup setup) throws Exception {
+        try {
+            if (!served) return factory.start(setup); // downloads and builds have their own messages and limits
+            var target = new AtomicReference<Target>();
+            new Watchdog(c, () -> {}).watch("the start of " + setup.name(), () -> target.set(factory.start(setup)));
+            return target.get();
+        } catch (SetupError e) {
+            if (e.isTimeout())
+                Stacks.save(c.open(Deployment.class).stream()
+                        .flatMap(deployment -> deployment.nodes().stream())
+                        .map(BreakableNode::process)
+                        .distinct()
+                        .toList());
+            throw e;
+        }
     }
 
-    /** Runs a script on a new cluster, up to the first round that fails. */
-    List<Observation.Finding> replay(Script script, long seed, Coverage coverage, boolean keepFailed) {
-        List<Observation.Finding> findings = new ArrayList<>();
-        Map<String, String> settings = new HashMap<>(script.settings());
-        settings.putAll(c.options().hunt().choices());
-        List<Observation.Finding> around = use(Choices.fixed(settings), coverage, cluster -> {
+    /** Runs a script on a new cluster, up to the first round that does not pass. */
+    ClusterRun replay(Script script, Coverage coverage) {
+        return use(script.settings(), Choices::fixed, coverage, cluster -> {
             coverage.clusterStarted(new Repertoire(List.of(), Map.of()));
             script.rounds().forEach(round -> round.steps().forEach(new StepSyntax(cluster.target())::require));
-            for (Script.Part round : script.rounds())
-                if (cluster.isUsable())
-                    findings.addAll(cluster.run(seed, Choices.fixed(round.choices()), round.steps()));
-            return keepFailed && !findings.isEmpty();
+            for (Script.Part round : script.rounds()) {
+                if (!cluster.isUsable())
+                    throw new Inconclusive("the schedule has more rounds than this cluster can run");
+                if (!cluster.run(c.seed(), Choices.fixed(round.choices()), round.steps())) return;
+            }
         });
-        findings.addAll(around);
-        return findings;
+    }
+
+    /** Repeats the script of a run that lacks evidence. Returns the last run, which settles the others if it is decided. */
+    ClusterRun repeatIfUndecided(ClusterRun first, Script script) {
+        List<ClusterRun> runs = new ArrayList<>(List.of(first));
+        while (runs.getLast().isWorthRepeating() && runs.size() <= REPETITIONS)
+            runs.add(replay(script, first.coverage()));
+        if (!runs.getLast().isUndecided()) runs.forEach(run -> first.coverage().settled(run.name()));
+        return runs.getLast();
+    }
+
+    void interrupted() {
+        running.ifPresent(HuntedCluster::interrupted);
     }
 }

@@ -2,16 +2,17 @@ package hunt;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import kit.text.Json;
+import kit.verdict.PassRule;
 import search.Choices;
 
 /** What a hunt has done, and what it never reached. */
@@ -24,14 +25,32 @@ final class Coverage {
     private final Map<String, String> leftOut = new LinkedHashMap<>();
     private final Map<String, Map<String, Integer>> choices = new TreeMap<>();
     private final Map<String, Boolean> assertions = new TreeMap<>();
+    /** The reason for each undecided round, by its cluster. */
+    private final Map<String, String> undecided = new LinkedHashMap<>();
+
+    private final Set<String> settled = new HashSet<>();
+    /** The faults that hit in a decided round. */
+    private final Set<String> tested = new HashSet<>();
+
+    private boolean shrinking;
     private int clusters;
     private int rounds;
-    private int unjudgedRounds;
-    private String lastGap = "no round ended";
+    private int decidedRounds;
     private long firstServedMs;
 
     Coverage(Pace pace) {
         this.pace = pace;
+    }
+
+    /** For a replay that only asks whether a finding comes again. */
+    static Coverage ofShrinking(Pace pace) {
+        var coverage = new Coverage(pace);
+        coverage.shrinking = true;
+        return coverage;
+    }
+
+    boolean isShrinking() {
+        return shrinking;
     }
 
     synchronized void clusterStarted(Repertoire repertoire) {
@@ -46,13 +65,15 @@ final class Coverage {
         return clusters == 0 ? 0 : requests.elapsedMs() - firstServedMs;
     }
 
-    synchronized void roundEnded(List<String> gaps, Choices... used) {
+    synchronized void roundEnded(Round round, boolean decided, Choices settings) {
         rounds++;
-        if (!gaps.isEmpty()) {
-            unjudgedRounds++;
-            lastGap = gaps.getFirst();
+        if (decided) {
+            decidedRounds++;
+            round.steps().stream()
+                    .filter(TakenStep::hasHit)
+                    .forEach(taken -> tested.add(taken.step().name()));
         }
-        for (Choices some : used)
+        for (Choices some : List.of(settings, round.choices()))
             some.offered().forEach((name, values) -> {
                 String chosen = "," + some.chosen().get(name) + ",";
                 for (String value : values)
@@ -79,13 +100,34 @@ final class Coverage {
         return new TreeSet<>(choices.keySet());
     }
 
-    /** The reason for which the hunt cannot pass, given the faults that had to hit. */
-    synchronized Optional<String> gap(boolean needsFault, List<String> demanded) {
-        if (2 * unjudgedRounds >= rounds)
-            return Optional.of(unjudgedRounds + " of " + rounds + " rounds proved nothing: " + lastGap);
-        for (String name : demanded)
-            if (leftOut.containsKey(name)) return Optional.of("no " + name + ": " + leftOut.get(name));
-        return needsFault && sum(faults) == 0 ? Optional.of("no fault hit the server") : Optional.empty();
+    synchronized void undecided(String cluster, String reason) {
+        undecided.put(cluster, reason);
+    }
+
+    /** A repetition of the cluster's undecided round was decided. */
+    synchronized void settled(String cluster) {
+        settled.add(cluster);
+    }
+
+    /** Those of these faults that could be drawn, and have not been tested. */
+    synchronized List<String> untested(List<String> named) {
+        return named.stream()
+                .filter(name -> faults.containsKey(name) && !tested.contains(name))
+                .toList();
+    }
+
+    /** The rule for a PASS, with the facts so far and the faults that must hit. */
+    synchronized PassRule passRule(List<String> named) {
+        var rule = new PassRule("rounds");
+        for (int i = 0; i < decidedRounds; i++) rule.decided();
+        undecided.forEach((cluster, reason) -> {
+            if (!settled.contains(cluster)) rule.undecided(reason);
+        });
+        tested.forEach(rule::faultHit);
+        for (String name : named)
+            if (leftOut.containsKey(name)) rule.requireFault(name, "no " + name + ": " + leftOut.get(name));
+            else rule.requireFault(name);
+        return rule;
     }
 
     synchronized String headline() {
@@ -123,7 +165,11 @@ final class Coverage {
                 byReason.entrySet().stream()
                         .map(it -> it.getValue() + " (" + it.getKey() + ")")
                         .collect(Collectors.joining("; ")));
-        if (unjudgedRounds > 0) lines.put("not judged", counted(unjudgedRounds, "round") + "; the last: " + lastGap);
+        lines.put(
+                "undecided",
+                undecided.keySet().stream()
+                        .map(cluster -> cluster + (settled.contains(cluster) ? " (decided when repeated)" : ""))
+                        .collect(Collectors.joining(", ")));
         lines.values().removeIf(String::isEmpty);
         return lines;
     }
@@ -169,6 +215,7 @@ final class Coverage {
         json.set("operations", Json.MAPPER.valueToTree(requests.served()));
         json.set("faults", Json.MAPPER.valueToTree(faults));
         json.set("choices", Json.MAPPER.valueToTree(choices));
+        json.set("undecided", Json.MAPPER.valueToTree(undecided));
         json.set("summary", Json.MAPPER.valueToTree(summary()));
         json.set("slices", requests.slices());
         return json;

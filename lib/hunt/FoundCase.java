@@ -58,8 +58,8 @@ record FoundCase(Case c, Findings.Group group, int number) {
         String command = command(Path.of(source().getFileName().toString()))
                 .replace("\\", "\\\\")
                 .replaceAll("\\R", " ");
-        String description = "//DESCRIPTION Replays a finding: " + group.title() + (rate.isEmpty() ? "" : "; " + rate)
-                + ".\n// Run it: " + command;
+        String description = "//DESCRIPTION Replays a finding: " + group.title().replace("\\", "/")
+                + (rate.isEmpty() ? "" : "; " + rate) + ".\n// Run it: " + command;
         return text.replaceFirst("(?m)^//DESCRIPTION.*", Matcher.quoteReplacement(description))
                 .replaceAll("(?m)^//(TAGS|LONG|GATE)\\b.*\\R", "")
                 .replace(

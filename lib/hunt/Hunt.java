@@ -4,25 +4,26 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import deploy.remote.RemoteSite;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.stream.Stream;
 import kit.Case;
-import kit.Observation;
-import kit.Result;
 import kit.Skipped;
 import kit.UsageError;
 import kit.text.ResultFile;
 import kit.text.Secrets;
+import kit.verdict.PassRule;
 import search.Choices;
 import search.Dice;
+import search.FaultSchedule;
 
 /**
  * Searches for a broken guarantee (docs/hunting.md). Each cluster gets drawn settings, and each of its rounds a few drawn
@@ -38,19 +39,26 @@ public final class Hunt {
     private static final int LIFE_PER_START = 4;
 
     private static final long LIFE_PER_FAILOVER = 15;
+    /** For each fault of {@code --faults} that has not hit when the time is over. */
+    private static final int OVERTIME_ROUNDS = 3;
 
     private final Case c;
     private final Clusters clusters;
     private final Coverage coverage = new Coverage(new Pace());
-    private final Findings findings = new Findings();
+    private final Findings findings;
+    private final Optional<Replay> replay;
     private final Dice dice;
     private final Swarm swarm;
     private final long limitMs;
     private final AtomicBoolean summarized = new AtomicBoolean();
+    private final Map<String, Integer> overtime = new HashMap<>();
+    private ObjectNode figures;
 
     private Hunt(Case c, Target.Factory factory) {
         this.c = c;
-        clusters = new Clusters(c, factory);
+        replay = Replay.requested(c);
+        findings = new Findings(c, coverage::huntedMs, this::saveAsCase);
+        clusters = new Clusters(c, factory, findings);
         dice = new Dice(c.seed());
         swarm = new Swarm(dice);
         limitMs = c.options().log().searchTime().orElse(DEFAULT_TIME).toMillis();
@@ -65,14 +73,39 @@ public final class Hunt {
         if (c.keepsServers()) throw new UsageError("a hunt ends each of its clusters: leave --keep-running out");
         c.trail().logExchanges(false);
         var hunt = new Hunt(c, factory);
-        Replay.requested(c).ifPresentOrElse(replay -> replay.run(c, hunt.clusters), hunt::search);
+        c.onInterrupt(hunt::concludeEarly);
+        try {
+            hunt.replay.ifPresentOrElse(replay -> replay.run(c, hunt.clusters, hunt.coverage), hunt::search);
+        } finally {
+            hunt.saveSummary();
+        }
+    }
+
+    /** Returns whether there is a verdict so far. */
+    private boolean concludeEarly() {
+        clusters.interrupted();
+        summarize();
+        return !findings.unknown().isEmpty() || (replay.isEmpty() && gap().isEmpty());
     }
 
     private void search() {
-        c.onInterrupt(() -> {
+        // the seed alone would not repeat them, since the draws follow the servers' timing
+        for (Path attempt : c.options().hunt().earlierAttempts())
+            for (Path schedule : ClusterFiles.schedulesIn(attempt)) {
+                c.announce("replaying " + c.repository().shown(schedule));
+                Replay.ofSchedule(c, FaultSchedule.read(schedule))
+                        .attempts(1)
+                        .run(c, clusters, new Coverage(coverage.pace));
+            }
+        if (findings.unknown().isEmpty()) {
+            drawRounds();
             summarize();
-            return !findings.all().isEmpty() || gap().isEmpty();
-        });
+            gap().ifPresent(c::untested);
+        }
+        shrink();
+    }
+
+    private void drawRounds() {
         c.step("hunt for " + limitMs / 1000 + " s", () -> {
             try (var ticker = Executors.newSingleThreadScheduledExecutor(
                     Thread.ofPlatform().daemon().factory())) {
@@ -82,43 +115,52 @@ public final class Hunt {
                 while (coverage.rounds() > 0 && goesOn());
             }
         });
-        summarize();
-        gap().ifPresent(c::untested);
-        shrink();
+    }
+
+    private List<String> namedFaults() {
+        return Repertoire.named(c.options().hunt().faults());
     }
 
     private Optional<String> gap() {
-        return coverage.gap(true, c.options().hunt().faults());
+        PassRule rule = coverage.passRule(namedFaults());
+        rule.requireAnyFault();
+        return rule.gap();
     }
 
     private boolean goesOn() {
-        return (c.options().hunt().keepGoing() || findings.unknown().isEmpty()) && coverage.huntedMs() < limitMs;
+        if (!c.options().hunt().keepGoing() && !findings.unknown().isEmpty()) return false;
+        return coverage.huntedMs() < limitMs || !overdueFaults().isEmpty();
+    }
+
+    private List<String> overdueFaults() {
+        return coverage.untested(namedFaults()).stream()
+                .filter(name -> coverage.huntedMs() >= limitMs && overtime.getOrDefault(name, 0) < OVERTIME_ROUNDS)
+                .toList();
     }
 
     private void huntOnNewCluster(int turn) {
         long askedMs = c.elapsedMs();
-        var settings = Choices.drawn(c.options().hunt().choices(), c.seed(), turn);
-        // the first start includes downloads and the check of the driver
-        List<Observation.Finding> around = clusters.use(
-                settings, coverage, cluster -> runRounds(cluster, turn == 0 ? 0 : c.elapsedMs() - askedMs));
-        findings.add(around, Optional.empty(), 0, coverage.huntedMs()).ifPresent(group -> {
-            announce(group);
-            c.announce("that was outside a round, with the settings " + settings.chosen());
-        });
+        ClusterRun run = clusters.use(
+                DiskSetting.forHunt(c),
+                fixed -> Choices.drawn(fixed, c.seed(), turn),
+                coverage,
+                // the first start includes downloads and the check of the driver
+                cluster -> runRounds(cluster, turn == 0 ? 0 : c.elapsedMs() - askedMs));
+        if (run.rounds().isEmpty()) overdueFaults().forEach(name -> overtime.merge(name, 1, Integer::sum));
+        clusters.repeatIfUndecided(run, run.script());
     }
 
-    /** Returns whether they found something new. */
-    private boolean runRounds(HuntedCluster cluster, long startMs) {
+    private void runRounds(HuntedCluster cluster, long startMs) {
         Repertoire repertoire =
                 Repertoire.of(cluster.target(), c.options().hunt().faults());
         coverage.clusterStarted(repertoire);
         long servedMs = c.elapsedMs();
         int leastRounds = Math.max(1, coverage.rounds()) + MIN_ROUNDS; // the calibration does not count
-        while (!runRound(cluster, repertoire)) {
+        while (true) {
+            runRound(cluster, repertoire);
             boolean old = coverage.rounds() >= leastRounds && c.elapsedMs() >= servedMs + lifeMs(startMs);
-            if (old || !cluster.isUsable() || repertoire.names().isEmpty() || !goesOn()) return false;
+            if (old || !cluster.isUsable() || repertoire.names().isEmpty() || !goesOn()) return;
         }
-        return true;
     }
 
     /** A young hunt tries many settings, and an older one lets state build up. */
@@ -127,23 +169,22 @@ public final class Hunt {
         return Math.clamp(Math.max(ofServer, coverage.huntedMs() / 8), MIN_CLUSTER_MS, MAX_CLUSTER_MS);
     }
 
-    /** Returns whether it found something new. */
-    private boolean runRound(HuntedCluster cluster, Repertoire repertoire) {
+    private List<String> nextKinds(Repertoire repertoire) {
+        Optional<String> overdue = overdueFaults().stream().findFirst();
+        overdue.ifPresent(name -> overtime.merge(name, 1, Integer::sum));
+        return overdue.filter(repertoire.names()::contains)
+                .map(List::of)
+                .orElseGet(() -> swarm.next(repertoire.names()));
+    }
+
+    private void runRound(HuntedCluster cluster, Repertoire repertoire) {
         boolean calibrates = coverage.rounds() == 0 && repertoire.names().contains("kill");
-        List<String> kinds = calibrates ? List.of("kill") : swarm.next(repertoire.names());
+        List<String> kinds = calibrates ? List.of("kill") : nextKinds(repertoire);
         long seed = dice.random().nextLong();
         var generator = new StepGenerator(new Dice(seed), cluster.target(), kinds, coverage.pace.failoverMs());
         var choices = Choices.drawn(c.options().hunt().choices(), c.seed(), coverage.rounds());
-        List<Observation.Finding> failed =
-                cluster.run(seed, choices, calibrates ? generator.calibration() : generator.draw());
-        if (failed.isEmpty()) requireKnownChoices(c.options().hunt().choices().keySet(), coverage);
-        Optional<Findings.Group> added = findings.add(
-                failed,
-                Optional.of(cluster.script()),
-                cluster.target().deployment().ids().size(),
-                coverage.huntedMs());
-        added.ifPresent(this::announce);
-        return added.isPresent();
+        if (cluster.run(seed, choices, calibrates ? generator.calibration() : generator.draw()))
+            requireKnownChoices(c.options().hunt().choices().keySet(), coverage);
     }
 
     static void requireKnownChoices(Set<String> names, Coverage coverage) {
@@ -152,53 +193,35 @@ public final class Hunt {
                 throw new UsageError("this hunt has no setting '" + name + "'; it has " + coverage.choiceNames());
     }
 
-    private void announce(Findings.Group group) {
-        String headline = String.format(Locale.ROOT, "found after %.1f s: %s", group.atMs() / 1e3, group.title());
-        c.announce(
-                group.first().known()
-                        ? headline
-                        : headline + "\n"
-                                + counterexample(group.first().failure())
-                                        .indent(4)
-                                        .stripTrailing());
-        // at once, so that Ctrl-C leaves it
-        if (!group.first().known())
+    /** At once, so that Ctrl-C leaves it. A replay is such a case already. */
+    private void saveAsCase(Findings.Group group) {
+        if (replay.isEmpty() && !group.first().known())
             group.script().ifPresent(script -> foundCase(group).write(script, ""));
     }
 
-    /** Of a crash, with the node's last log lines. */
-    private static String counterexample(Result.Failure failure) {
-        return Stream.ofNullable(failure.log())
-                .flatMap(List::stream)
-                .filter(log -> log.startsWith(failure.got()))
-                .findFirst()
-                .orElse(failure.got());
-    }
-
     private FoundCase foundCase(Findings.Group group) {
-        return new FoundCase(c, group, findings.unknown().indexOf(group) + 1);
+        return new FoundCase(c, group, findings.replayable().indexOf(group) + 1);
     }
 
     private void summarize() {
+        saveSummary();
         if (summarized.getAndSet(true)) return;
         coverage.summary().forEach((title, line) -> c.announce(title + ": " + line));
-        ObjectNode json = coverage.json();
-        for (Findings.Group group : findings.all()) {
+        for (Findings.Group group : findings.all())
             if (group.count().get() > 1) c.announce(group.count() + " times: " + group.title());
-            json.withArray("findings")
-                    .addObject()
-                    .put("title", group.title())
-                    .put("count", group.count().get())
-                    .put("firstMs", group.atMs());
-        }
+    }
+
+    /** The figures are those at the end of the rounds. Shrinking may add findings. */
+    private synchronized void saveSummary() {
+        if (!summarized.get()) figures = coverage.json();
+        ObjectNode json = figures.deepCopy();
+        findings.addTo(json);
         ResultFile.keep(
                 c.workspace().file("hunt.json"), Secrets.mask(json.toString()).getBytes(UTF_8));
     }
 
     private void shrink() {
-        List<Findings.Group> groups = findings.unknown().stream()
-                .filter(group -> group.script().isPresent())
-                .toList();
+        List<Findings.Group> groups = findings.replayable();
         Duration left = c.options()
                 .limit(c.header())
                 .minusMillis(c.elapsedMs())
@@ -211,9 +234,13 @@ public final class Hunt {
             if (budget.isPositive())
                 c.step(
                         "shrink " + group.title(),
-                        () -> new Reproducer(c, clusters, coverage.pace, found)
+                        () -> new Reproducer(c, clusters, findings, coverage.pace, found)
                                 .shrink(budget.dividedBy(groups.size())));
             c.announce(found.instructions());
         }
+        findings.replayable().stream()
+                .skip(groups.size())
+                .forEach(group -> c.announce("met while shrinking: " + group.title() + "; "
+                        + foundCase(group).instructions()));
     }
 }

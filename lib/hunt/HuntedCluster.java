@@ -1,10 +1,13 @@
 package hunt;
 
+import cluster.Node;
+import cluster.Stacks;
 import deploy.AssertionFiles;
 import fault.BreakableNode;
 import java.util.ArrayList;
 import java.util.List;
 import kit.Case;
+import kit.FailureKind;
 import kit.Observation;
 import kit.SetupError;
 import nemesis.kinds.FaultKind;
@@ -12,25 +15,29 @@ import nemesis.kinds.FaultKinds;
 import search.Choices;
 import search.ScheduleStep;
 
-/** One cluster of a hunt, and the rounds that have run on it. */
+/** A running cluster of a hunt, on which rounds run and are checked. */
 final class HuntedCluster {
+    static final String FSYNC_MS = "fsync-ms";
+
     private final Case c;
     private final Target target;
-    private final Choices settings;
+    private final ClusterRun run;
     private final Coverage coverage;
     private final AssertionFiles assertions;
+    private final Watchdog watchdog;
     private final StepRunner runner;
     private final ServerSignals signals = new ServerSignals();
-    private final List<Script.Part> rounds = new ArrayList<>();
     private boolean usable = true;
+    private volatile boolean inRound;
 
-    HuntedCluster(Case c, Target target, Choices settings, Coverage coverage, AssertionFiles assertions) {
+    HuntedCluster(Case c, Target target, ClusterRun run, AssertionFiles assertions) {
         this.c = c;
         this.target = target;
-        this.settings = settings;
-        this.coverage = coverage;
+        this.run = run;
         this.assertions = assertions;
-        runner = c.closeAtEnd(new StepRunner(c, target, coverage));
+        coverage = run.coverage();
+        watchdog = new Watchdog(c, () -> processes().forEach(Node::requireAlive));
+        runner = c.closeAtEnd(new StepRunner(c, target, coverage, watchdog));
     }
 
     Target target() {
@@ -42,37 +49,67 @@ final class HuntedCluster {
         return usable;
     }
 
-    Script script() {
-        return new Script(settings.chosen(), List.copyOf(rounds));
+    private List<Node> processes() {
+        return target.deployment().nodes().stream().map(BreakableNode::process).toList();
     }
 
-    /** Returns the checks that failed. */
-    List<Observation.Finding> run(long seed, Choices choices, List<ScheduleStep> steps) {
-        var round = new Round(rounds.size() + 1, seed, choices, runner, steps);
-        c.trail().note("hunt: round " + (rounds.size() + 1) + " with " + settings.chosen());
+    /** Runs a round. Returns whether it passed. */
+    boolean run(long seed, Choices choices, List<ScheduleStep> steps) {
+        int number = run.rounds().size() + 1;
+        var round = new Round(
+                number,
+                seed,
+                choices,
+                runner,
+                steps.stream().map(TakenStep::new).toList());
+        run.roundBegins(round, target.deployment().ids().size());
+        c.trail()
+                .note("hunt: round " + number + " of " + run.name() + " with "
+                        + run.settings().chosen());
+        var _ = c.trail().takeUnloggedExchanges();
         slowDisksDown(choices);
-        Observation seen = c.observe(() -> {
-            target.run(round);
-            target.deployment().nodes().forEach(node -> node.process().requireAlive());
-        });
+        inRound = true;
+        Observation seen = c.observe(() -> watchdog.watch("the start of the round", () -> target.run(round)));
+        inRound = false;
+        boolean passed = judge(round, seen);
+        coverage.roundEnded(round, !run.isUndecided(), run.settings());
+        usable = passed && runner.damaged().isEmpty() && target.isReusable();
+        return passed;
+    }
+
+    private boolean judge(Round round, Observation seen) {
         List<Observation.Finding> findings = new ArrayList<>(seen.findings());
+        for (Node node : processes())
+            if (findings.stream().noneMatch(it -> it.failure().got().startsWith(node.id() + " exited ")))
+                findings.addAll(c.observe(node::requireAlive).findings());
         if (findings.isEmpty() && seen.gaps().isEmpty() && !(round.wasApplied() && seen.checked()))
             throw new SetupError("a round of a hunt must call round.applyFaults(), and then check something");
-        findings.addAll(c.observe(() -> checkSignals(steps)).findings());
-        rounds.add(new Script.Part(choices.chosen(), steps));
-        coverage.roundEnded(findings.isEmpty() ? seen.gaps() : List.of(), settings, choices);
-        usable = findings.isEmpty() && seen.gaps().isEmpty() && runner.damaged().isEmpty() && target.isReusable();
-        return findings;
+        findings.addAll(c.observe(() -> checkSignals(round)).findings());
+        boolean isNew = run.found(findings, true);
+        boolean late = seen.hasUndecidedCheck() || watchdog.hasOverrun();
+        if (!seen.gaps().isEmpty() && (late || findings.isEmpty()))
+            run.undecided(seen.gaps().getFirst(), late);
+        if (late || (isNew && findings.stream().anyMatch(it -> it.failure().kind() != FailureKind.SAFETY)))
+            Stacks.saveBeforeEnd(processes());
+        return findings.isEmpty() && seen.gaps().isEmpty();
+    }
+
+    /** Ctrl-C must not turn a stall into a PASS. */
+    void interrupted() {
+        watchdog.slowPhase().filter(_ -> inRound).ifPresent(state -> {
+            run.undecided("interrupted: " + state, true);
+            Stacks.saveBeforeEnd(processes());
+        });
     }
 
     /** An fsync in memory takes no time, which would hide an answer that comes before it. */
     private void slowDisksDown(Choices choices) {
         for (BreakableNode node : target.deployment().nodes())
-            node.findLossyDisk().ifPresent(disk -> disk.slow(choices.choose("fsync-ms", 0, 0, 4)));
+            node.findLossyDisk().ifPresent(disk -> disk.slow(choices.choose(FSYNC_MS, 0, 0, 4)));
     }
 
     /** A panic is a fine way to refuse a damaged or failing disk. */
-    private void checkSignals(List<ScheduleStep> steps) {
+    private void checkSignals(Round round) {
         List<String> reports = new ArrayList<>();
         for (BreakableNode node : target.deployment().nodes())
             reports.addAll(
@@ -82,8 +119,8 @@ final class HuntedCluster {
                 .nodesByFile()
                 .forEach((file, node) ->
                         failed.addAll(signals.newFailedAssertions(node, file, coverage::assertionSeen)));
-        if (steps.stream()
-                .flatMap(step -> FaultKinds.find(step.name()).stream())
+        if (round.faults().stream()
+                .flatMap(name -> FaultKinds.find(name).stream())
                 .anyMatch(FaultKind::excusesCrash)) return;
         c.trail().forget();
         c.check(

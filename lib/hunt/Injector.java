@@ -24,10 +24,10 @@ final class Injector {
     private final Set<Integer> reserved = ConcurrentHashMap.newKeySet();
     private final Set<Integer> damaged = ConcurrentHashMap.newKeySet();
     private final ThreadLocal<Boolean> missed = ThreadLocal.withInitial(() -> false);
-    private int batches;
 
-    /** The faults of one step have the same batch. */
-    private record Active(FaultKind kind, ScheduleStep step, int batch, long sinceMs, boolean missed, Runnable undo) {
+    /** The faults of one step are a batch, and have the same origin. */
+    private record Active(
+            FaultKind kind, ScheduleStep step, TakenStep origin, long sinceMs, boolean missed, Runnable undo) {
         List<Integer> nodes() {
             return kind.nodes(step);
         }
@@ -44,22 +44,22 @@ final class Injector {
     }
 
     /** Injects faults on nodes at the same moment, and faults on links one after the other. */
-    void inject(FaultKind kind, List<ScheduleStep> steps) {
-        batches++;
+    void inject(FaultKind kind, List<ScheduleStep> steps, TakenStep origin) {
         if (kind.scope() == FaultKind.Scope.NODE && !kind.damagesNode() && steps.size() > 1)
-            Together.each(steps, step -> injectOne(kind, step));
+            Together.each(steps, step -> injectOne(kind, step, origin));
         // the owner of a shared disk loses power only after the others
-        steps.forEach(step -> injectOne(kind, step));
+        steps.forEach(step -> injectOne(kind, step, origin));
     }
 
-    private void injectOne(FaultKind kind, ScheduleStep step) {
+    private void injectOne(FaultKind kind, ScheduleStep step, TakenStep origin) {
         if (!allows(kind, step)) return;
         if (damages(kind)) damaged.add(step.number(0));
         missed.set(false);
         long sinceMs = coverage.requests.elapsedMs();
         try {
             Runnable undo = kind.apply(c, deployment, step);
-            active.add(new Active(kind, step, batches, sinceMs, missed.get(), undo));
+            origin.begin();
+            active.add(new Active(kind, step, origin, sinceMs, missed.get(), undo));
         } catch (Skipped e) {
             c.trail().note("left out: " + e.getMessage());
         }
@@ -105,8 +105,8 @@ final class Injector {
 
     void undoBatch(boolean oldest) {
         if (active.isEmpty()) return;
-        int batch = (oldest ? active.getFirst() : active.getLast()).batch;
-        undo(it -> it.batch == batch);
+        TakenStep origin = (oldest ? active.getFirst() : active.getLast()).origin;
+        undo(it -> it.origin.equals(origin));
     }
 
     private void undo(Predicate<Active> selected) {
@@ -123,6 +123,7 @@ final class Injector {
     private void undoOne(Active fault) {
         missed.set(fault.missed);
         fault.undo.run();
+        fault.origin.end(!missed.get());
         if (!missed.get()) coverage.faultHit(fault.kind.name(), fault.sinceMs);
     }
 

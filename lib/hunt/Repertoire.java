@@ -32,7 +32,7 @@ record Repertoire(List<String> names, Map<String, String> leftOut) {
         Stream.concat(asked.stream(), ofModel)
                 .filter(name -> !name.equals(STANDARD) && !target.actions().containsKey(name))
                 .forEach(FaultKinds::named);
-        boolean standard = asked.isEmpty() || asked.contains(STANDARD);
+        boolean standard = includesStandard(asked);
         var repertoire = new Repertoire(new ArrayList<>(), new LinkedHashMap<>());
         for (FaultKind kind : FaultKinds.ALL) {
             String name = kind.name();
@@ -47,6 +47,15 @@ record Repertoire(List<String> names, Map<String, String> leftOut) {
                         .filter(name -> asked.contains(name) || (standard && model.includes(name, true)))
                         .forEach(repertoire.names::add);
         return repertoire;
+    }
+
+    static boolean includesStandard(List<String> asked) {
+        return asked.isEmpty() || asked.contains(STANDARD);
+    }
+
+    /** The faults that {@code --faults} names one by one. */
+    static List<String> named(List<String> asked) {
+        return asked.stream().filter(name -> !name.equals(STANDARD)).toList();
     }
 
     boolean hasNetworkFaults() {

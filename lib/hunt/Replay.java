@@ -1,14 +1,12 @@
 package hunt;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import kit.Case;
-import kit.Observation;
 import kit.Skipped;
 import kit.UsageError;
-import nemesis.kinds.FaultKinds;
 import search.FaultSchedule;
 import search.ScheduleStep;
 
@@ -20,6 +18,8 @@ import search.ScheduleStep;
  * </pre>
  */
 public final class Replay implements AutoCloseable {
+    private static final int EXTRA_ATTEMPTS = 5;
+
     private final String target;
     private int attempts = Reproducer.ATTEMPTS;
     private List<ScheduleStep> steps = List.of();
@@ -62,27 +62,36 @@ public final class Replay implements AutoCloseable {
         if (given.isEmpty()) return c.open(Replay.class).stream().findFirst();
         if (!Script.canRead(given.get().steps()))
             throw new Skipped("--schedule is not that of a hunt, which has a step 'round'");
-        var replay = new Replay(c.options().target(c.header()));
-        replay.steps = given.get().steps();
-        return Optional.of(replay);
+        return Optional.of(ofSchedule(c, given.get()));
     }
 
-    void run(Case c, Clusters clusters) {
-        Script script = Script.parse(steps);
-        var coverage = new Coverage(new Pace());
+    static Replay ofSchedule(Case c, FaultSchedule schedule) {
+        var replay = new Replay(c.options().target(c.header()));
+        replay.steps = schedule.steps();
+        return replay;
+    }
+
+    void run(Case c, Clusters clusters, Coverage coverage) {
+        Script script = Script.parse(steps).withSettings(c.options().hunt().choices());
+        var faults = new ReplayedFaults(script);
         int count = c.options().log().runs().orElse(attempts);
-        List<Observation.Finding> findings = new ArrayList<>();
-        for (int i = 1; i <= count && findings.isEmpty(); i++) {
+        var last = new AtomicReference<ClusterRun>();
+        for (int i = 1;
+                i <= count
+                        || (i <= count + EXTRA_ATTEMPTS && faults.gap(coverage).isPresent());
+                i++) {
             c.step(
-                    "attempt " + i + " of " + count,
-                    () -> findings.addAll(clusters.replay(script, c.seed(), coverage, true)));
-            if (findings.isEmpty()) Hunt.requireKnownChoices(script.settings().keySet(), coverage);
+                    "attempt " + i + (i <= count ? " of " + count : ", since a fault has not hit yet"),
+                    () -> last.set(clusters.repeatIfUndecided(clusters.replay(script, coverage), script)));
+            ClusterRun run = last.get();
+            if (run.findings().stream().anyMatch(finding -> !finding.known())) return;
+            if (run.isUndecided() && i >= count) break;
+            if (run.isUndecided()) continue;
+            faults.add(run);
+            if (run.findings().isEmpty())
+                Hunt.requireKnownChoices(script.settings().keySet(), coverage);
         }
-        coverage.gap(
-                        steps.stream()
-                                .anyMatch(step -> FaultKinds.find(step.name()).isPresent()),
-                        List.of())
-                .ifPresent(c::untested);
+        faults.gap(coverage).ifPresent(c::untested);
     }
 
     @Override

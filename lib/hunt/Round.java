@@ -1,8 +1,12 @@
 package hunt;
 
+import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import kit.SetupError;
 import search.Choices;
@@ -14,10 +18,17 @@ public final class Round {
     private final long seed;
     private final Choices choices;
     private final StepRunner runner;
-    private final List<ScheduleStep> steps;
+    private final List<TakenStep> steps;
+    private final Map<String, HistoryWriter> histories = new ConcurrentHashMap<>();
     private boolean applied;
 
-    Round(int number, long seed, Choices choices, StepRunner runner, List<ScheduleStep> steps) {
+    /** Writes what the clients have recorded so far. */
+    @FunctionalInterface
+    public interface HistoryWriter {
+        void write(Path file) throws IOException;
+    }
+
+    Round(int number, long seed, Choices choices, StepRunner runner, List<TakenStep> steps) {
         this.number = number;
         this.seed = seed;
         this.choices = choices;
@@ -41,7 +52,7 @@ public final class Round {
 
     /** The names of its steps, such as {@code kill}. */
     public Set<String> faults() {
-        return steps.stream().map(ScheduleStep::name).collect(Collectors.toSet());
+        return steps.stream().map(TakenStep::step).map(ScheduleStep::name).collect(Collectors.toSet());
     }
 
     /** Applies the round's faults. Returns when all are undone and the nodes answer again. */
@@ -69,6 +80,24 @@ public final class Round {
     /** The nodes whose files were damaged. They need not serve, but what they serve must be right. */
     public Set<Integer> damagedNodes() {
         return runner.damaged();
+    }
+
+    /** Names a file that is written if the round has a new finding, or is undecided. */
+    public void savesHistory(String fileName, HistoryWriter writer) {
+        histories.put(fileName, writer);
+    }
+
+    Map<String, HistoryWriter> histories() {
+        return histories;
+    }
+
+    List<TakenStep> steps() {
+        return steps;
+    }
+
+    Script.Part saved() {
+        return new Script.Part(
+                choices.chosen(), steps.stream().map(TakenStep::saved).toList());
     }
 
     boolean wasApplied() {

@@ -91,6 +91,12 @@ record Script(Map<String, String> settings, List<Part> rounds) {
                 .toList());
     }
 
+    Script withSettings(Map<String, String> overrides) {
+        Map<String, String> all = new TreeMap<>(settings);
+        all.putAll(overrides);
+        return new Script(all, rounds);
+    }
+
     Script lastRound() {
         return new Script(settings, List.of(rounds.getLast()));
     }

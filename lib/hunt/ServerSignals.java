@@ -15,6 +15,7 @@ import java.util.regex.Pattern;
 import kit.TextFile;
 import kit.Unchecked;
 import kit.text.Json;
+import kit.text.Secrets;
 import org.apache.commons.lang3.ArrayUtils;
 import org.apache.commons.lang3.StringUtils;
 
@@ -49,7 +50,7 @@ public final class ServerSignals {
     public List<String> newReports(String node, Path log) {
         List<List<String>> reports = new ArrayList<>();
         forEachNewLine(log, whole -> {
-            String line = TextFile.plain(StringUtils.abbreviate(whole, MAX_LINE_CHARS));
+            String line = TextFile.plain(StringUtils.abbreviate(Secrets.mask(whole), MAX_LINE_CHARS));
             if (!reports.isEmpty() && reports.getLast().size() < LINES_SHOWN)
                 reports.getLast().add(line);
             else if (reports.size() < MAX_REPORTS && REPORT.matcher(line).lookingAt())
@@ -80,7 +81,8 @@ public final class ServerSignals {
                                 message,
                                 assertion.at("/location/file").asText(),
                                 assertion.at("/location/begin_line").asText(),
-                                StringUtils.abbreviate(assertion.path("details").toString(), MAX_LINE_CHARS)));
+                                StringUtils.abbreviate(
+                                        Secrets.mask(assertion.path("details").toString()), MAX_LINE_CHARS)));
         });
         return failed;
     }

@@ -21,6 +21,7 @@ import kit.NoWitness;
 import kit.SetupError;
 import kit.Together;
 import kit.Unchecked;
+import kit.WaitObserver;
 import kit.text.Causes;
 import nemesis.kinds.FaultKind;
 import nemesis.kinds.FaultKinds;
@@ -44,6 +45,8 @@ final class StepRunner implements AutoCloseable {
     private final Coverage coverage;
     private final Leadership leadership;
     private final Injector injector;
+    private final DownLimit downLimit;
+    private final Watchdog watchdog;
     private final ExecutorService background =
             Executors.newCachedThreadPool(Thread.ofPlatform().daemon().factory());
     private final Map<String, Future<?>> actions = new HashMap<>();
@@ -54,26 +57,31 @@ final class StepRunner implements AutoCloseable {
     /** Whether the last step began an outage whose length is a failover time. */
     private boolean outageBegan;
 
-    StepRunner(Case c, Target target, Coverage coverage) {
+    StepRunner(Case c, Target target, Coverage coverage, Watchdog watchdog) {
+        this.watchdog = watchdog;
         this.c = c;
         this.target = target;
         this.coverage = coverage;
         deployment = target.deployment();
         injector = new Injector(c, deployment, coverage);
+        downLimit = new DownLimit(deployment, c.options().timeScale());
         leadership = new Leadership(deployment.ids(), coverage.leaderChanges);
         if (target.hasLeader()) leadership.follow(target);
         deployment.nodes().forEach(node -> node.limitStopsTo(LONGEST_STOP));
     }
 
-    void run(List<ScheduleStep> steps) {
+    void run(List<TakenStep> steps) {
         try {
             awaitFirstRequest();
             awaitWrite();
             steps.forEach(this::take);
+            watchdog.enter("the heal", Duration.ZERO);
             injector.undoAll();
             awaitActions();
             healedNanos = OptionalLong.of(System.nanoTime());
             deployment.ids().forEach(this::awaitReady);
+            awaitCopies();
+            watchdog.enter("the end of the round", Duration.ZERO);
         } catch (NoWitness e) {
             requireAlive(); // a fault cannot be injected into a node that has crashed
             throw e;
@@ -83,7 +91,9 @@ final class StepRunner implements AutoCloseable {
         }
     }
 
-    private void take(ScheduleStep step) {
+    private void take(TakenStep taken) {
+        ScheduleStep step = taken.step();
+        watchdog.enter("the step '" + step + "'", Duration.ofMillis(step.isWait() ? step.number(0) : 0));
         c.trail().note("hunt: " + step);
         requireAlive();
         Set<Integer> disabledBefore = injector.disabled();
@@ -98,7 +108,7 @@ final class StepRunner implements AutoCloseable {
             }
             case "idle" -> idle = true;
             case "recover" -> recover(String.join(" ", step.arguments()));
-            default -> FaultKinds.find(step.name()).ifPresentOrElse(kind -> inject(kind, step), () -> perform(step));
+            default -> FaultKinds.find(step.name()).ifPresentOrElse(kind -> inject(kind, taken), () -> perform(taken));
         }
         outageBegan = beganOutage(step, disabledBefore);
     }
@@ -128,14 +138,29 @@ final class StepRunner implements AutoCloseable {
                 .orElseGet(() -> List.of(Integer.valueOf(word)));
     }
 
-    private void inject(FaultKind kind, ScheduleStep step) {
-        List<String> words = step.arguments();
+    /** Those of the nodes that the fault model lets go down. A healed cluster first gets the time to restore its copies. */
+    private List<Integer> admit(List<Integer> nodes) {
+        if (!downLimit.fits(nodes) && injector.isHealed() && actionsAreDone()) awaitCopies();
+        return downLimit.admit(nodes);
+    }
+
+    private void awaitCopies() {
+        if (!downLimit.isDegraded() || !injector.damaged().isEmpty()) return;
+        deployment.ids().forEach(this::awaitReady);
+        awaitWrite();
+        downLimit.awaitCopies();
+    }
+
+    private void inject(FaultKind kind, TakenStep taken) {
+        List<String> words = taken.step().arguments();
         boolean group = kind.syntax().endsWith("...");
-        List<Integer> nodes = words.stream()
+        List<Integer> aimed = words.stream()
                 .limit(group ? words.size() : 1)
                 .flatMap(word -> resolve(word).stream())
                 .distinct()
                 .toList();
+        List<Integer> nodes = DownLimit.counts(kind) ? admit(aimed) : aimed;
+        if (nodes.isEmpty()) return;
         List<ScheduleStep> steps = new ArrayList<>();
         if (group && nodes.size() < deployment.ids().size()) {
             steps.add(new ScheduleStep(
@@ -151,28 +176,33 @@ final class StepRunner implements AutoCloseable {
                         Stream.concat(Stream.of("" + node), rest.stream()).toList()));
         }
         lastAimed = nodes;
-        injector.inject(kind, steps);
+        injector.inject(kind, steps, taken);
     }
 
-    private void perform(ScheduleStep step) {
+    private void perform(TakenStep taken) {
+        ScheduleStep step = taken.step();
         AdminAction action = target.actions().get(step.name());
         lastAimed = resolve(step.arguments().getFirst());
         for (int node : lastAimed) {
             String key = step.name() + " " + node;
             if (actions.containsKey(key) && actions.get(key).state() != Future.State.SUCCESS) continue;
-            if (action.takesNodeOver() && !injector.reserve(node)) continue;
-            actions.put(key, background.submit(() -> performOn(node, step.name(), action)));
+            if (action.takesNodeOver() && (admit(List.of(node)).isEmpty() || !injector.reserve(node))) continue;
+            taken.begin();
+            actions.put(key, background.submit(() -> performOn(node, taken, action)));
         }
     }
 
-    private void performOn(int node, String name, AdminAction action) {
+    private void performOn(int node, TakenStep taken, AdminAction action) {
+        String name = taken.step().name();
         long sinceMs = coverage.requests.elapsedMs();
         try {
             action.perform(node, leadership.leader());
             c.trail().note(name + " of node " + node + " is done");
+            taken.end(true);
             coverage.faultHit(name, sinceMs);
             if (action.takesNodeOver()) injector.release(node);
         } catch (Exception e) {
+            taken.end(false);
             String failure = name + " of node " + node + " failed: " + Causes.told(e);
             c.trail().note(failure);
             if (action.takesNodeOver()) throw new Inconclusive(failure);
@@ -224,7 +254,10 @@ final class StepRunner implements AutoCloseable {
         long from = System.nanoTime();
         boolean patient = injector.isHealed() || (outageBegan && !coverage.pace.isMeasured());
         long limitMs = patient ? target.longestOutage().toMillis() : longestAwaitMs();
-        boolean served = await(limitMs, () -> servesSince(from));
+        boolean served = await(limitMs, () -> {
+            WaitObserver.poll("a write is acknowledged");
+            return servesSince(from);
+        });
         if (outageBegan && (served || !coverage.pace.isMeasured()))
             coverage.pace.add((System.nanoTime() - from) / 1_000_000);
 

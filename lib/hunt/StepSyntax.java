@@ -2,6 +2,7 @@ package hunt;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import kit.Skipped;
 import kit.UsageError;
 import nemesis.ScheduleGenerator;
@@ -16,7 +17,13 @@ record StepSyntax(Target target) {
         return kind.syntax().endsWith("FROM TO") ? 2 : 1;
     }
 
-    void require(ScheduleStep step) {
+    /** Whether it is a fault or an action, and so can hit or miss. */
+    static boolean isFault(ScheduleStep step) {
+        return !Set.of("wait", "await", "idle", "recover").contains(step.name());
+    }
+
+    void require(ScheduleStep written) {
+        ScheduleStep step = OptionalSteps.unwrap(written);
         String rest = String.join(" ", step.arguments());
         switch (step.name()) {
             case "wait" -> require(step, rest.matches("\\d{1,8}"), "wait MS");

@@ -8,9 +8,11 @@ import static org.hamcrest.Matchers.empty;
 import static org.hamcrest.Matchers.greaterThan;
 import static org.hamcrest.Matchers.is;
 import static org.hamcrest.Matchers.lessThanOrEqualTo;
+import static org.hamcrest.Matchers.stringContainsInOrder;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import cluster.LossyDisks;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -203,6 +205,29 @@ class HuntTest {
         assertThat(
                 result.reason(),
                 allOf(containsString("server.reports-no-bug"), containsString("server.assertions-hold")));
+    }
+
+    @Test
+    void thePagesOfAFailedFsyncSurviveOneRestartAndAreThenLost() {
+        assumeTrue(LossyDisks.unavailableOnMachine().isEmpty(), "needs FUSE");
+        // it appends and syncs until that fails, and prints the number of zero bytes at each start
+        String script =
+                "touch f; echo zeros $(tr -cd '\\000' <f | wc -c); while printf %4096s x >>f && sync f; do sleep 0.05;"
+                        + " done; exec sleep 900";
+        Case.Body hunt = FakeHunt.of(
+                c -> Service.of(c)
+                        .onLossyDisks()
+                        .command(_ -> List.of("sh", "-c", script))
+                        .ready(node -> node.process().logTail().contains("zeros"))
+                        .start(),
+                Map.of(),
+                (c, cluster, _) -> c.checkWithin(
+                        Duration.ofSeconds(10),
+                        "pages.are-lost-later",
+                        cluster.node(1).process()::logTail,
+                        stringContainsInOrder("zeros 0", "zeros 0", "zeros 4096")));
+        Result result = run("", Idle.replaying(hunt, "fail-fsync 1", "wait 1000"));
+        assertThat(result.notes().toString(), result.verdict(), is(Verdict.PASS));
     }
 
     @ParameterizedTest

@@ -10,17 +10,21 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.IntFunction;
 import kit.Patience;
+import kit.SetupError;
 import kit.Together;
 
 /** After the faults of a round: a write must reach every node, and then each key is read from each. */
 final class FinalReads {
     private static final int READERS = 4;
     private static final int MAX_DIFFERENCES = 2;
+    private static final int ANSWERS_OF_A_STALL = 50;
     /** For writes that were still pending when the clients stopped. */
     private static final Duration SETTLING = Duration.ofSeconds(2);
 
@@ -66,15 +70,31 @@ final class FinalReads {
                     readable.add(node);
                 continue;
             }
+            awaitMarker(node, key, applied);
+        }
+    }
+
+    /** A node that answers read after read is not starved, so it is stalled unless it reports progress. */
+    private void awaitMarker(int node, String key, long applied) {
+        var answers = new AtomicInteger();
+        var appliedEarlier = new AtomicReference<OptionalLong>();
+        try {
             Wait.until("node " + node + " has a write that was acknowledged after the faults", bound, cluster, () -> {
                 Operation read = recorder.get(node, key, locally);
                 if (hasValue(read)) return Seen.done(readable.add(node));
+                if (read.ok() && answers.incrementAndGet() == ANSWERS_OF_A_STALL / 2)
+                    appliedEarlier.set(store.applied(node));
                 // a follower may take no reads
                 boolean caughtUp = !locally
                         && read.outcome() == Outcome.REJECTED
                         && store.applied(node).orElse(applied) >= applied;
                 return Seen.when(caughtUp, read.ok() ? read.text() : recorder.lastError());
             });
+        } catch (SetupError e) {
+            boolean stalled = e.isTimeout()
+                    && answers.get() >= ANSWERS_OF_A_STALL
+                    && store.applied(node).equals(appliedEarlier.get());
+            throw stalled ? e.asStall() : e;
         }
     }
 

@@ -66,6 +66,8 @@ public final class KeyWorkload {
     public void run(Round round) {
         Requests requests = Requests.of(c).orElseThrow();
         var recorder = new KeyRecorder(store, abilities.versions(), requests);
+        Map<String, List<Operation>> before = older;
+        round.savesHistory("history.jsonl", file -> history(before, recorder).write(file));
         try {
             try (var _ = new NodeClients(round, nodes, new KeyMix(recorder, round, abilities, older.keySet()))) {
                 round.applyFaults();
@@ -95,6 +97,10 @@ public final class KeyWorkload {
     }
 
     private History history(KeyRecorder recorder) {
+        return history(older, recorder);
+    }
+
+    private static History history(Map<String, List<Operation>> older, KeyRecorder recorder) {
         return new History(Stream.concat(older.values().stream().flatMap(List::stream), recorder.operations().stream())
                 .toList());
     }

@@ -4,11 +4,13 @@ import static org.hamcrest.Matchers.is;
 
 import deploy.Deployment;
 import driver.Told;
+import history.Appends;
 import hunt.AdminAction;
 import hunt.Requests;
 import hunt.Round;
 import hunt.Target;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,6 +19,7 @@ import java.util.OptionalLong;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 import kit.ClientThreads;
 import kit.Unchecked;
 
@@ -29,10 +32,12 @@ final class LogTarget implements Target {
     private final LogCluster cluster;
     private final Driver driver;
     private final Clients clients;
+    private final Appends appends;
     private final Topic topic;
     private final Requests requests;
 
-    LogTarget(LogCluster cluster, Driver driver, Clients clients) {
+    LogTarget(LogCluster cluster, Driver driver, Clients clients, Appends appends) {
+        this.appends = appends;
         this.cluster = cluster;
         this.driver = driver;
         this.clients = clients;
@@ -47,6 +52,13 @@ final class LogTarget implements Target {
     public void run(Round round) {
         int burst = round.choices().choose("burst", 1, 1, 20);
         int largeBytes = round.choices().choose("large-values", 0, 0, 50_000);
+        round.savesHistory(
+                "appends.txt",
+                file -> Files.write(
+                        file,
+                        Stream.concat(appends.all().stream(), appends.sights().stream())
+                                .map(Object::toString)
+                                .toList()));
         var stopped = new AtomicBoolean();
         List<Thread> writers = new ArrayList<>();
         try {

@@ -40,7 +40,9 @@ public abstract class DrivenCluster<T extends SessionServer, S extends Session<?
         LOSSY_DISKS,
         TWO_RELEASES,
         /** Links and lossy disks as far as the server and the machine allow, for a nemesis. */
-        AVAILABLE_FAULTS
+        AVAILABLE_FAULTS,
+        /** As {@link #AVAILABLE_FAULTS}, without lossy disks. */
+        AVAILABLE_LINKS
     }
 
     protected final T server;
@@ -82,7 +84,7 @@ public abstract class DrivenCluster<T extends SessionServer, S extends Session<?
                 .map(this::olderRelease);
         boolean all = needs.contains(Need.AVAILABLE_FAULTS);
         deployment
-                .withLinks(needs.contains(Need.LINKS) || (all && hasPeers))
+                .withLinks(needs.contains(Need.LINKS) || ((all || needs.contains(Need.AVAILABLE_LINKS)) && hasPeers))
                 .onLossyDisks(needs.contains(Need.LOSSY_DISKS)
                         || (all
                                 && syncsBeforeAcknowledging()
@@ -198,7 +200,8 @@ public abstract class DrivenCluster<T extends SessionServer, S extends Session<?
 
     /** What the clusters of a hunt need. */
     protected static Need[] needsOf(Target.Setup setup) {
-        return setup.links() ? new Need[] {Need.AVAILABLE_FAULTS} : new Need[0];
+        if (!setup.links()) return new Need[0];
+        return new Need[] {setup.lossyDisks() ? Need.AVAILABLE_FAULTS : Need.AVAILABLE_LINKS};
     }
 
     /** This cluster in a hunt: each round starts the work, applies faults, and judges. */

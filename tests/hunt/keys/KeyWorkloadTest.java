@@ -4,6 +4,7 @@ import static history.linear.Linearizable.linearizable;
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.containsString;
+import static org.hamcrest.Matchers.hasKey;
 import static org.hamcrest.Matchers.is;
 import static org.hamcrest.Matchers.not;
 
@@ -29,10 +30,15 @@ class KeyWorkloadTest {
     private Path folder;
 
     private Result run(String flaw, String operations) {
+        return run(flaw, operations, 1);
+    }
+
+    private Result run(String flaw, String operations, double slowdown) {
         String round = "round operations=" + operations;
         return TestCase.run(
                 folder,
                 List.of("--time-scale", "0.1", "--seed", "1"),
+                slowdown,
                 Idle.replaying(
                         c -> Hunt.run(c, _ -> {
                             ServiceCluster cluster = Idle.cluster(c, 3);
@@ -70,6 +76,12 @@ class KeyWorkloadTest {
                         .map(Result.CheckResult::id)
                         .toList(),
                 contains("999/" + check));
+    }
+
+    @Test
+    void aFollowerThatAnswersAndAppliesNothingFailsOnAStarvedMachine() {
+        assertThat(run("stuck", "set", 8).verdict(), is(Verdict.FAIL));
+        assertThat(History.read(folder.resolve("999_test/c1-r1-history.jsonl")).byKey(), hasKey("r1-marker-1"));
     }
 
     @Test

@@ -22,9 +22,6 @@ final class KafkaSettings {
                 "metadata.log.max.record.bytes.between.snapshots", List.of("20971520", "2048"),
                 "controlled.shutdown.enable", List.of("true", "false"));
         Map<String, String> properties = new TreeMap<>(Map.of("log.index.size.max.bytes", "65536"));
-        // Unlike ext4, a lossy disk forgets that a time index was trimmed.
-        // Kafka would then read timestamp 0, and expire the segment.
-        properties.put("log.retention.ms", "-1");
         offered.forEach(
                 (name, values) -> properties.put(name, deployment.choices().chooseFrom(name, values)));
         // by default Kafka relies on replicas in place of fsync

@@ -1,0 +1,66 @@
+package hunt;
+
+import cluster.DiskMode;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import kit.Case;
+import nemesis.kinds.FaultKind;
+import nemesis.kinds.FaultKinds;
+import search.Choices;
+
+/** The setting {@code disk-mode} of a hunt's cluster: a {@link DiskMode}, or the machine's own disk. */
+final class DiskSetting {
+    private static final String NAME = "disk-mode";
+    private static final String REAL = "real";
+    private static final String EXT4 = DiskMode.EXT4.toString();
+
+    private DiskSetting() {}
+
+    /** The settings of {@code --choose}, with ext4 if any disk fault may be drawn. */
+    static Map<String, String> forHunt(Case c) {
+        List<String> asked = c.options().hunt().faults();
+        boolean lossy = Repertoire.includesStandard(asked)
+                || c.options().hunt().choices().containsKey(HuntedCluster.FSYNC_MS)
+                || asked.stream()
+                        .flatMap(name -> FaultKinds.find(name).stream())
+                        .anyMatch(FaultKind::needsLossyDisk);
+        Map<String, String> settings = new HashMap<>(c.options().hunt().choices());
+        settings.putIfAbsent(NAME, lossy ? EXT4 : REAL);
+        return settings;
+    }
+
+    /** Selects the mode for the cluster that starts next. Returns whether that is to have lossy disks. */
+    static boolean select(Case c, Map<String, String> fixed, Choices settings) {
+        List<String> values = Stream.concat(Stream.of(DiskMode.values()).map(DiskMode::toString), Stream.of(REAL))
+                .toList();
+        // it is never drawn, so that the other values are not listed as never reached
+        String mode = settings.choose(NAME, Choices.fixed(fixed).chooseFrom(NAME, values));
+        if (mode.equals(REAL)) return false;
+        DiskMode.values()[values.indexOf(mode)].select(c);
+        return true;
+    }
+
+    static boolean losesPower(Script script) {
+        return script.steps().stream()
+                .flatMap(step -> FaultKinds.find(OptionalSteps.unwrap(step).name()).stream())
+                .anyMatch(kind -> kind.label().equals("power loss"));
+    }
+
+    static boolean isExt4(Script script) {
+        return EXT4.equals(script.settings().get(NAME));
+    }
+
+    static Script onExt4(Script script) {
+        return script.withSettings(Map.of(NAME, EXT4));
+    }
+
+    /** For a finding after a power loss. */
+    static String ext4Verdict(Script script) {
+        return isExt4(script)
+                ? "ext4 allows this: the disks lost only what ext4 may lose"
+                : "ext4 may prevent this: the disks had " + NAME + "="
+                        + script.settings().get(NAME) + "; --choose " + NAME + "=" + EXT4 + " tests that";
+    }
+}

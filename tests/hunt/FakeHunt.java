@@ -1,0 +1,60 @@
+package hunt;
+
+import static org.hamcrest.Matchers.is;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import kit.Case;
+import kit.Result;
+import kit.TestCase;
+import kit.text.Json;
+import org.apache.commons.lang3.StringUtils;
+import systems.service.ServiceCluster;
+
+/** Hunts on {@link Idle} nodes, whose clients succeed all the time. */
+record FakeHunt(Path folder) {
+    /** What a round does after its faults. */
+    interface Checks {
+        void run(Case c, ServiceCluster cluster, Round round) throws Exception;
+    }
+
+    static Case.Body checking(Checks checks) {
+        return of(c -> Idle.cluster(c, 3), Map.of(), checks);
+    }
+
+    static Case.Body of(Function<Case, ServiceCluster> start, Map<String, AdminAction> actions, Checks checks) {
+        return c -> Hunt.run(c, _ -> {
+            ServiceCluster cluster = start.apply(c);
+            Requests requests = Requests.of(c).orElseThrow();
+            var _ = c.closeAtEnd(Executors.newSingleThreadScheduledExecutor())
+                    .scheduleAtFixedRate(
+                            () -> requests.record("write", true, System.nanoTime(), true),
+                            0,
+                            10,
+                            TimeUnit.MILLISECONDS);
+            return new SimpleTarget(cluster.deployment(), actions, true, round -> {
+                round.applyFaults();
+                c.trail().exchange("the last request");
+                c.check("it.holds", 1, is(1));
+                checks.run(c, cluster, round);
+            });
+        });
+    }
+
+    Result run(String flags, Case.Body body) {
+        return TestCase.run(folder, List.of(StringUtils.split("--seed 1 " + flags)), body);
+    }
+
+    Path file(String name) {
+        return folder.resolve("999_test").resolve(name);
+    }
+
+    List<String> titles() throws IOException {
+        return Json.MAPPER.readTree(file("hunt.json").toFile()).path("findings").findValuesAsText("title");
+    }
+}
