@@ -10,7 +10,7 @@ import java.util.stream.Stream;
  * @param number its position among all exchanges of the recording, from 1
  */
 public record Exchange(String caller, String dependency, String label, int number) {
-    /** Begins the label of an answer to a request from before the recording, such as a blocking read or a subscription. */
+    /** Begins the label of an answer to a request from before the recording, such as a blocking read. */
     static final String EARLIER = "earlier ";
 
     boolean wasSentEarlier() {

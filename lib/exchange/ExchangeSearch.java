@@ -117,7 +117,7 @@ public final class ExchangeSearch {
     private void replay(List<FaultPoint> replayed, Scenario scenario) {
         for (FaultPoint point : replayed)
             points.replay(point, () -> tryOnce(point, scenario)).ifPresent(this::report);
-        points.conclude();
+        if (c.unexpected().isEmpty()) points.conclude();
     }
 
     private void search(List<Exchange> recorded, Scenario scenario) {

@@ -143,7 +143,8 @@ public final class PointSearch<P> {
                 misses++;
                 lastMiss = reason;
             }
-            case Attempt.Passed<F> _, Attempt.Failed<F> _ -> {
+            case Attempt.Failed<F> _ -> rule.decided(); // it may have failed without reaching its point
+            case Attempt.Passed<F> _ -> {
                 rule.decided();
                 rule.faultHit(faultOf.apply(point));
             }
