@@ -1,6 +1,7 @@
 package lint;
 
 import static com.tngtech.archunit.base.DescribedPredicate.alwaysTrue;
+import static com.tngtech.archunit.core.domain.JavaAccess.Predicates.target;
 import static com.tngtech.archunit.core.domain.JavaCall.Predicates.target;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.equivalentTo;
@@ -88,6 +89,18 @@ class ArchitectureTest {
                         belongToAnyOf(Breakable.class, LinkFaults.class, NodeView.class))
                 // a kind registers its released builder, which is in the package above
                 .ignoreDependency(nameMatching("systems\\..*\\.(ThisSystem|KeyValueByHand)"), alwaysTrue())
+                .check(kit);
+    }
+
+    /** A JUnit project may bring a Jackson before 2.19. Only the command {@code check} reads history files. */
+    @Test
+    void theKitAvoidsJacksonsNewStreamMethods() {
+        noClasses()
+                .that()
+                .resideOutsideOfPackage("history.files")
+                .should()
+                .accessTargetWhere(target(nameMatching("valueStream|propertyStream|forEachEntry")))
+                .because("kit.text.Json.values and JsonNode.properties do the same")
                 .check(kit);
     }
 
