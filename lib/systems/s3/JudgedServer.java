@@ -8,18 +8,20 @@ import http.NoAnswer;
 import http.NoHandshake;
 import http.Relay;
 import http.Reply;
-import java.net.SocketTimeoutException;
+import java.io.EOFException;
+import java.net.ConnectException;
+import java.net.SocketException;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Pattern;
 import kit.At;
 import kit.Case;
 import kit.Options;
+import kit.Patience;
 import kit.Skipped;
 import kit.UsageError;
 import kit.text.Secrets;
@@ -36,7 +38,7 @@ import systems.s3.products.S3Products;
  * @param deployment has no nodes unless the case has the server for itself
  */
 record JudgedServer(S3Bucket reached, Optional<ServedS3> served, Deployment deployment) {
-    private static final int PROBES = 4;
+    private static final Duration START_LIMIT = Duration.ofSeconds(30);
     private static final Duration PROBE_PAUSE = Duration.ofMillis(100);
 
     /** Settings that act on each new object, by Amazon's GetObjectLockConfiguration and GetBucket… operations. */
@@ -151,22 +153,34 @@ record JudgedServer(S3Bucket reached, Optional<ServedS3> served, Deployment depl
         });
     }
 
-    /** A server or balancer may close a connection without an answer. A read can be sent again. */
-    private static Reply probe(S3Bucket at, S3Objects objects) {
-        for (int attempt = 1; ; attempt++) {
+    /** A balancer or a container's port accepts connections and drops them while the server behind it is starting. */
+    private static Reply probe(S3Bucket at, S3Objects objects, Duration limit) {
+        var patience = Patience.of(limit);
+        for (boolean first = true; ; first = false) {
             try {
                 return at.name().isEmpty() ? objects.buckets() : objects.ask("GET", "", "max-keys=1");
             } catch (NoAnswer e) {
-                if (attempt == PROBES || e.getCause() instanceof SocketTimeoutException) throw e;
-                LockSupport.parkNanos(PROBE_PAUSE.toNanos() * attempt);
+                if (!isDropped(e.getCause()) || patience.isOver()) throw e;
+                if (first)
+                    System.err.println(at.endpoint() + " drops connections; waiting up to " + limit.toSeconds() + " s");
+                patience.pause(PROBE_PAUSE);
             }
         }
     }
 
+    private static boolean isDropped(Throwable cause) {
+        return cause instanceof EOFException
+                || (cause instanceof SocketException && !(cause instanceof ConnectException));
+    }
+
     /** @throws UsageError that tells why the server of {@code --at} cannot be judged as it was named */
     static void requireAnswer(S3Bucket at) {
+        requireAnswer(at, START_LIMIT);
+    }
+
+    static void requireAnswer(S3Bucket at, Duration limit) {
         try (var objects = new S3Objects(at, Listener.NONE)) {
-            Reply reply = probe(at, objects);
+            Reply reply = probe(at, objects, limit);
             String code = S3Document.errorCode(reply);
             if (reply.status() == 200 && !at.name().isEmpty()) requireNothingLasting(at, objects);
             if (reply.status() == 200 || at.name().isEmpty() && code.equals("AccessDenied"))

@@ -8,13 +8,14 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 import kit.UsageError;
 import org.junit.jupiter.api.Test;
 
 /** The request that tells whether the server of --at is there. */
 class FirstProbeTest {
-    private static void probe(int droppedConnections) throws IOException {
+    private static void probe(int droppedConnections, Duration limit) throws IOException {
         var requests = new AtomicInteger();
         HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
         server.createContext("/", exchange -> {
@@ -25,7 +26,7 @@ class FirstProbeTest {
         server.start();
         try {
             String url = "http://127.0.0.1:" + server.getAddress().getPort();
-            JudgedServer.requireAnswer(new S3Bucket(url, "", "us-east-1", "id", "key", ""));
+            JudgedServer.requireAnswer(new S3Bucket(url, "", "us-east-1", "id", "key", ""), limit);
         } finally {
             server.stop(0);
         }
@@ -33,13 +34,14 @@ class FirstProbeTest {
 
     @Test
     void aDroppedConnectionIsTriedAgain() {
-        assertDoesNotThrow(() -> probe(2));
+        assertDoesNotThrow(() -> probe(6, Duration.ofMinutes(1)));
     }
 
     @Test
     void aServerThatDropsAllIsReported() {
         assertThat(
-                assertThrows(UsageError.class, () -> probe(Integer.MAX_VALUE)).getMessage(),
+                assertThrows(UsageError.class, () -> probe(Integer.MAX_VALUE, Duration.ofMillis(1)))
+                        .getMessage(),
                 containsString("no server answers there"));
     }
 }
