@@ -13,7 +13,7 @@ import java.util.TreeSet;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
-import kit.Assertions;
+import kit.AssertionCheck;
 import kit.Case;
 import kit.Inconclusive;
 import kit.Observation;
@@ -111,7 +111,7 @@ public final class ExchangeSearch {
     }
 
     private Observation observe(Scenario scenario, ExchangeTrial trial) {
-        return c.observe(() -> Assertions.asCheck(c, () -> scenario.run(trial)));
+        return c.observe(() -> AssertionCheck.asCheck(c, () -> scenario.run(trial)));
     }
 
     private void replay(List<FaultPoint> replayed, Scenario scenario) {

@@ -10,7 +10,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import kit.Assertions;
+import kit.AssertionCheck;
 import kit.Case;
 import kit.SetupError;
 import kit.Skipped;
@@ -68,7 +68,7 @@ public final class BadMoments {
     /** It is a step of the case, so its checks and gaps count at once. */
     private Attempt<String> replayOnce(PowerCut cut, Steps steps) {
         var trial = new Trial(++tries == 1 ? "asked" : "asked" + tries, c.closeAtEnd(cut));
-        c.step("the power goes at " + cut, () -> Assertions.asCheck(c, () -> steps.take(trial)));
+        c.step("the power goes at " + cut, () -> AssertionCheck.asCheck(c, () -> steps.take(trial)));
         if (!c.unexpected().isEmpty()) return new Attempt.Failed<>(String.join(", ", c.unexpected()), true);
         boolean hit = trial.reached || (trial.over && cut.moment().equals(PowerCut.END));
         return hit ? new Attempt.Passed<>() : new Attempt.Missed<>(NOT_REACHED);
@@ -123,7 +123,7 @@ public final class BadMoments {
         List<String> failed = c.rehearse(() -> {
             c.closeAtEnd(cut);
             try {
-                Assertions.asCheck(c, () -> steps.take(trial));
+                AssertionCheck.asCheck(c, () -> steps.take(trial));
             } catch (SetupError | Skipped | UsageError e) {
                 broken.set(e);
                 throw e;

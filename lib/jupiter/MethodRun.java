@@ -7,7 +7,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.logging.Handler;
 import java.util.logging.Logger;
-import kit.Assertions;
+import kit.AssertionCheck;
 import kit.Case;
 import kit.Header;
 import kit.Options;
@@ -108,8 +108,8 @@ final class MethodRun implements SharedJvmHost {
     }
 
     private void runBody(Case c, Case.Body body) throws Exception {
-        Assertions.areUsedBy(c);
-        Assertions.asCheck(c, () -> {
+        AssertionCheck.areUsedBy(c);
+        AssertionCheck.asCheck(c, () -> {
             try {
                 body.run(c);
             } catch (AssertionError | Exception e) {

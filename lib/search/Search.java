@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import kit.Assertions;
+import kit.AssertionCheck;
 import kit.Case;
 import kit.CheckFailed;
 import kit.FailureKind;
@@ -51,7 +51,7 @@ public final class Search {
         Set<String> failed = new TreeSet<>();
         RuntimeException stopped = null;
         try {
-            c.step(title, () -> Assertions.asCheck(c, () -> body.run(trial)));
+            c.step(title, () -> AssertionCheck.asCheck(c, () -> body.run(trial)));
         } catch (CheckFailed | SetupError e) {
             if (Thread.currentThread().isInterrupted()) throw e;
             if (e instanceof SetupError error)
@@ -117,7 +117,7 @@ public final class Search {
         Map<String, String> blamed = new HashMap<>();
         List<String> checks = c.rehearse(() -> {
             try {
-                Assertions.asCheck(c, () -> body.run(trial));
+                AssertionCheck.asCheck(c, () -> body.run(trial));
             } catch (SetupError e) {
                 e.failedCheck().map(this::checkId).ifPresent(check -> blamed.put(check, e.messageWithoutLog()));
                 throw e;

@@ -3,10 +3,10 @@ package kit;
 import kit.verdict.Diagnosis;
 
 /** Lets searches treat the assertions of JUnit, Hamcrest or AssertJ as a check. */
-public final class Assertions {
+public final class AssertionCheck {
     private static final String CHECK = "assertions.hold";
 
-    private Assertions() {}
+    private AssertionCheck() {}
 
     /** Declares that the case checks by assertions. These leave no trace when they hold. */
     public static void areUsedBy(Case c) {
