@@ -231,9 +231,13 @@ public final class CheckCommand {
     }
 
     private CheckResult requiringReads(CheckResult result, ReadCoverage coverage) {
+        if (result.verdict() != Verdict.PASS) return result;
+        long unread = coverage.unread();
+        String reason = result.reason() + (unread == 0 ? "" : "; unread writes at the end: " + unread);
         boolean optionHelps = coverage.rule(true).gap().isEmpty();
-        return result.requiring(
-                coverage.rule(allowUnread),
-                optionHelps ? "; end with a read of each key, or add --allow-unread-writes" : "");
+        return new CheckResult(Verdict.PASS, reason)
+                .requiring(
+                        coverage.rule(allowUnread),
+                        optionHelps ? "; end with a read of each key, or add --allow-unread-writes" : "");
     }
 }

@@ -42,6 +42,7 @@ final class InvariantModels {
 
     /** Checks the final reads: those after whose end no other one began. */
     static CheckResult set(List<Op> history, ReadCoverage coverage) {
+        coverage.requireFinalReads();
         List<Op> reads = reads(history);
         long lastCall = reads.stream().mapToLong(Op::callNanos).max().orElse(0);
         for (Op read : reads) {

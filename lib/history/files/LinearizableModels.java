@@ -46,6 +46,8 @@ final class LinearizableModels {
                                 || (op.is("cas") && Values.isPair(op.input().get(1))));
         List<Operation> operations = new ArrayList<>();
         for (Op op : history) operations.add(operation(operations.size(), tuples ? op.untupled() : op));
+        for (Operation op : operations)
+            if (!op.ok() && op.action().reads()) coverage.failedRead(op.key(), op.callNanos());
         return register(new History(operations), initial, budget, coverage);
     }
 

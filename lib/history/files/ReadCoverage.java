@@ -14,6 +14,7 @@ import kit.verdict.PassRule;
  */
 final class ReadCoverage {
     private final Map<String, Key> keys = new LinkedHashMap<>();
+    private boolean needsFinalReads;
 
     private record Write(long callNanos, long returnNanos, Object value) {}
 
@@ -21,6 +22,7 @@ final class ReadCoverage {
         private final List<Write> writes = new ArrayList<>();
         private final Map<Object, Long> lastSeenNanos = new HashMap<>();
         private long lastReadNanos = Long.MIN_VALUE;
+        private long lastFailedReadNanos = Long.MIN_VALUE;
 
         boolean covers(Write write) {
             return write.returnNanos < lastReadNanos
@@ -39,9 +41,20 @@ final class ReadCoverage {
         values.forEach(value -> read.lastSeenNanos.merge(value, returnNanos, Math::max));
     }
 
-    /** Adds the successful operations of a model whose reads identify no single write. All others are writes. */
+    void failedRead(String key, long callNanos) {
+        Key read = keys.computeIfAbsent(key, _ -> new Key());
+        read.lastFailedReadNanos = Math.max(read.lastFailedReadNanos, callNanos);
+    }
+
+    /** For a model that checks nothing but the final reads. */
+    void requireFinalReads() {
+        needsFinalReads = true;
+    }
+
+    /** Adds the operations of a model whose reads identify no single write. All others are writes. */
     void addAll(List<Op> history, String readFunction) {
         for (Op op : history) {
+            if (!op.ok() && op.is(readFunction)) failedRead(op.key(), op.callNanos());
             if (!op.ok()) continue;
             if (op.is(readFunction)) read(op.key(), op.callNanos(), op.returnNanos(), List.of());
             else write(op.key(), op.callNanos(), op.returnNanos(), null);
@@ -53,9 +66,22 @@ final class ReadCoverage {
         var rule = new PassRule(allowUnread ? "keys with a write and a later read" : "keys with acknowledged writes");
         keys.forEach((name, key) -> {
             long read = key.writes.stream().filter(key::covers).count();
-            long counted = allowUnread ? read : key.writes.size();
+            long counted = allowUnread || endsWithoutFinalRead(key, read) ? read : key.writes.size();
             if (counted > 0) rule.ended(name, counted, counted - read);
         });
         return rule;
+    }
+
+    /** A workload that reads as it goes may stop after any write, provided that most writes were read. */
+    private boolean endsWithoutFinalRead(Key key, long read) {
+        boolean finalReadFailed = key.writes.stream().allMatch(write -> write.returnNanos < key.lastFailedReadNanos);
+        return !needsFinalReads && !finalReadFailed && 2 * read > key.writes.size();
+    }
+
+    long unread() {
+        return keys.values().stream()
+                .mapToLong(key ->
+                        key.writes.stream().filter(write -> !key.covers(write)).count())
+                .sum();
     }
 }

@@ -40,6 +40,7 @@ final class TransactionModels {
     CheckResult check(List<Op> history, Consistency consistency, Budget budget, ReadCoverage coverage) {
         List<Transaction> transactions = history.stream().map(this::transaction).toList();
         transactions.stream().filter(it -> it.ending() == Ending.COMMITTED).forEach(it -> cover(it, coverage));
+        history.stream().filter(op -> !op.ok()).forEach(op -> coverFailed(op, coverage));
         return switch (Isolation.judge(transactions, consistency.level, consistency.order, budget)) {
             case Judgement.Kept _ -> new CheckResult(Verdict.PASS, consistency.toString());
             case Judgement.Undecided undecided -> new CheckResult(Verdict.INCONCLUSIVE, undecided.reason());
@@ -86,6 +87,14 @@ final class TransactionModels {
             }
         }
         own.forEach((key, value) -> coverage.write(key, began, ended, value));
+    }
+
+    /** Only a transaction without writes can be a final read. */
+    private void coverFailed(Op op, ReadCoverage coverage) {
+        List<Access> accesses =
+                op.members(op.input()).stream().map(step -> access(op, step)).toList();
+        if (accesses.stream().noneMatch(Access::writes))
+            accesses.forEach(read -> coverage.failedRead(read.object(), op.callNanos()));
     }
 
     private Transaction transaction(Op op) {

@@ -249,4 +249,19 @@ class CheckCommandTest {
                 file.toString()));
         assertThat(output, allOf(containsString("INCONCLUSIVE"), containsString("JAVA_TOOL_OPTIONS=-Xmx")));
     }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        cas-register | write N             | read 2             | 0 PASS
+        counter      | add N               | read 3             | 0 PASS
+        list-append  | txn [[:append 1 N]] | txn [[:r 1 [1 2]]] | 0 PASS
+        set          | add N               | read [1 2]         | 1 INCONCLUSIVE
+        """)
+    void aHistoryMayEndWithAWriteUnlessItsFinalReadFailed(String model, String write, String read, String expected)
+            throws IOException {
+        String history = edn("0 ok %s; 0 ok %s; 1 ok %s; 0 ok %s"
+                .formatted(write.replace('N', '1'), write.replace('N', '2'), read, write.replace('N', '3')));
+        assertThat(check(model, history), startsWith(expected));
+        assertThat(check(model, history + edn("1 info " + read)), startsWith("1 INCONCLUSIVE"));
+    }
 }
