@@ -18,6 +18,7 @@ import kit.Case;
 import systems.ReplicatedLog;
 import systems.log.Capability;
 import systems.log.LogCluster;
+import systems.log.LogProducer;
 import systems.log.Topic;
 
 class OneWayCuts {
@@ -42,8 +43,10 @@ class OneWayCuts {
 
     private int leader() { return cluster.waitForConsensus(cluster.bounds().election()); }
 
-    private void acknowledged(String when, Topic topic) {
-        List<Append> sent = cluster.producer().write(topic, 20);
+    private void acknowledged(String when, Topic topic) { acknowledged(when, topic, cluster.producer()); }
+
+    private void acknowledged(String when, Topic topic, LogProducer producer) {
+        List<Append> sent = producer.write(topic, 20);
         c.check(when + ".all-acked", sent.stream().filter(a -> !a.acked()).toList(), is(empty()));
     }
 
@@ -78,7 +81,10 @@ class OneWayCuts {
         Topic topic = cluster.createTopicLedBy(leader);
         cluster.network().cutOneWay(follower, leader);
         cluster.waitForInSync(cluster.bounds().partitionLed(), topic, cluster.others(follower));
-        acknowledged("one-follower", topic);
+        // A new Kafka producer may ask the follower for its id, and then retries there until the follower reaches the controller.
+        try (var majority = cluster.side(cluster.others(follower))) {
+            acknowledged("one-follower", topic, majority.producer());
+        }
         healed("one-follower", topic);
     }
 }
