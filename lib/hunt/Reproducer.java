@@ -73,7 +73,9 @@ record Reproducer(Case c, Clusters clusters, Findings findings, Pace pace, Found
         int before = findings.all().size();
         List<ClusterRun> runs = new ArrayList<>();
         var _ = c.rehearse(() -> runs.add(clusters.replay(script, Coverage.ofShrinking(pace))));
-        findings.all().stream().skip(before).forEach(group -> c.adopt(group.first()));
+        findings.all().stream()
+                .skip(before)
+                .forEach(group -> c.adopt(group.first().check(), group.first().failure()));
         if (runs.isEmpty()) c.announce("a replay was broken off; case.log has the cause");
         return runs.stream()
                 .filter(run -> run.findings().stream()

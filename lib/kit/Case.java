@@ -186,8 +186,8 @@ public final class Case {
      */
     public Observation observe(Work work) { return run.observe(work); }
 
-    /** Makes a finding of a {@link #rehearse rehearsal} count for the case. */
-    public void adopt(Observation.Finding finding) { run.adopt(finding); }
+    /** Makes a failure of a {@link #rehearse rehearsal} count for the case. The check is named by its full id. */
+    public void adopt(String check, Failure failure) { run.adopt(check, failure); }
 
     /** Lets Ctrl-C give the verdict so far, if the supplier, which is called then, says that there is one. */
     public void onInterrupt(BooleanSupplier hasVerdict) { run.hasVerdictSoFar = hasVerdict; }

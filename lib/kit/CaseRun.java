@@ -441,15 +441,17 @@ final class CaseRun {
         if (diagnosis.unfinished() && explained) recorder.offCourse = true;
         explained |= diagnosis.kind() != FailureKind.SAFETY && recorder.offCourse;
         explained |= recorder.doubt != null && diagnosis.kind() != FailureKind.SAFETY && ledger.find(header.id() + "/" + id).isEmpty();
-        String full = recorder.record(id, failure, elapsedMs(), explained ? Claim.UNDECIDED : claim);
-        host.ifPresent(h -> h.checked(full, Optional.of(failure)));
-        trail.note((explained ? "UNDECIDED " : "FAILED ") + full + ": expected " + failure.expected() + ", but " + failure.got());
-        if (diagnosis.kind() == FailureKind.SAFETY) reportViolation(full, failure);
+        recordFailure(id, failure, explained ? Claim.UNDECIDED : claim);
         return false;
     }
 
-    void adopt(Observation.Finding finding) {
-        ownRecorder.record(finding.check().substring(header.id().length() + 1), finding.failure(), elapsedMs(), Claim.MUST);
+    void adopt(String check, Failure failure) { recordFailure(check.substring(header.id().length() + 1), failure, Claim.MUST); }
+
+    private void recordFailure(String id, Failure failure, Claim claim) {
+        String full = recorder.record(id, failure, elapsedMs(), claim);
+        host.ifPresent(h -> h.checked(full, Optional.of(failure)));
+        trail.note((claim == Claim.UNDECIDED ? "UNDECIDED " : "FAILED ") + full + ": expected " + failure.expected() + ", but " + failure.got());
+        if (failure.kind() == FailureKind.SAFETY) reportViolation(full, failure);
     }
 
     /** A case may run for minutes after its verdict is certain. */

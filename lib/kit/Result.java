@@ -13,6 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kit.text.Json;
 import kit.text.ResultFile;
+import kit.text.Secrets;
 
 /**
  * What one case came to: the content of its {@code result.json}, from which every report is made.
@@ -76,6 +77,9 @@ public record Result(String name, String description, String target, long seed, 
         public String counterexample() {
             return Stream.ofNullable(log).flatMap(List::stream).filter(lines -> lines.startsWith(got)).findFirst().orElse(got);
         }
+
+        /** The same, with these words appended to what it got. */
+        public Failure withCause(String cause) { return new Failure(step, asked, expected, got + Secrets.mask(cause), picture, atMs, log, kind); }
 
         Failure expecting(String other) { return new Failure(step, asked, other, got, picture, atMs, log, kind); }
     }

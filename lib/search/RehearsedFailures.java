@@ -5,9 +5,6 @@ import kit.Case;
 import kit.FailureKind;
 import kit.Result;
 import kit.Verdict;
-import org.apache.commons.lang3.StringUtils;
-import org.hamcrest.CustomMatcher;
-import org.hamcrest.Description;
 
 /** Makes the failed checks of a {@link Case#rehearse rehearsal} count for the case. */
 public final class RehearsedFailures {
@@ -30,22 +27,6 @@ public final class RehearsedFailures {
 
     /** Fails the same check in the case, with the cause appended to what it got. */
     public static void report(Case c, Result.CheckResult check, String cause) {
-        Result.Failure failure = worst(check);
-        var mismatch = new CustomMatcher<String>(failure.expected()) {
-            @Override
-            public boolean matches(Object got) {
-                return false;
-            }
-
-            @Override
-            public void describeMismatch(Object got, Description text) {
-                text.appendText(got.toString());
-            }
-        };
-        c.trail().forget();
-        c.check(
-                StringUtils.substringAfter(check.id(), "/"),
-                failure.got() + cause,
-                failure.kind().of(mismatch));
+        c.adopt(check.id(), worst(check).withCause(cause));
     }
 }
