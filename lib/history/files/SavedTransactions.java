@@ -6,8 +6,10 @@ import history.transactions.Judgement;
 import history.transactions.Level;
 import history.transactions.Order;
 import history.transactions.Transaction;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
 import kit.Case;
@@ -27,6 +29,11 @@ public final class SavedTransactions {
             save(c, FileModel.RW_REGISTER, EdnExport.transactions(history, false));
         }
         return judgement;
+    }
+
+    /** Writes transactions on lists as EDN. */
+    public static void writeLists(List<Transaction> history, Path file) throws IOException {
+        Files.writeString(file, EdnExport.transactions(history, true));
     }
 
     private static void save(Case c, FileModel model, String edn) {

@@ -52,7 +52,7 @@ final class DatabaseTarget implements Target {
         Choices choices = round.choices();
         Level level = choices.choose(
                 "isolation", Level.SERIALIZABLE, Level.SERIALIZABLE, Level.REPEATABLE_READ, Level.READ_COMMITTED);
-        var lists = new ListTransactions(round.name(), level, choices);
+        var lists = ListTransactions.of(round, level);
         try (var clients = new Crowd(
                 database, CLIENTS, Integer.MAX_VALUE, new SplittableRandom(round.seed()), (session, _, random) -> {
                     LockSupport.parkNanos(random.nextLong(MAX_GAP_MS * 1_000_000L));

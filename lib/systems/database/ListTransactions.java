@@ -7,6 +7,7 @@ import history.transactions.Order;
 import history.transactions.Transaction;
 import history.transactions.TransactionRecorder;
 import hunt.Requests;
+import hunt.Round;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
@@ -36,6 +37,13 @@ public final class ListTransactions {
         appends = choices.subset("appends", List.of(AppendForm.values()));
         reads = choices.subset("reads", List.of(ReadForm.values()));
         turnsPerList = choices.choose("turns-per-list", 2, 10);
+    }
+
+    /** For a round of a hunt, which saves them if it fails. */
+    public static ListTransactions of(Round round, Level level) {
+        var lists = new ListTransactions(round.name(), level, round.choices());
+        round.savesHistory("list-append.edn", file -> SavedTransactions.writeLists(lists.history(), file));
+        return lists;
     }
 
     /** Upserts, and reads by key. */

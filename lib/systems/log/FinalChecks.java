@@ -67,6 +67,7 @@ record FinalChecks(Case c, Driver driver, LogCluster cluster, List<Topic> topics
                 return new HashSet<>(listed.values()).size() == 1 ? Seen.done(listed) : Seen.notYet(listed.toString());
             });
         } catch (SetupError e) {
+            if (e.failedCheck().isPresent()) throw e; // a node has exited
             c.trail().note(e.getMessage()); // a rule tells what is wrong
             stalled.set(SetupError.isStall(e));
             return listings();

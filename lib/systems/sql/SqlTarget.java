@@ -44,8 +44,7 @@ public final class SqlTarget implements Target {
         List<Level> levels = Stream.of(Level.SERIALIZABLE, Level.REPEATABLE_READ, Level.READ_COMMITTED)
                 .filter(cluster.claims::has)
                 .toList();
-        var lists =
-                new ListTransactions(round.name(), round.choices().chooseFrom("isolation", levels), round.choices());
+        var lists = ListTransactions.of(round, round.choices().chooseFrom("isolation", levels));
         try (var work = new SqlWorkload(cluster, lists, new SplittableRandom(round.seed()), round::isIdle)) {
             round.applyFaults();
             boolean failsOver =
