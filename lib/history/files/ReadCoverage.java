@@ -15,6 +15,7 @@ import kit.verdict.PassRule;
 final class ReadCoverage {
     private final Map<String, Key> keys = new LinkedHashMap<>();
     private boolean needsFinalReads;
+    private boolean spansKeys;
 
     private record Write(long callNanos, long returnNanos, Object value) {}
 
@@ -51,6 +52,11 @@ final class ReadCoverage {
         needsFinalReads = true;
     }
 
+    /** For transactions, whose workloads leave many keys after a write or two: their writes count together. */
+    void countAcrossKeys() {
+        spansKeys = true;
+    }
+
     /** Adds the operations of a model whose reads identify no single write. All others are writes. */
     void addAll(List<Op> history, String readFunction) {
         for (Op op : history) {
@@ -64,18 +70,21 @@ final class ReadCoverage {
     /** Reports each key with acknowledged writes as an attempt. If unread writes are allowed, they are left out. */
     PassRule rule(boolean allowUnread) {
         var rule = new PassRule(allowUnread ? "keys with a write and a later read" : "keys with acknowledged writes");
+        long writes = keys.values().stream().mapToLong(key -> key.writes.size()).sum();
+        boolean mostOfAllRead = 2 * unread() < writes;
         keys.forEach((name, key) -> {
             long read = key.writes.stream().filter(key::covers).count();
-            long counted = allowUnread || endsWithoutFinalRead(key, read) ? read : key.writes.size();
+            boolean mostRead = spansKeys ? mostOfAllRead : 2 * read > key.writes.size();
+            long counted = allowUnread || (mostRead && endsWithoutFinalRead(key)) ? read : key.writes.size();
             if (counted > 0) rule.ended(name, counted, counted - read);
         });
         return rule;
     }
 
-    /** A workload that reads as it goes may stop after any write, provided that most writes were read. */
-    private boolean endsWithoutFinalRead(Key key, long read) {
+    /** A workload that reads as it goes may stop after any write. */
+    private boolean endsWithoutFinalRead(Key key) {
         boolean finalReadFailed = key.writes.stream().allMatch(write -> write.returnNanos < key.lastFailedReadNanos);
-        return !needsFinalReads && !finalReadFailed && 2 * read > key.writes.size();
+        return !needsFinalReads && !finalReadFailed;
     }
 
     long unread() {

@@ -38,6 +38,7 @@ final class TransactionModels {
     }
 
     CheckResult check(List<Op> history, Consistency consistency, Budget budget, ReadCoverage coverage) {
+        coverage.countAcrossKeys();
         List<Transaction> transactions = history.stream().map(this::transaction).toList();
         transactions.stream().filter(it -> it.ending() == Ending.COMMITTED).forEach(it -> cover(it, coverage));
         history.stream().filter(op -> !op.ok()).forEach(op -> coverFailed(op, coverage));

@@ -114,6 +114,7 @@ class CheckCommandTest {
         bank         | 1 INCONCLUSIVE | 0 ok read {0 5, 1 5}; 0 ok transfer {}
         list-append  | 1 INCONCLUSIVE | 0 ok txn [[:append 1 1] [:append 2 1]]; 1 ok txn [[:r 1 [1]]]
         list-append  | 1 INCONCLUSIVE | 0 ok txn [[:append 1 1] [:r 1 [1]]]
+        list-append  | 0 PASS         | 0 ok txn [[:append 1 1] [:append 1 2] [:append 2 1]]; 1 ok txn [[:r 1 [1 2]]]
         rw-register  | 1 INCONCLUSIVE | 0 ok txn [[:w :x 1] [:r :x 1]]
         cas-register --initial 0 | 0 PASS | 1 ok read 0; 0 ok cas [0 1]; 1 ok read 1
         cas-register --initial 0 | 1 FAIL | 0 ok write 1; 1 ok read 0
