@@ -48,6 +48,7 @@ final class ClusterFiles {
     /** Marks the files as evidence, and adds the steps that led to them. */
     void keep(Script script, int nodes) {
         kept = true;
+        c.workspace().holdsEvidence(true);
         new FaultSchedule(c.seed(), nodes, script.steps()).write(c.workspace().file(prefix + SCHEDULE), List.of());
     }
 
@@ -64,6 +65,7 @@ final class ClusterFiles {
         List<Path> own = all().filter(file -> !ofOthers.contains(file)).toList();
         if (kept || c.options().keepArtifacts()) own.forEach(this::setAside);
         else spent = own;
+        c.workspace().holdsEvidence(false);
     }
 
     private void setAside(Path file) {

@@ -15,6 +15,7 @@ final class ReplayedFaults {
     private final List<ScheduleStep> steps;
     private final Set<Integer> applied = new TreeSet<>();
     private final Set<Integer> hit = new TreeSet<>();
+    private boolean showedKnownBug;
 
     ReplayedFaults(Script script) {
         steps = script.rounds().stream()
@@ -27,6 +28,7 @@ final class ReplayedFaults {
     }
 
     void add(ClusterRun attempt) {
+        showedKnownBug |= !attempt.findings().isEmpty();
         List<TakenStep> taken = attempt.rounds().stream()
                 .flatMap(round -> round.steps().stream())
                 .toList();
@@ -37,6 +39,7 @@ final class ReplayedFaults {
     }
 
     Optional<String> gap(Coverage coverage) {
+        if (showedKnownBug) return coverage.passRule(List.of()).gap(); // it may cut the steps short
         PassRule rule = coverage.passRule(steps.stream()
                 .filter(ReplayedFaults::isRequired)
                 .map(ScheduleStep::name)

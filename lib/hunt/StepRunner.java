@@ -146,6 +146,8 @@ final class StepRunner implements AutoCloseable {
 
     private void awaitCopies() {
         if (!downLimit.isDegraded() || !injector.damaged().isEmpty()) return;
+        watchdog.enter(
+                "the restoring of copies", deployment.faultModel().redundancy().restoreTime());
         deployment.ids().forEach(this::awaitReady);
         awaitWrite();
         downLimit.awaitCopies();

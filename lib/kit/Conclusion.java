@@ -27,7 +27,8 @@ record Conclusion(Header header, Ledger ledger, Recorder recorder) {
         String reason = hostLost ? endReason : reason(checks, verdict, ended, endReason);
         boolean starved = verdict == Verdict.INCONCLUSIVE && !hostLost
             && (cause == Ending.Cause.STARVED || has(checks, Verdict.INCONCLUSIVE));
-        if (verdict == Verdict.PASS && !gaps.isEmpty()) {
+        boolean needsEvidence = verdict == Verdict.PASS || (verdict == Verdict.XFAIL && recorder.sampled);
+        if (needsEvidence && !gaps.isEmpty()) {
             verdict = Verdict.INCONCLUSIVE;
             reason = String.join("\n", Few.of(gaps));
         }

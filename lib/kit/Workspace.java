@@ -21,6 +21,7 @@ public final class Workspace {
 
     private final Path caseFolder;
     private final Path dataFolder;
+    private volatile boolean holdsEvidence;
     private int pictures;
 
     private Workspace(Path caseFolder, Path dataFolder) {
@@ -97,7 +98,7 @@ public final class Workspace {
     void close(boolean keep, boolean isLast) {
         renameForStores();
         SecretFiles.maskBelow(caseFolder);
-        if (keep) move(dataFolder, file("data"));
+        if (keep || holdsEvidence) move(dataFolder, file("data"));
         if (Leftovers.deleteTree(dataFolder) && isLast) Lifeline.get().deleted(dataFolder);
     }
 
@@ -108,6 +109,9 @@ public final class Workspace {
             if (!stored.equals(name)) Unchecked.quietly(() -> Files.move(file, file.resolveSibling(stored)));
         }
     }
+
+    /** While this is set, the data folder is kept however the case ends, also by Ctrl-C. */
+    public void holdsEvidence(boolean holds) { holdsEvidence = holds; }
 
     /** Moves an entry of the data folder to {@code data/NAME} beside the result, where it stays whatever the verdict. */
     public void keepData(Path entry, String name) {

@@ -98,6 +98,20 @@ class HuntPassTest {
     }
 
     @Test
+    void aKnownBugDoesNotHideAnUndecidedRound() throws IOException {
+        Files.writeString(
+                hunt.folder().resolve("Mine.yaml"),
+                "rows: [{check: 999/old.bug, clause: K4, seen: it, since: '1', reproduce: it}]");
+        var rounds = new AtomicInteger();
+        Case.Body body = FakeHunt.checking((c, _, _) -> {
+            if (c.check("old.bug", rounds.incrementAndGet() > 1, is(true))) c.untested("nothing was read");
+        });
+        Result result =
+                hunt.run("--runs 2 --driver " + hunt.folder().resolve("Mine.java"), Idle.replaying(body, "kill 1"));
+        assertThat(result.reason(), result.verdict(), is(Verdict.INCONCLUSIVE));
+    }
+
+    @Test
     void aClusterThatDoesNotStartIsNotDropped() {
         var starts = new AtomicInteger();
         Case.Body body = FakeHunt.of(
