@@ -43,7 +43,10 @@ public interface KeyValueServer extends Server {
         return true;
     }
 
-    /** The number of nodes of a store without a single leader, unless {@code --nodes} gives another. */
+    /**
+     * The number of nodes, unless {@code --nodes} gives another. With 1, cases that need peers are skipped. A greater
+     * number counts only for a store without a single leader: for other stores, each case chooses its size.
+     */
     default int clusterSize() {
         return 3;
     }

@@ -29,6 +29,14 @@ public interface LogServer extends Server {
         return Set.of();
     }
 
+    /**
+     * The number of nodes in a hunt, unless {@code --nodes} gives another. With 1, cases that need peers are skipped.
+     * Otherwise each fixed case chooses its size.
+     */
+    default int clusterSize() {
+        return 3;
+    }
+
     /** The id of the node that leads this log, as this node tells; for servers in which each log has a leader of its own. */
     default OptionalInt leader(Place node, String log) throws Exception {
         return tell(node).leader();

@@ -45,9 +45,9 @@ final class DriverFile {
             Set.of("with", "without", "at-most-down", "restored-after-seconds", "ask-restored");
     private static final Map<String, List<String>> KEYS_OF_KIND = Map.of(
             "key-value",
-            List.of("client", "single-leader"),
+            List.of("client", "nodes", "single-leader"),
             "log",
-            List.of("client"),
+            List.of("client", "nodes"),
             "queue",
             List.of("client", "nodes"),
             "locks",

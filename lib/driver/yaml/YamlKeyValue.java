@@ -26,6 +26,11 @@ final class YamlKeyValue extends YamlServer implements KeyValueServer {
     }
 
     @Override
+    public int clusterSize() {
+        return file.nodes;
+    }
+
+    @Override
     public Set<Feature> features() {
         return declared(Feature.values());
     }
