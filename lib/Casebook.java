@@ -5,6 +5,7 @@
 //JAVAC_OPTIONS -J-XX:TieredStopAtLevel=1 -XDignore.symbol.file
 //SOURCES */**.java
 //FILES META-INF/jbang-integration.list=kit/jbang-integration.list
+//FILES META-INF/services/kit.DriverInspector=META-INF/services/kit.DriverInspector
 //FILES cluster/=cluster/*.txt
 //FILES history/TraceReplay.tla=history/TraceReplay.tla history/pictures.css=history/pictures.css
 //FILES report/=report/report.*

@@ -3,8 +3,10 @@ package kit;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.ServiceLoader;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import kit.text.ConfigNode;
@@ -31,10 +33,13 @@ public final class DriverFiles {
     }
 
     /** Whether the file is a driver for this interface. */
-    public static boolean isOfKind(Path driver, Class<?> kind) throws IOException {
-        return isYaml(driver)
-                ? INTERFACES.get(kind(driver)).equals(kind.getSimpleName())
-                : TextFile.typed(driver).contains(kind.getSimpleName());
+    public static boolean isOfKind(Path driver, Class<?> kind, Repository repository) throws IOException {
+        if (isYaml(driver)) return INTERFACES.get(kind(driver)).equals(kind.getSimpleName());
+        if (!Files.isRegularFile(driver)) throw new IOException("it is not a file");
+        return ServiceLoader.load(DriverInspector.class, DriverInspector.class.getClassLoader())
+                .findFirst()
+                .orElseThrow()
+                .isSubtype(driver, kind, repository);
     }
 
     /** The {@code kind} of a YAML driver. */

@@ -19,17 +19,16 @@ public record TargetValidator(Options options, Repository repository) {
     public boolean knowsTarget(TestedSystem system) {
         if (options.driver().isPresent())
             return system.driverKind()
-                    .filter(kind -> names(options.driver().get(), kind))
+                    .filter(kind -> isOfKind(options.driver().get(), kind))
                     .isPresent();
         return options.targetGiven()
                 .map(target -> system.knows(target, options, repository))
                 .orElse(true);
     }
 
-    /** Whether the file says that it implements this; the compiler proves it. */
-    private static boolean names(Path driver, Class<?> kind) {
+    private boolean isOfKind(Path driver, Class<?> kind) {
         return Unchecked.orThrow(
-                () -> DriverFiles.isOfKind(driver, kind),
+                () -> DriverFiles.isOfKind(driver, kind, repository),
                 e -> new UsageError("--driver " + driver
                         + (Files.exists(driver)
                                 ? " cannot be read: " + e.getMessage()

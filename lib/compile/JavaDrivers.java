@@ -1,0 +1,45 @@
+package compile;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+import kit.DriverInspector;
+import kit.Repository;
+import kit.TextFile;
+import kit.UsageError;
+import kit.os.ClassPath;
+
+/** Compiles Java drivers, and finds out which interfaces they implement. */
+public final class JavaDrivers implements DriverInspector {
+    private static final Pattern PACKAGE = Pattern.compile("(?m)^\\s*package\\s+([\\w.]+)\\s*;");
+
+    /** Returns the classes of a driver's file and of its {@code //SOURCES}, then the jars of all. */
+    public static List<Path> compile(Path file, Repository repository) throws IOException {
+        try {
+            var directives = Directives.of(file);
+            List<Path> jars = new Jbang(repository).jars(file.toAbsolutePath(), directives.libraries());
+            return new CaseCompiler(repository).compile(directives.sources(), jars);
+        } catch (CompileError e) {
+            throw new UsageError("--driver " + file + " " + e.getMessage());
+        }
+    }
+
+    /** Loads the class that is named after the file, and runs none of its code. */
+    public static Class<?> load(Path file, ClassLoader loader) throws IOException {
+        String name = file.getFileName().toString().replaceFirst("\\.java$", "");
+        var packaged = PACKAGE.matcher(TextFile.typed(file));
+        try {
+            return Class.forName((packaged.find() ? packaged.group(1) + "." : "") + name, false, loader);
+        } catch (ClassNotFoundException e) {
+            throw new UsageError("--driver " + file + ": it has no class " + name + " to match its file name");
+        }
+    }
+
+    @Override
+    public boolean isSubtype(Path driver, Class<?> kind, Repository repository) throws IOException {
+        try (var loader = ClassPath.loader(compile(driver, repository), kind.getClassLoader())) {
+            return kind.isAssignableFrom(load(driver, loader));
+        }
+    }
+}
