@@ -117,6 +117,7 @@ public final class Options {
     private Map<String, String> environment = System.getenv();
     /** The driver file of each target name, kept because a look for systems reads the kit's jar. */
     private final Map<String, Optional<Path>> drivers = new ConcurrentHashMap<>();
+    private String systemOfCase = "";
     private GivenFlags given = GivenFlags.NONE;
     private final Map<String, Object> own = new TreeMap<>();
     /** Whose program {@link #binary} is, where cases of several systems run; else null. */
@@ -180,11 +181,31 @@ public final class Options {
     /** The file that starts and asks a server of one's own, or the one that {@code --target} stands for. */
     public Optional<Path> driver() { return Optional.ofNullable(driver).or(this::driverOfTarget); }
 
+    /** Whether {@code --driver} was given. */
+    public boolean hasOwnDriver() { return driver != null; }
+
+    /** The name in {@code --target NAME@VERSION}, as it was typed. */
+    public Optional<String> targetName() { return Optional.ofNullable(target).map(t -> t.replaceFirst("@.*", "")); }
+
+    /** Tells which system's case has these options. Two systems may know one target, each with its own driver. */
+    void belongTo(Header header) { systemOfCase = header.system(); }
+
     private Optional<Path> driverOfTarget() {
-        if (target == null || driver != null) return Optional.empty();
-        return drivers.computeIfAbsent(target, name -> TestedSystems.all().stream()
-            .flatMap(system -> system.driverOf(name).stream()).findFirst());
+        return targetName().filter(_ -> driver == null).flatMap(name ->
+            drivers.computeIfAbsent(systemOfCase + "/" + name, _ -> TestedSystems.driverOf(name, systemOfCase)));
     }
+
+    private Optional<Path> driverOfTarget(TestedSystem system) {
+        return targetName().filter(_ -> driver == null).flatMap(system::driverOf);
+    }
+
+    /** The driver beside which the ledger of this name lies. */
+    Optional<Path> driverOfLedger(String name) {
+        return driver().or(() -> targetName().flatMap(_ -> TestedSystems.all().stream()
+            .flatMap(system -> driverOfTarget(system).stream()).filter(file -> nameOf(file).equals(name)).findFirst()));
+    }
+
+    private static String nameOf(Path driver) { return driver.getFileName().toString().replaceFirst("\\.java$", ""); }
 
     /** The nodes of a server that runs already; none without {@code --at}. */
     public List<At> at() { return at.nodes(); }
@@ -212,8 +233,7 @@ public final class Options {
 
     /** What {@code --target} names, without a version, or else the file of {@code --driver}. */
     public Optional<String> targetGiven() {
-        return Optional.ofNullable(target).filter(_ -> driverOfTarget().isEmpty()).map(t -> t.replaceFirst("@.*", ""))
-            .or(() -> driver().map(f -> f.getFileName().toString().replaceFirst("\\.java$", "")));
+        return targetName().filter(_ -> driverOfTarget().isEmpty()).or(() -> driver().map(Options::nameOf));
     }
 
     /** The version in {@code --target NAME@VERSION}. */
@@ -231,7 +251,10 @@ public final class Options {
     public String target() { return targetGiven().orElseGet(() -> binary == null || binary.toString().endsWith(".java") ? TestedSystem.REFERENCE : profile); }
 
     /** The same for a case, whose system may have targets of its own: Kafka for a replicated log, unless another is named. */
-    public String target(Header header) { return TestedSystems.of(header).map(system -> system.target(this)).orElseGet(this::target); }
+    public String target(Header header) {
+        return TestedSystems.of(header).map(system -> driverOfTarget(system).filter(_ -> driver().isEmpty())
+            .map(Options::nameOf).orElseGet(() -> system.target(this))).orElseGet(this::target);
+    }
 
     /** @throws UsageError when a case cannot judge what {@code --target} or {@code --binary} names: it would judge something else, and say nothing of it */
     void requireJudgedBy(Header header, Repository repository) { TestedSystems.of(header).ifPresent(system -> new TargetValidator(this, repository).require(system)); }

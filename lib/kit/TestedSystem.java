@@ -98,6 +98,11 @@ public interface TestedSystem {
         return Optional.empty();
     }
 
+    /** The driver for a release of a target that {@link #hasVersions}: its first {@code //DEPS} line names it. */
+    default Optional<DriverCopy> driverOf(String target, String release) {
+        return driverOf(target).map(file -> DriverCopy.inRelease(file, release));
+    }
+
     /** Compiles the file of {@code --driver} and makes one of it, so that a mistake is told once, before any case. @throws UsageError that names file, line and remedy */
     default void tryDriver(Path driver, Repository repository) {}
 

@@ -4,10 +4,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import kit.DriverFiles;
 import kit.On;
 import kit.Options;
 import kit.Repository;
+import kit.TargetRelease;
 import kit.TestedSystem;
 import kit.TestedSystems;
 import kit.Unchecked;
@@ -17,6 +19,8 @@ import kit.UsageError;
 public record TargetValidator(Options options, Repository repository) {
     /** Whether its cases know the target that is named; without one, they do. */
     public boolean knowsTarget(TestedSystem system) {
+        if (!options.hasOwnDriver() && options.driver().isPresent())
+            return options.targetName().flatMap(system::driverOf).isPresent();
         if (options.driver().isPresent())
             return system.driverKind()
                     .filter(kind -> isOfKind(options.driver().get(), kind))
@@ -40,7 +44,9 @@ public record TargetValidator(Options options, Repository repository) {
     public void require(TestedSystem system) {
         if (!knowsTarget(system)) throw unknownTarget(List.of(system));
         options.targetVersion().ifPresent(version -> {
-            String target = options.targetGiven().orElseThrow();
+            String target = options.targetName().orElseThrow();
+            if (options.hasOwnDriver() && system.driverOf(target).isPresent())
+                throw new UsageError("--target " + target + "@" + version + ": the file of --driver names the release");
             if (!system.hasVersions(target))
                 throw new UsageError(
                         "--target " + target + "@" + version + ": no version of " + target + " can be chosen");
@@ -72,12 +78,20 @@ public record TargetValidator(Options options, Repository repository) {
     /** As {@link #require}, once before all cases: the driver is tried, too. */
     public void requireReady(TestedSystem system) {
         require(system);
-        options.driver().ifPresent(driver -> system.tryDriver(driver, repository));
+        List<TargetRelease> releases = Stream.concat(options.olderVersion().stream(), options.targetVersion().stream())
+                .flatMap(release -> TargetRelease.of(options, system, release).stream())
+                .toList();
+        if (releases.isEmpty()) options.driver().ifPresent(driver -> system.tryDriver(driver, repository));
+        for (TargetRelease release : releases)
+            release.load(repository, driver -> {
+                system.tryDriver(driver, repository);
+                return driver;
+            });
     }
 
     /** For a target that none of these systems knows. */
     public UsageError unknownTarget(List<TestedSystem> systems) {
-        if (options.driver().isPresent())
+        if (options.hasOwnDriver())
             return new UsageError("--driver " + options.driver().get()
                     + " implements no interface that a selected case tests; use "
                     + TestedSystems.all().stream()
@@ -85,7 +99,7 @@ public record TargetValidator(Options options, Repository repository) {
                             .map(s -> s.driverKind().get().getName() + " for cases "
                                     + s.numbers().from() + "-" + s.numbers().to())
                             .collect(Collectors.joining(", ")));
-        return new UsageError("--target " + options.targetGiven().orElseThrow()
+        return new UsageError("--target " + options.targetName().orElseThrow()
                 + ": no selected case tests it; there is "
                 + systems.stream()
                         .map(s -> s.kind() + ": " + String.join(", ", s.targets(repository)))

@@ -16,6 +16,7 @@ import kit.Repository;
 import kit.SeededDefect;
 import kit.TestedSystem;
 import kit.cli.OptionsShown;
+import systems.own.BundledDriver;
 import systems.own.OwnServer;
 import systems.products.ReferenceServer;
 
@@ -23,6 +24,9 @@ import systems.products.ReferenceServer;
 public final class ThisSystem implements TestedSystem {
     private static final String FERRIUM = "ferrium";
     private static final String ETCD = "etcd";
+    private static final String MONGODB = "mongodb";
+    private static final String ZOOKEEPER = "zookeeper";
+    private static final Map<String, String> DRIVERS = Map.of(MONGODB, "MongoReplicaSet", ZOOKEEPER, "ApacheZooKeeper");
     /** Targets whose nodes read a configuration file. */
     static final Set<String> HAVE_FILES = Set.of(REFERENCE, FERRIUM);
 
@@ -71,14 +75,12 @@ public final class ThisSystem implements TestedSystem {
 
     @Override
     public List<String> targets(Repository repository) {
-        return List.of(REFERENCE, FERRIUM, ETCD, "mongodb");
+        return List.of(REFERENCE, FERRIUM, ETCD, MONGODB, ZOOKEEPER);
     }
 
     @Override
     public Optional<Path> driverOf(String target) {
-        return Optional.of("drivers/MongoReplicaSet.java")
-                .filter(_ -> target.equals("mongodb"))
-                .map(file -> Repository.find().root().resolve(file));
+        return Optional.ofNullable(DRIVERS.get(target)).map(BundledDriver::original);
     }
 
     @Override
@@ -98,7 +100,7 @@ public final class ThisSystem implements TestedSystem {
 
     @Override
     public boolean hasVersions(String target) {
-        return target.equals(ETCD);
+        return Set.of(ETCD, ZOOKEEPER).contains(target);
     }
 
     @Override

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import kit.Case;
+import kit.DriverCopy;
 import kit.HuntOptions;
 import kit.Options;
 import kit.Repository;
@@ -33,15 +34,15 @@ public abstract class DrivenSystem<T extends SessionServer> implements TestedSys
 
     /** Loads the file of {@code --driver}, or else the usual one in this version. */
     OwnServer<T> load(Case c, Optional<String> version) {
-        Path file = c.options()
-                .driver()
-                .or(() -> version.map(v -> {
-                    String library = libraries.get(c.options().targetGiven().orElseThrow());
-                    return BundledDriver.ofLibrary(usualDriver, library + ":" + v)
-                            .file(c);
-                }))
-                .orElse(c.repository().root().resolve("drivers/" + usualDriver + ".java"));
-        return OwnServer.of(c, file, kind);
+        Path file = c.options().driver().orElseGet(() -> BundledDriver.original(usualDriver));
+        return OwnServer.inRelease(c, this, file, kind, version);
+    }
+
+    @Override
+    public Optional<DriverCopy> driverOf(String target, String release) {
+        return Optional.ofNullable(libraries.get(target))
+                .map(library -> BundledDriver.ofLibrary(usualDriver, library + ":" + release)
+                        .copy());
     }
 
     @Override

@@ -1,5 +1,6 @@
 package systems.own;
 
+import cluster.OlderRelease;
 import compile.CaseCompiler;
 import compile.CompileError;
 import compile.Directives;
@@ -17,13 +18,18 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import kit.Case;
+import kit.DriverCopy;
 import kit.DriverFiles;
 import kit.Repository;
+import kit.TargetRelease;
+import kit.TestedSystem;
+import kit.TestedSystems;
 import kit.TextFile;
 import kit.Unchecked;
 import kit.UsageError;
@@ -60,8 +66,47 @@ public record OwnServer<T extends Server>(T server, String name, String fingerpr
         return load(file, kind, repository, new HashMap<>());
     }
 
-    /** As above. The clusters of a hunt share the driver's classes, which are slow to load and to warm up. */
+    /** As above. The driver that {@code --target NAME@RELEASE} stands for is loaded with that release. */
     public static <T extends Server> OwnServer<T> of(Case c, Path file, Class<T> kind) {
+        Optional<TestedSystem> system = systemWithReleases(c, file);
+        if (system.isEmpty()) return loadFor(c, file, kind);
+        if (c.options().targetVersion().isEmpty()) c.runsRelease(DriverCopy.defaultRelease(file));
+        return inRelease(c, system.get(), file, kind, c.options().targetVersion());
+    }
+
+    /** The system, if any, that has this file as the driver of a target whose release can be chosen. */
+    private static Optional<TestedSystem> systemWithReleases(Case c, Path file) {
+        return c.options()
+                .targetName()
+                .flatMap(name -> TestedSystems.all().stream()
+                        .filter(system -> system.hasVersions(name)
+                                && system.driverOf(name).equals(Optional.of(file)))
+                        .findFirst());
+    }
+
+    /** Loads the target's driver with this release, or else the file as it is. */
+    static <T extends Server> OwnServer<T> inRelease(
+            Case c, TestedSystem system, Path file, Class<T> kind, Optional<String> version) {
+        return version.flatMap(release -> TargetRelease.of(c.options(), system, release))
+                .map(release -> release.load(c.repository(), copy -> loadFor(c, copy, kind)))
+                .orElseGet(() -> loadFor(c, file, kind));
+    }
+
+    /** The release from which nodes are upgraded: that of {@code --target NAME@OLD,NEW} or {@code --old-binary}. */
+    OlderRelease older(Case c) {
+        Optional<TargetRelease> release = TestedSystems.of(c.header())
+                .flatMap(system ->
+                        c.options().olderVersion().flatMap(version -> TargetRelease.of(c.options(), system, version)));
+        if (release.isEmpty()) return OlderRelease.ofProgram(c.options());
+        String older = release.get()
+                .load(c.repository(), copy -> loadFor(c, copy, Server.class))
+                .libraries();
+        return new OlderRelease(line ->
+                line.stream().map(word -> word.replace(libraries, older)).toList());
+    }
+
+    /** The clusters of a hunt share the driver's classes, which are slow to load and to warm up. */
+    private static <T extends Server> OwnServer<T> loadFor(Case c, Path file, Class<T> kind) {
         if (DriverFiles.isYaml(file)) return fromYaml(file, kind, server -> server.attachTo(c));
         OwnServer<T> own = load(
                 file,

@@ -1,0 +1,91 @@
+package systems.own;
+
+import static org.hamcrest.MatcherAssert.assertThat;
+import static org.hamcrest.Matchers.*;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import driver.KeyValueServer;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import kit.Header;
+import kit.Ledger;
+import kit.Options;
+import kit.Repository;
+import kit.TestCase;
+import kit.TestedSystem;
+import kit.TestedSystems;
+import kit.UsageError;
+import kit.cli.TargetValidator;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
+
+/** A bundled driver runs the release that {@code --target} names. */
+class TargetReleaseTest {
+    private final Repository repository = Repository.find();
+
+    @TempDir
+    Path folder;
+
+    private static Options ofRunner(String... words) {
+        return CommandLine.populateCommand(new Options(), words);
+    }
+
+    private Header header(String number) {
+        return Header.of(repository.caseFiles().stream()
+                .filter(file -> file.getFileName().toString().startsWith(number))
+                .findFirst()
+                .orElseThrow());
+    }
+
+    private List<String> systemsOf(String target) {
+        var validator = new TargetValidator(ofRunner("--target", target), repository);
+        return TestedSystems.all().stream()
+                .filter(validator::knowsTarget)
+                .map(TestedSystem::name)
+                .toList();
+    }
+
+    private String refusal(String... words) {
+        var validator = new TargetValidator(ofRunner(words), repository);
+        TestedSystem keyValue = TestedSystems.called("etcd");
+        return assertThrows(UsageError.class, () -> validator.requireReady(keyValue))
+                .getMessage();
+    }
+
+    @Test
+    void theLibraryAndTheRepeatCommandHaveTheRelease() {
+        List<String> seen = new ArrayList<>();
+        TestCase.runOn("ferrium", folder, List.of("--target", "zookeeper@3.9.4", "--timeout", "600"), c -> {
+            seen.add(OwnServer.of(c, c.options().driver().orElseThrow(), KeyValueServer.class)
+                    .libraries());
+        });
+        assertThat(seen, contains(containsString("zookeeper-3.9.4.jar")));
+        assertThat(
+                Options.parse(header("248"), "--target", "zookeeper@3.9.4").flagsGiven(), hasItem("zookeeper@3.9.4"));
+    }
+
+    @Test
+    void twoSystemsShareANameAndEachKeepsItsDriverAndLedger() {
+        String[] words = {"--target", "zookeeper@3.9.4"};
+        assertThat(systemsOf("zookeeper@3.9.4"), hasItems("ferrium", "coordination"));
+        assertThat(Options.parse(header("759"), words).driver(), is(Optional.empty()));
+        Options runner = ofRunner(words);
+        assertThat(runner.target(header("759")), is("Curator"));
+        assertThat(runner.target(header("248")), is("ApacheZooKeeper"));
+        assertThat(
+                Ledger.file(repository, runner, "Curator"), is(repository.root().resolve("expected/Curator.yaml")));
+        assertThat(Ledger.of(repository, runner, "ApacheZooKeeper").rows(), hasKey("222/big-value.acked"));
+    }
+
+    @Test
+    void aReleaseThatCannotBeUsedIsRefusedBeforeAnyCase() {
+        assertThat(refusal("--target", "zookeeper@"), containsString("a release is a version"));
+        assertThat(refusal("--target", "zookeeper@3.9 x,3.9.4"), containsString("a release is a version"));
+        assertThat(refusal("--target", "mongodb@7.0"), containsString("no version of mongodb can be chosen"));
+        String own = repository.root().resolve("docs/examples/MyStore.java").toString();
+        assertThat(refusal("--target", "zookeeper@3.9.4", "--driver", own), containsString("names the release"));
+    }
+}
