@@ -1,6 +1,7 @@
 package runner;
 
 import driver.CoordinationServer;
+import driver.EmbeddedServer;
 import driver.KeyValueServer;
 import driver.LogServer;
 import driver.QueueServer;
@@ -30,7 +31,7 @@ import picocli.CommandLine.Parameters;
 /** The command behind new_driver.java: a file to begin with, in which each method says what is missing. */
 @Command(
         name = "./jbang new_driver.java",
-        description = "Writes the skeleton of a driver for a server of your own.",
+        description = "Writes the skeleton of a driver for your own server or storage library.",
         footer = {"", "Example: ${COMMAND-NAME} ../mystore/MyStore.java"})
 public final class NewDriver {
     @Parameters(
@@ -42,8 +43,11 @@ public final class NewDriver {
     @Option(
             names = "--lang",
             paramLabel = "go|python|rust",
-            description = "write a YAML driver, and a client program in this language")
+            description = "write a YAML driver, and its program in this language")
     YamlSkeleton.Language language;
+
+    @Option(names = "--embedded", description = "for a storage library; with --sql, for an embedded JDBC database")
+    boolean embedded;
 
     @ArgGroup
     Kind kind = new Kind();
@@ -99,8 +103,13 @@ public final class NewDriver {
     private String write() throws IOException {
         if (file == null && language == null)
             throw new UsageError("name a file such as MyStore.java, or a language with --lang");
-        if (file == null) file = Path.of("mystore.yaml");
+        if (file == null) file = Path.of(embedded ? "myengine.yaml" : "mystore.yaml");
         if (language != null && !file.getFileName().toString().contains(".")) file = Path.of(file + ".yaml");
+        if (embedded && (kind.log || kind.queue || kind.locks))
+            throw new UsageError("--embedded is for a key-value or SQL library: leave --" + kind.inYaml() + " out");
+        if (embedded && kind.sql && DriverFiles.isYaml(file))
+            throw new UsageError("--embedded --sql uses JDBC: name a file such as MyDatabase.java, or leave --sql out");
+        if (embedded && DriverFiles.isYaml(file)) return new EngineSkeleton(file, language).write();
         if (DriverFiles.isYaml(file)) return new YamlSkeleton(file, kind.inYaml(), language).write();
         if (language != null) throw new UsageError("--lang writes a YAML driver: name a file such as mystore.yaml");
         String name = file.getFileName().toString().replaceFirst("\\.java$", "");
@@ -111,12 +120,12 @@ public final class NewDriver {
         if (written.toAbsolutePath().getParent() != null)
             Files.createDirectories(written.toAbsolutePath().getParent());
         NumberRange cases = TestedSystems.all().stream()
-                .filter(s -> s.driverKind().equals(Optional.of(kind.type())))
+                .filter(s -> s.driverKind().equals(Optional.of(embedded ? EmbeddedServer.class : kind.type())))
                 .findFirst()
                 .orElseThrow()
                 .numbers();
         String run = CommandText.script("run_all.java") + " " + cases.from() + "-" + cases.to() + " --driver ";
-        String text = skeleton(kind.type().getSimpleName())
+        String text = skeleton()
                 .replace("$PROGRAM", name.toLowerCase(Locale.ROOT))
                 .replace("$NAME", name)
                 .replace("$RUN", run + written);
@@ -124,8 +133,13 @@ public final class NewDriver {
         return written + "\nfill it in, then: " + run + CommandText.quoted(written.toString());
     }
 
+    private String skeleton() {
+        if (!embedded) return serverSkeleton(kind.type().getSimpleName());
+        return TextFile.beside(NewDriver.class, kind.sql ? "JdbcEngine.txt" : "Engine.txt");
+    }
+
     /** Fills in Driver.txt; the rest of the class comes from the file that is named after its interface. */
-    private static String skeleton(String kind) {
+    private static String serverSkeleton(String kind) {
         String frame = TextFile.beside(NewDriver.class, "Driver.txt");
         return frame.replace("$KIND", kind) + TextFile.beside(NewDriver.class, kind + ".txt");
     }

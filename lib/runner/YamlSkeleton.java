@@ -80,17 +80,14 @@ record YamlSkeleton(Path file, String kind, Language language) {
 
     /** Writes all files, or none if one exists. Returns what to tell the user. */
     String write() throws IOException {
-        String name = StringUtils.substringBeforeLast(file.getFileName().toString(), ".");
-        if (!name.matches("\\w[\\w-]*"))
-            throw new UsageError(file + ": use letters, digits and dashes in the name, as in mystore.yaml");
+        String name = nameOf(file);
         boolean sql = kind.equals("sql");
         if (sql != (language == null))
             throw new UsageError(
                     sql
                             ? "a SQL driver needs no client program: leave --lang out"
                             : "name the language of the client: --lang go, python or rust");
-        String run =
-                CommandText.script("run_all.java") + " --tags hunt --driver " + CommandText.quoted(file.toString());
+        String run = huntCommand(file);
         String client = sql
                 ? "peer-ports: [peer]\nurl: jdbc:postgresql://{client}/postgres?user=postgres"
                 : "client: " + language.command;
@@ -105,16 +102,31 @@ record YamlSkeleton(Path file, String kind, Language language) {
         if (!sql) files.put(file.resolveSibling(language.source.replace("$NAME", name)), source());
         Path manifest = file.resolveSibling(name + "-client/Cargo.toml");
         if (language == Language.RUST) files.put(manifest, template("Cargo.toml"));
+        writeAll(files);
+        String build = language == Language.RUST
+                ? "cargo build --manifest-path " + CommandText.quoted(manifest.toString()) + " && "
+                : "";
+        return StringUtils.join(files.keySet(), "\n") + "\nadapt this to your server, then run: " + build + run;
+    }
+
+    static String nameOf(Path file) {
+        String name = StringUtils.substringBeforeLast(file.getFileName().toString(), ".");
+        if (!name.matches("\\w[\\w-]*"))
+            throw new UsageError(file + ": use letters, digits and dashes in the name, as in mystore.yaml");
+        return name;
+    }
+
+    static String huntCommand(Path file) {
+        return CommandText.script("run_all.java") + " --tags hunt --driver " + CommandText.quoted(file.toString());
+    }
+
+    static void writeAll(Map<Path, String> files) throws IOException {
         for (Path one : files.keySet())
             if (Files.exists(one)) throw new UsageError(one + " exists already; nothing was written");
         for (var one : files.entrySet()) {
             Files.createDirectories(one.getKey().toAbsolutePath().getParent());
             Files.writeString(one.getKey(), one.getValue(), StandardOpenOption.CREATE_NEW);
         }
-        String build = language == Language.RUST
-                ? "cargo build --manifest-path " + CommandText.quoted(manifest.toString()) + " && "
-                : "";
-        return StringUtils.join(files.keySet(), "\n") + "\nadapt this to your server, then run: " + build + run;
     }
 
     private String source() {
@@ -132,7 +144,7 @@ record YamlSkeleton(Path file, String kind, Language language) {
                 .replace("$OPERATIONS", branches);
     }
 
-    private static String template(String name) {
+    static String template(String name) {
         return TextFile.beside(YamlSkeleton.class, name + ".txt");
     }
 }

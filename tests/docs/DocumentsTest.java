@@ -88,7 +88,8 @@ class DocumentsTest {
 
     @Test void everyPackageOfTheKitSaysItsJob() throws IOException {
         try (Stream<Path> folders = Files.walk(root.resolve("lib")).filter(Files::isDirectory)) {
-            var silent = folders.filter(f -> !f.endsWith("lib") && !Files.exists(f.resolve("package-info.java"))).map(root::relativize).toList();
+            var silent = folders.filter(f -> !f.endsWith("lib") && !f.startsWith(root.resolve("lib/META-INF"))
+                && !Files.exists(f.resolve("package-info.java"))).map(root::relativize).toList();
             assertThat(silent, is(empty()));
         }
     }

@@ -41,6 +41,9 @@ final class DriverFile {
             "faults",
             "features",
             "refuses-root");
+    private static final List<String> ENGINE_KEYS =
+            List.of("kind", "command", "env", "files", "settings", "faults", "guarantees");
+    private static final Set<String> ENGINE_FAULT_KEYS = Set.of("with", "without");
     private static final Set<String> FAULT_KEYS =
             Set.of("with", "without", "at-most-down", "restored-after-seconds", "ask-restored");
     private static final Map<String, List<String>> KEYS_OF_KIND = Map.of(
@@ -72,25 +75,46 @@ final class DriverFile {
     DriverFile(Path file) throws IOException {
         path = file.toAbsolutePath().normalize();
         kind = DriverFiles.kind(file);
-        Set<String> known = new LinkedHashSet<>(COMMON_KEYS);
-        known.addAll(KEYS_OF_KIND.get(kind));
-        keys = DriverFiles.read(file).members(known);
+        boolean engine = kind.equals("engine");
+        keys = engine ? readEngineKeys(file) : readServerKeys(file, kind);
         keys.values().removeIf(ConfigNode::isNone);
-        String needed = kind.equals("sql") ? "url" : "client";
+        String needed = switch (kind) {
+            case "engine" -> "command";
+            case "sql" -> "url";
+            default -> "client";
+        };
         if (!has(needed)) throw new IOException("the key " + needed + " is missing");
         ports = has("ports") ? nonEmpty(keys.get("ports")) : List.of("client");
-        peerPorts = has("peer-ports") || kind.equals("sql") ? texts(keys.get("peer-ports")) : List.of("peer");
+        peerPorts = has("peer-ports") || kind.equals("sql") || engine ? texts(keys.get("peer-ports")) : List.of("peer");
         for (ConfigNode setting : children("settings")) settings.put(setting.key(), nonEmpty(setting));
         nodes = has("nodes") ? number(keys.get("nodes"), 1, 9) : 3;
         singleLeader = !has("single-leader") || keys.get("single-leader").flag();
         refusesRoot = has("refuses-root") && keys.get("refuses-root").flag();
-        Map<String, ConfigNode> faults = has("faults") ? keys.get("faults").members(FAULT_KEYS) : Map.of();
+        Map<String, ConfigNode> faults =
+                has("faults") ? keys.get("faults").members(engine ? ENGINE_FAULT_KEYS : FAULT_KEYS) : Map.of();
         faultModel = readFaultModel(faults);
         asksRestored =
                 faults.containsKey("ask-restored") && faults.get("ask-restored").flag();
         if (asksRestored && !has("client")) throw faults.get("ask-restored").wrong("needs a client program");
         readTemplates();
         Placeholders.keepSecrets(TextFile.typed(file));
+    }
+
+    private static Map<String, ConfigNode> readServerKeys(Path file, String kind) throws IOException {
+        Set<String> known = new LinkedHashSet<>(COMMON_KEYS);
+        known.addAll(KEYS_OF_KIND.get(kind));
+        return DriverFiles.read(file).members(known);
+    }
+
+    private static Map<String, ConfigNode> readEngineKeys(Path file) throws IOException {
+        ConfigNode root = DriverFiles.read(file);
+        for (ConfigNode entry : root.members(root.keys()).values()) {
+            boolean ofServer = COMMON_KEYS.contains(entry.key())
+                    || KEYS_OF_KIND.values().stream().anyMatch(known -> known.contains(entry.key()));
+            if (ofServer && !ENGINE_KEYS.contains(entry.key()))
+                throw entry.wrong("is for servers; an engine is one program with the keys " + ENGINE_KEYS);
+        }
+        return root.members(new LinkedHashSet<>(ENGINE_KEYS));
     }
 
     private static FaultModel readFaultModel(Map<String, ConfigNode> faults) throws IOException {

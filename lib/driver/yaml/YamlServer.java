@@ -51,6 +51,7 @@ public abstract class YamlServer implements Server {
             case "log" -> new YamlLog(file);
             case "queue" -> new YamlQueue(file);
             case "locks" -> new YamlLocks(file);
+            case "engine" -> new YamlEngine(file);
             default -> new YamlSql(file);
         };
     }

@@ -3,9 +3,12 @@ package driver.yaml;
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.containsString;
+import static org.hamcrest.Matchers.empty;
 import static org.hamcrest.Matchers.is;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import driver.EmbeddedServer;
+import driver.EmbeddedServer.Guarantee;
 import driver.Place;
 import driver.SqlServer;
 import java.io.IOException;
@@ -146,6 +149,47 @@ class DriverFileTest {
                 assertThrows(IOException.class, () -> read("kind: key-value\nclient: c\n" + line))
                         .getMessage(),
                 containsString(message));
+    }
+
+    @Test
+    void anEngineGetsItsAddressAndSettings() throws Exception {
+        var engine = engine("settings: {size: [8, 2]}\nenv: {SIZE: '{size}'}");
+        assertThat(engine.environment(node()), is(Map.of("SIZE", "8", "CASEBOOK_ADDRESS", "host:70")));
+        assertThat(engine.settings(node()), is(Map.of("size", "8")));
+        assertThat(engine.peerPorts(), is(empty()));
+    }
+
+    @Test
+    void anEngineClaimsAllGuaranteesUnlessItListsThem() throws IOException {
+        assertThat(engine("").guarantees(), contains(Guarantee.values()));
+        assertThat(engine("guarantees: [crash-recovery]").guarantees(), contains(Guarantee.CRASH_RECOVERY));
+        assertThat(engine("guarantees: []").guarantees(), is(empty()));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        client: c                  | line 3: client is for servers
+        nodes: 3                   | line 3: nodes is for servers
+        features: [deletes]        | guarantees
+        setings: {}                | line 3: setings
+        guarantees: [durable]      | durable-sync
+        faults: {at-most-down: 1}  | at-most-down
+        env: {CASEBOOK_ADDRESS: a} | Casebook sets
+        env: {PEER: "{peer}"}      | unknown placeholder
+        """)
+    void aMistakeOfAnEngineIsNamed(String line, String message) {
+        assertThat(assertThrows(IOException.class, () -> engine(line)).getMessage(), containsString(message));
+    }
+
+    @Test
+    void anEngineNeedsACommand() {
+        assertThat(
+                assertThrows(IOException.class, () -> read("kind: engine")).getMessage(),
+                is("the key command is missing"));
+    }
+
+    private EmbeddedServer engine(String lines) throws IOException {
+        return (EmbeddedServer) read("kind: engine\ncommand: host\n" + lines);
     }
 
     @Test

@@ -1,0 +1,51 @@
+package driver.yaml;
+
+import driver.EmbeddedServer;
+import driver.Place;
+import driver.Told;
+import java.io.IOException;
+import java.util.EnumSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** A driver of {@code kind: engine}. Its program hosts a storage library, and needs no client. */
+final class YamlEngine extends YamlServer implements EmbeddedServer {
+    private static final String ADDRESS = "CASEBOOK_ADDRESS";
+
+    private final Set<Guarantee> guarantees = EnumSet.allOf(Guarantee.class);
+
+    YamlEngine(DriverFile file) throws IOException {
+        super(file, List.of());
+        List<String> claimed = file.among(
+                "guarantees", guarantees.stream().map(YamlServer::name).toList());
+        if (file.has("guarantees")) guarantees.removeIf(guarantee -> !claimed.contains(name(guarantee)));
+        if (file.map("env").containsKey(ADDRESS))
+            throw new IOException("env must not have " + ADDRESS + ", which Casebook sets");
+    }
+
+    @Override
+    public Set<Guarantee> guarantees() {
+        return EnumSet.copyOf(guarantees);
+    }
+
+    @Override
+    public Map<String, String> settings(Place node) {
+        Map<String, String> drawn = new LinkedHashMap<>();
+        file.settings.forEach((name, values) -> drawn.put(name, node.choose(name, values.toArray(String[]::new))));
+        return drawn;
+    }
+
+    @Override
+    public Map<String, String> environment(Place node) {
+        Map<String, String> variables = new LinkedHashMap<>(super.environment(node));
+        variables.put(ADDRESS, node.at(ports().getFirst()));
+        return variables;
+    }
+
+    @Override
+    public Told tell(Place node) throws Exception {
+        return EmbeddedServer.super.tell(node);
+    }
+}
