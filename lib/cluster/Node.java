@@ -44,6 +44,7 @@ public class Node implements AutoCloseable, Running, Wait.Server {
     private final List<Port> ports;
     private volatile List<String> command;
     private volatile List<String> restartCommand;
+    private final List<Runnable> beforeStart = new CopyOnWriteArrayList<>();
     private final List<Runnable> afterStart = new CopyOnWriteArrayList<>();
     private final List<Runnable> afterClose = new CopyOnWriteArrayList<>();
     private final Map<String, String> environment;
@@ -111,6 +112,9 @@ public class Node implements AutoCloseable, Running, Wait.Server {
     public void restartsBy(List<String> line) { restartCommand = List.copyOf(line); }
 
     public List<String> restartCommand() { return restartCommand; }
+
+    /** Adds a step that precedes each start of a local node. */
+    public void beforeEachStart(Runnable step) { beforeStart.add(step); }
 
     /** Adds a step that follows each start, before the node is ready. */
     public void afterEachStart(Runnable step) { afterStart.add(step); }
@@ -201,6 +205,7 @@ public class Node implements AutoCloseable, Running, Wait.Server {
     /** As {@link #start()}, by another command line and in a working directory of its own. */
     public synchronized void start(List<String> command, Path folder) {
         if (isAlive()) throw new SetupError(id + " is already running");
+        beforeStart.forEach(Runnable::run);
         ports.forEach(Port::release);
         LossyDisks.startsNow(id);
         process = spawn(command, folder, log);

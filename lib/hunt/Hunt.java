@@ -24,6 +24,7 @@ import kit.verdict.PassRule;
 import search.Choices;
 import search.Dice;
 import search.FaultSchedule;
+import search.ScheduleStep;
 
 /**
  * Searches for a broken guarantee (docs/hunting.md). Each cluster gets drawn settings, and each of its rounds a few drawn
@@ -181,10 +182,16 @@ public final class Hunt {
         boolean calibrates = coverage.rounds() == 0 && repertoire.names().contains("kill");
         List<String> kinds = calibrates ? List.of("kill") : nextKinds(repertoire);
         long seed = dice.random().nextLong();
-        var generator = new StepGenerator(new Dice(seed), cluster.target(), kinds, coverage.pace.failoverMs());
         var choices = Choices.drawn(c.options().hunt().choices(), c.seed(), coverage.rounds());
-        if (cluster.run(seed, choices, calibrates ? generator.calibration() : generator.draw()))
+        if (cluster.run(seed, choices, drawSteps(cluster.target(), new Dice(seed), kinds, calibrates)))
             requireKnownChoices(c.options().hunt().choices().keySet(), coverage);
+    }
+
+    private List<ScheduleStep> drawSteps(Target target, Dice ofRound, List<String> kinds, boolean calibrates) {
+        if (target.isEmbedded() && !calibrates)
+            return new CrashLoop(ofRound, target.deployment(), kinds, coverage.pace.measuredMs()).draw();
+        var generator = new StepGenerator(ofRound, target, kinds, coverage.pace.failoverMs());
+        return calibrates ? generator.calibration() : generator.draw();
     }
 
     static void requireKnownChoices(Set<String> names, Coverage coverage) {

@@ -10,8 +10,6 @@ import kit.Case;
 import kit.FailureKind;
 import kit.Observation;
 import kit.SetupError;
-import nemesis.kinds.FaultKind;
-import nemesis.kinds.FaultKinds;
 import search.Choices;
 import search.ScheduleStep;
 
@@ -119,9 +117,7 @@ final class HuntedCluster {
                 .nodesByFile()
                 .forEach((file, node) ->
                         failed.addAll(signals.newFailedAssertions(node, file, coverage::assertionSeen)));
-        if (round.faults().stream()
-                .flatMap(name -> FaultKinds.find(name).stream())
-                .anyMatch(FaultKind::excusesCrash)) return;
+        if (round.hasFailingDisk()) return;
         c.trail().forget();
         c.check(
                 "server.reports-no-bug",

@@ -86,7 +86,8 @@ public final class Requests implements AutoCloseable {
         return new TreeMap<>(served);
     }
 
-    synchronized long writes() {
+    /** The number of acknowledged writes. */
+    public synchronized long writes() {
         return writes;
     }
 

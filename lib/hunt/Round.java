@@ -9,6 +9,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import kit.SetupError;
+import nemesis.kinds.FaultKind;
+import nemesis.kinds.FaultKinds;
 import search.Choices;
 import search.ScheduleStep;
 
@@ -21,6 +23,7 @@ public final class Round {
     private final List<TakenStep> steps;
     private final Map<String, HistoryWriter> histories = new ConcurrentHashMap<>();
     private boolean applied;
+    private volatile boolean skipsSteps;
 
     /** Writes what the clients have recorded so far. */
     @FunctionalInterface
@@ -59,7 +62,17 @@ public final class Round {
     public void applyFaults() {
         if (applied) throw new SetupError("a round has one schedule: call applyFaults() once");
         applied = true;
-        runner.run(steps);
+        runner.run(steps, () -> skipsSteps);
+    }
+
+    /** From any thread: goes on to the heal at once, since the workload has a finding or cannot continue. */
+    public void skipRemainingSteps() {
+        skipsSteps = true;
+    }
+
+    /** Whether it has a full, failing or damaged disk, which a server may answer by an error or a crash. */
+    public boolean hasFailingDisk() {
+        return faults().stream().flatMap(name -> FaultKinds.find(name).stream()).anyMatch(FaultKind::excusesCrash);
     }
 
     /** Whether clients should hold back their writes now. Reads go on. */

@@ -12,6 +12,7 @@ final class Signature {
     private static final String EXIT = "/cluster.no-node-ends-by-itself";
 
     private static final Pattern ANOMALY = Pattern.compile("(?:was not: )?([a-z -]+?) (?:of|on|in) ");
+    private static final Pattern ERROR = Pattern.compile("[\\w-]+ failed: .*");
     private static final Pattern CODE = Pattern.compile("exited with code (\\d+)");
     /** Times, ids, addresses and data folders differ between equal crashes. Source lines do not. */
     private static final Pattern VARIABLE =
@@ -51,7 +52,8 @@ final class Signature {
                     .lines()
                     .findFirst()
                     .map(Signature::normalized);
-        return Optional.empty();
+        var error = ERROR.matcher(got);
+        return error.lookingAt() ? Optional.of(normalized(error.group())) : Optional.empty();
     }
 
     /** The last line before a fatal signal says nothing about its cause. */

@@ -53,6 +53,7 @@ final class StepRunner implements AutoCloseable {
     private List<Integer> lastAimed = List.of();
     private volatile boolean idle;
     private volatile OptionalLong healedNanos = OptionalLong.empty();
+    private BooleanSupplier skipping = () -> false;
     private boolean servedJustNow;
     /** Whether the last step began an outage whose length is a failover time. */
     private boolean outageBegan;
@@ -70,11 +71,13 @@ final class StepRunner implements AutoCloseable {
         deployment.nodes().forEach(node -> node.limitStopsTo(LONGEST_STOP));
     }
 
-    void run(List<TakenStep> steps) {
+    void run(List<TakenStep> steps, BooleanSupplier skipsRest) {
+        skipping = skipsRest;
         try {
             awaitFirstRequest();
             awaitWrite();
-            steps.forEach(this::take);
+            for (TakenStep step : steps) if (!skipping.getAsBoolean()) take(step);
+            skipping = () -> false;
             watchdog.enter("the heal", Duration.ZERO);
             injector.undoAll();
             awaitActions();
@@ -104,6 +107,7 @@ final class StepRunner implements AutoCloseable {
                 else if (step.arguments().contains("writes"))
                     awaitWrites(Integer.parseInt(step.arguments().getFirst()));
                 else if (step.arguments().contains("actions")) await(longestAwaitMs(), this::actionsAreDone);
+                else if (step.arguments().contains("crash")) await(failoverMs() * 3L / 2, this::anyNodeIsDown);
                 else await(longestAwaitMs(), this::hasLeader);
             }
             case "idle" -> idle = true;
@@ -113,10 +117,12 @@ final class StepRunner implements AutoCloseable {
         outageBegan = beganOutage(step, disabledBefore);
     }
 
-    /** Without elections, the first restart stands in for a failover. A leader that is stopped may hand over. */
+    /** Without elections, a restart stands in for a failover. A leader that is stopped may hand over. */
     private boolean beganOutage(ScheduleStep step, Set<Integer> disabledBefore) {
         if (!target.hasLeader() || deployment.ids().size() < 3)
-            return !coverage.pace.isMeasured() && !disabledBefore.isEmpty() && injector.isHealed();
+            return (target.isEmbedded() || !coverage.pace.isMeasured())
+                    && !disabledBefore.isEmpty()
+                    && injector.isHealed();
         return disabledBefore.isEmpty()
                 && injector.disabled().equals(Set.of(leadership.leader()))
                 && !step.name().equals("stop");
@@ -279,6 +285,10 @@ final class StepRunner implements AutoCloseable {
         return injector.isHealed() && deployment.nodes().stream().allMatch(BreakableNode::isReady);
     }
 
+    private boolean anyNodeIsDown() {
+        return !deployment.nodes().stream().allMatch(BreakableNode::runs);
+    }
+
     private boolean hasLeader() {
         return !injector.disabled().contains(leadership.leader());
     }
@@ -293,7 +303,7 @@ final class StepRunner implements AutoCloseable {
 
     private boolean await(long limitMs, BooleanSupplier condition) {
         for (long end = System.nanoTime() + limitMs * 1_000_000; !condition.getAsBoolean(); requireAlive()) {
-            if (System.nanoTime() >= end) return false;
+            if (System.nanoTime() >= end || skipping.getAsBoolean()) return false;
             Unchecked.run(() -> Thread.sleep(POLL));
         }
         return true;

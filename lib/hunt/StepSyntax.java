@@ -30,8 +30,8 @@ record StepSyntax(Target target) {
             case "await" ->
                 require(
                         step,
-                        rest.matches("write|leader|actions|\\d{1,8} writes"),
-                        "await write|leader|actions|N writes");
+                        rest.matches("write|leader|actions|crash|\\d{1,8} writes"),
+                        "await write|leader|actions|crash|N writes");
             case "idle" -> require(step, rest.isEmpty(), "idle");
             case "recover" ->
                 require(step, rest.matches("|oldest|newest") || namesNodes(rest), "recover [oldest|newest|NODE]");

@@ -36,6 +36,11 @@ public interface Target extends Deployed {
         return Duration.ofSeconds(10);
     }
 
+    /** Whether it is one process that restarts quickly and has no actions. Its rounds are then series of crashes. */
+    default boolean isEmbedded() {
+        return false;
+    }
+
     /** Whether {@link #status} names a leader. */
     default boolean hasLeader() {
         return false;

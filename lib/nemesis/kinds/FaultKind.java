@@ -57,6 +57,11 @@ public interface FaultKind {
         return true;
     }
 
+    /** Whether the node's process is gone once the fault is injected. */
+    default boolean endsProcessAtOnce() {
+        return false;
+    }
+
     /** Whether it acts on a lossy disk. */
     default boolean needsLossyDisk() {
         return false;

@@ -21,6 +21,11 @@ final class KillKind implements FaultKind {
     }
 
     @Override
+    public boolean endsProcessAtOnce() {
+        return true;
+    }
+
+    @Override
     public String undoneBy() {
         return "restart";
     }

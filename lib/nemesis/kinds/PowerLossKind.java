@@ -50,6 +50,11 @@ final class PowerLossKind implements DiskKind {
     }
 
     @Override
+    public boolean endsProcessAtOnce() {
+        return true;
+    }
+
+    @Override
     public String undoneBy() {
         return "restart";
     }

@@ -27,6 +27,11 @@ final class StopKind implements FaultKind {
     }
 
     @Override
+    public boolean endsProcessAtOnce() {
+        return true;
+    }
+
+    @Override
     public String undoneBy() {
         return "restart";
     }

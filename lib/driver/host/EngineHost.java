@@ -1,0 +1,146 @@
+package driver.host;
+
+import driver.Engine;
+import driver.NotTaken;
+import driver.Refused;
+import driver.host.JsonLines.Request;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.lang.reflect.Constructor;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Serves an {@link Engine} by the protocol of docs/engines-any-language.md, until the process is killed. */
+public final class EngineHost {
+    private static final Set<String> OPTIONAL = Set.of("scan", "snapshot", "verify");
+    private static final int MAX_CAUSES = 5;
+
+    private final Constructor<? extends Engine> constructor;
+    private volatile Engine engine;
+
+    private EngineHost(String driverClass) throws ReflectiveOperationException {
+        constructor = Class.forName(driverClass).asSubclass(Engine.class).getDeclaredConstructor();
+        constructor.setAccessible(true);
+    }
+
+    /** Takes the driver's class, a host and a port. */
+    public static void main(String[] args) throws IOException, ReflectiveOperationException {
+        var host = new EngineHost(args[0]);
+        try (var listener = new ServerSocket()) {
+            listener.setReuseAddress(true);
+            listener.bind(new InetSocketAddress(args[1], Integer.parseInt(args[2])));
+            while (true) {
+                Socket socket = listener.accept();
+                new Thread(() -> host.serve(socket), "caller").start();
+            }
+        }
+    }
+
+    private void serve(Socket socket) {
+        try (socket) {
+            socket.setTcpNoDelay(true);
+            var lines = new JsonLines(socket);
+            while (true) lines.write(answer(lines.read(), lines));
+        } catch (EOFException e) {
+            // the caller is done
+        } catch (IOException e) {
+            System.err.println("a caller's connection broke: " + e);
+        }
+    }
+
+    private Map<String, ?> answer(Request request, JsonLines lines) {
+        try {
+            Map<String, Object> reply = perform(request, lines);
+            reply.put("outcome", "ok");
+            return reply;
+        } catch (NotTaken | Refused e) {
+            return Map.of("outcome", "fail", "error", String.valueOf(e.getMessage()));
+        } catch (Exception | Error e) {
+            e.printStackTrace(System.err);
+            return Map.of("outcome", "unknown", "error", withCauses(e));
+        }
+    }
+
+    private static String withCauses(Throwable failure) {
+        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+                .limit(MAX_CAUSES)
+                .map(Throwable::toString)
+                .collect(Collectors.joining("\ncaused by "));
+    }
+
+    private Map<String, Object> perform(Request request, JsonLines lines) throws Exception {
+        Map<String, Object> reply = new HashMap<>();
+        switch (request.get("op")) {
+            case "open" -> {
+                engine = constructor.newInstance();
+                try (var settings = new DrawnSettings(lines)) {
+                    engine.open(Path.of(request.get("data")), settings);
+                }
+                reply.put("operations", optionalOperations());
+                reply.put("maintenance", engine.maintenance().keySet());
+            }
+            case "close" -> engine.close();
+            case "write" -> engine.write(request.nested(), Boolean.parseBoolean(request.get("sync")));
+            case "get" -> reply.put("value", engine.get(request.get("key")));
+            case "scan" -> reply.put("entries", engine.scan(request.get("from"), request.get("to")));
+            case "snapshot" -> {
+                try (Engine.Snapshot snapshot = engine.snapshot()) {
+                    reply.put("first", snapshot.scan(request.get("from"), request.get("to")));
+                    Thread.sleep(Long.parseLong(request.get("hold_ms")));
+                    reply.put("second", snapshot.scan(request.get("from"), request.get("to")));
+                }
+            }
+            case "verify" -> engine.verify();
+            case "maintain" -> engine.maintenance().get(request.get("task")).run();
+            default -> throw new UnsupportedOperationException(request.get("op"));
+        }
+        return reply;
+    }
+
+    private Set<String> optionalOperations() {
+        Set<String> overridden = new HashSet<>(OPTIONAL);
+        for (var method : engine.getClass().getMethods())
+            if (method.getDeclaringClass() == Engine.class) overridden.remove(method.getName());
+        return overridden;
+    }
+
+    /** Asks Casebook for each value, which it answers only while it waits for the store to open. */
+    private static final class DrawnSettings implements Engine.Settings, AutoCloseable {
+        private final JsonLines lines;
+        private final Map<String, String> chosen = new HashMap<>();
+        private boolean closed;
+
+        DrawnSettings(JsonLines lines) {
+            this.lines = lines;
+        }
+
+        @Override
+        public synchronized String choose(String name, String... values) {
+            if (chosen.containsKey(name)) return chosen.get(name);
+            if (closed) throw new UnsupportedOperationException("the setting " + name + " must be chosen in open()");
+            try {
+                lines.write(Map.of("choose", name, "values", List.of(values)));
+                chosen.put(name, lines.read().get("value"));
+                return chosen.get(name);
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+
+        @Override
+        public synchronized void close() {
+            closed = true;
+        }
+    }
+}

@@ -1,0 +1,83 @@
+package hunt;
+
+import deploy.Deployment;
+import java.util.ArrayList;
+import java.util.List;
+import nemesis.kinds.FaultKind;
+import nemesis.kinds.FaultKinds;
+import search.Dice;
+import search.ScheduleStep;
+
+/** Draws the steps of a round on a storage library: crash after crash, with no time spent while it is down. */
+final class CrashLoop {
+    private static final int ROUND_MS = 2500;
+    private static final int MIN_RESTART_MS = 40;
+    private static final int MAX_RESTART_MS = 1500;
+    private static final int MIN_CRASHES = 3;
+
+    private final Dice dice;
+    private final Deployment deployment;
+    private final List<String> kinds;
+    private final int restartMs;
+    private final List<ScheduleStep> steps = new ArrayList<>();
+    private int plannedMs;
+
+    CrashLoop(Dice dice, Deployment deployment, List<String> kinds, long measuredRestartMs) {
+        this.dice = dice;
+        this.deployment = deployment;
+        this.kinds = kinds;
+        restartMs = Math.clamp(measuredRestartMs, MIN_RESTART_MS, MAX_RESTART_MS);
+    }
+
+    List<ScheduleStep> draw() {
+        if (kinds.isEmpty()) return steps;
+        // most rounds crash as often as they can, and some let background work run to its end
+        int maxUptimeMs = dice.oneOf(List.of(restartMs, restartMs, restartMs, 3 * restartMs, ROUND_MS));
+        for (int crashes = 0; crashes < MIN_CRASHES || plannedMs < ROUND_MS; crashes++) {
+            pause(maxUptimeMs);
+            add("await write"); // a crash must not hide that the writers hang
+            if (oneIn(8)) {
+                add("idle");
+                pause(restartMs);
+            }
+            crash(drawFault());
+            while (oneIn(5)) crashDuringRecovery();
+            add("await write");
+        }
+        return steps;
+    }
+
+    private FaultKind drawFault() {
+        return FaultKinds.named(dice.oneOf(kinds));
+    }
+
+    private void crashDuringRecovery() {
+        FaultKind kind = drawFault();
+        if (kind.endsProcessAtOnce()) pause(restartMs);
+        crash(kind);
+    }
+
+    private void crash(FaultKind kind) {
+        steps.addAll(kind.draw(dice, deployment, deployment.ids()));
+        if (!kind.endsProcessAtOnce()) {
+            add("await crash");
+            plannedMs += restartMs;
+        }
+        add("recover");
+        plannedMs += restartMs;
+    }
+
+    private void pause(int maxMs) {
+        int millis = dice.between(1, maxMs);
+        steps.add(ScheduleStep.waiting(millis));
+        plannedMs += millis;
+    }
+
+    private boolean oneIn(int count) {
+        return dice.between(1, count) == 1;
+    }
+
+    private void add(String step) {
+        steps.add(ScheduleStep.parse(step));
+    }
+}

@@ -1,0 +1,128 @@
+package systems.engine;
+
+import cluster.Node;
+import driver.NotTaken;
+import driver.Place;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
+import kit.Patience;
+import kit.Unchecked;
+import systems.engine.Connection.Features;
+import systems.engine.Connection.RequestFailed;
+
+/** The hosting process across its restarts. The control connection lasts exactly as long as one process does. */
+final class EngineProcess implements AutoCloseable {
+    private static final Duration POLL = Duration.ofMillis(2);
+    private static final Duration RETRY = Duration.ofMillis(20);
+
+    final Node node;
+    final Place place;
+    final Duration timeout;
+    private final Map<String, String> settings;
+    private volatile Connection control;
+    private volatile Features features;
+    private long incarnation;
+    private boolean open;
+
+    /** A request on the control connection. */
+    @FunctionalInterface
+    interface Request {
+        void send(Connection connection) throws IOException, NotTaken;
+    }
+
+    EngineProcess(Node node, Place place, Map<String, String> settings, Duration timeout) {
+        this.node = node;
+        this.place = place;
+        this.settings = settings;
+        this.timeout = timeout;
+    }
+
+    /** Waits until a process listens. The time does not count for which a fault keeps it down. */
+    void awaitConnection() {
+        var patience = Patience.of(timeout);
+        while (control == null && !tryToConnect()) {
+            node.requireAlive();
+            if (!node.isAlive()) patience = Patience.of(timeout);
+            if (patience.isOver())
+                throw node.late(node + " did not listen on " + node.address() + " within " + timeout.toSeconds() + " s")
+                        .asTimeout();
+            patience.pause(POLL);
+        }
+    }
+
+    private boolean tryToConnect() {
+        incarnation = node.incarnation();
+        control = Unchecked.orElse(null, this::connect);
+        if (node.incarnation() != incarnation) close();
+        return control != null;
+    }
+
+    /** It reaches the process of the control connection if a request on that one succeeds afterwards. */
+    Connection connect() throws IOException {
+        return new Connection(node.address(), timeout);
+    }
+
+    /** Waits for the end of the process after a connection broke. One that lives on has dropped a request. */
+    void awaitExit(IOException cause) {
+        close();
+        for (var patience = Patience.of(timeout); node.isAlive() && node.incarnation() == incarnation; ) {
+            if (patience.isOver())
+                throw new RequestFailed("request", cause.getMessage() + ", and the process lives on");
+            patience.pause(POLL);
+        }
+    }
+
+    boolean isOpen() {
+        return open;
+    }
+
+    Features features() {
+        return features;
+    }
+
+    void openStore() throws IOException {
+        require("open", connection -> features = connection.open(place, settings));
+        open = true;
+    }
+
+    void closeStore() throws IOException {
+        require("close", Connection::closeStore);
+        open = false;
+    }
+
+    void writeSynced(String key, String value) throws IOException {
+        require("write", connection -> connection.write(Collections.singletonMap(key, value), true));
+    }
+
+    String get(String key) throws IOException {
+        var value = new AtomicReference<String>();
+        require("get", connection -> value.set(connection.get(key)));
+        return value.get();
+    }
+
+    /** Retries a rejected request, since the library may be busy with work of its own. */
+    void require(String operation, Request request) throws IOException {
+        Patience patience = null;
+        while (true) {
+            try {
+                request.send(control);
+                return;
+            } catch (NotTaken e) {
+                if (patience == null) patience = Patience.of(timeout);
+                if (patience.isOver()) throw new RequestFailed(operation, e.getMessage());
+                patience.pause(RETRY);
+            }
+        }
+    }
+
+    /** Forgets the process. */
+    @Override
+    public void close() {
+        if (control != null) control.close();
+        control = null;
+        open = false;
+    }
+}

@@ -1,0 +1,105 @@
+package systems.engine;
+
+import driver.EmbeddedServer.Guarantee;
+import java.util.List;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.stream.Stream;
+import search.Choices;
+import search.Dice;
+import systems.engine.Connection.Features;
+import systems.engine.model.ExpectedState.Change;
+import systems.engine.model.KeyRange;
+import systems.engine.model.Values;
+
+/** The drawn shape of one round's workload, and the generator of its operations. */
+final class Mix {
+    /** Each recovery reads the whole store, so that its size limits the rate of crashes. */
+    private static final int STORE_BYTES = 1 << 20;
+
+    private static final int MAX_SCAN_KEYS = 100;
+
+    /** How often something happens beside the writes. */
+    enum Rate {
+        SOMETIMES(300),
+        OFTEN(40),
+        CONSTANTLY(1),
+        NEVER(0);
+
+        private final int meanGapMs;
+
+        Rate(int meanGapMs) {
+            this.meanGapMs = meanGapMs;
+        }
+
+        long drawGapMs(Dice dice) {
+            return this == NEVER ? Long.MAX_VALUE : dice.between(0, 2 * meanGapMs);
+        }
+    }
+
+    final int writers;
+    final int readers;
+    final List<String> tasks;
+    final Rate maintenance;
+    final Rate reopens;
+    private final int keys;
+    private final int syncPercent;
+    private final int deletePercent;
+    private final int maxBatch;
+    private final int maxPadding;
+    private final KeyRange hot;
+
+    Mix(Choices choices, Dice dice, int keys, Set<Guarantee> claims, Features features) {
+        this.keys = keys;
+        writers = choices.choose("writers", 2, 1, 4);
+        readers = choices.choose("readers", 1, 1, 2, 0);
+        syncPercent = choices.rotate("sync-percent", List.of(30, 100, 2, 100, 10));
+        deletePercent = claims.contains(Guarantee.DELETES) ? choices.choose("delete-percent", 20, 5, 50) : 0;
+        maxBatch = claims.contains(Guarantee.ATOMIC_BATCHES) ? choices.choose("batch-keys", 3, 12) : 1;
+        maxPadding = choices.choose("value-bytes", 300, 10, 3000, Values.MAX_PADDING);
+        boolean maintains = !features.maintenance().isEmpty();
+        tasks = maintains ? choices.subset("maintenance", features.maintenance()) : List.of();
+        maintenance = maintains ? choices.choose("maintenance-rate", Rate.values()) : Rate.NEVER;
+        reopens = choices.choose("reopen-rate", Rate.SOMETIMES, Rate.OFTEN, Rate.NEVER, Rate.NEVER, Rate.NEVER);
+        // keys outside the hot range keep their old values and tombstones through compactions
+        int wanted = keys * choices.choose("hot-percent", 100, 20, 5) / 100;
+        int count = Math.clamp(wanted, Math.min(keys, writers + 1), 4 * STORE_BYTES / maxPadding);
+        int first = dice.between(0, keys - count);
+        hot = new KeyRange(first, first + count);
+    }
+
+    List<Change> changes(Dice dice) {
+        int count = chance(dice, 50) ? 1 : dice.between(1, maxBatch);
+        return Stream.generate(() -> new Change(key(dice, 98), padding(dice)))
+                .limit(count)
+                .toList();
+    }
+
+    boolean syncs(Dice dice) {
+        return chance(dice, syncPercent);
+    }
+
+    int keyToRead(Dice dice) {
+        return key(dice, 60);
+    }
+
+    KeyRange rangeToRead(Dice dice) {
+        int middle = keyToRead(dice);
+        return new KeyRange(
+                Math.max(0, middle - dice.between(0, MAX_SCAN_KEYS / 2)),
+                Math.min(keys, middle + dice.between(1, MAX_SCAN_KEYS / 2)));
+    }
+
+    private int key(Dice dice, int hotPercent) {
+        return chance(dice, hotPercent) ? dice.between(hot.from(), hot.to() - 1) : dice.between(0, keys - 1);
+    }
+
+    private OptionalInt padding(Dice dice) {
+        if (chance(dice, deletePercent)) return OptionalInt.empty();
+        return OptionalInt.of(dice.between(0, dice.between(0, maxPadding)));
+    }
+
+    private static boolean chance(Dice dice, int percent) {
+        return dice.between(1, 100) <= percent;
+    }
+}

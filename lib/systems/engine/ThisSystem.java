@@ -1,0 +1,84 @@
+package systems.engine;
+
+import driver.EmbeddedServer;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import kit.Case;
+import kit.HuntOptions;
+import kit.NumberRange;
+import kit.Options;
+import kit.Repository;
+import kit.Skipped;
+import kit.TestedSystem;
+import systems.own.OwnServer;
+
+/** Storage libraries: SQLite, H2, RocksDB, or any other by its driver. */
+public final class ThisSystem implements TestedSystem {
+    private static final String DEFAULT_DRIVER = "Sqlite";
+    private static final Map<String, String> BUNDLED =
+            Map.of("sqlite", DEFAULT_DRIVER, "h2", "H2", "rocksdb", "RocksDb");
+
+    static OwnServer<EmbeddedServer> load(Case c) {
+        if (c.options().on().isPresent() || !c.options().at().isEmpty())
+            throw new Skipped("a storage library runs in a local process, which the case starts");
+        Path file = c.options().driver().orElseGet(() -> bundled(DEFAULT_DRIVER));
+        return c.settingUp(() -> OwnServer.of(c, file, EmbeddedServer.class));
+    }
+
+    private static Path bundled(String name) {
+        return Repository.find().root().resolve("drivers/" + name + ".java");
+    }
+
+    @Override
+    public String kind() {
+        return "storage engine";
+    }
+
+    @Override
+    public NumberRange numbers() {
+        return new NumberRange(801, 849);
+    }
+
+    @Override
+    public List<String> targets(Repository repository) {
+        return List.of("sqlite", "h2", "rocksdb");
+    }
+
+    @Override
+    public String target(Options options) {
+        return options.targetGiven().orElse(DEFAULT_DRIVER);
+    }
+
+    @Override
+    public boolean hasVersions(String target) {
+        return BUNDLED.containsKey(target);
+    }
+
+    @Override
+    public boolean takesBinary(Options options) {
+        return options.driver().isPresent();
+    }
+
+    @Override
+    public Optional<Path> driverOf(String target) {
+        return Optional.ofNullable(BUNDLED.get(target)).map(ThisSystem::bundled);
+    }
+
+    @Override
+    public Optional<Class<?>> driverKind() {
+        return Optional.of(EmbeddedServer.class);
+    }
+
+    @Override
+    public void tryDriver(Path driver, Repository repository) {
+        OwnServer.of(driver, EmbeddedServer.class, repository);
+    }
+
+    @Override
+    public Set<String> flags() {
+        return HuntOptions.flagsAnd(Set.of("--time-scale"));
+    }
+}

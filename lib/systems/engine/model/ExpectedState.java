@@ -1,0 +1,188 @@
+package systems.engine.model;
+
+import driver.EmbeddedServer.Guarantee;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import systems.engine.model.CutSearch.Conflict;
+import systems.engine.model.CutSearch.Rule;
+
+/**
+ * The contents of a store at the last baseline, and all writes since. Each read is checked as it returns, and throws a
+ * {@link Violation} if it is wrong. A key has one write at a time, so that its versions have a known order.
+ */
+public final class ExpectedState {
+    private final Set<Guarantee> claims;
+    private final List<KeyHistory> keys;
+    private final List<Write> writes = new ArrayList<>();
+    private final Set<Long> rejected = new HashSet<>();
+    private long clock;
+    private long lastNumber;
+    private boolean rewriting;
+
+    /** The change of one key: a put with so much padding, or a delete if that is empty. */
+    public record Change(int key, OptionalInt padding) {}
+
+    /** A finished read, with the ticks of its call and its return. Absent keys have no value. */
+    public record Read(KeyRange range, Map<Integer, String> values, long called, long returned) {}
+
+    public ExpectedState(int keyCount, Set<Guarantee> claims) {
+        this.claims = claims;
+        keys = IntStream.range(0, keyCount).mapToObj(KeyHistory::new).toList();
+    }
+
+    public KeyRange allKeys() {
+        return new KeyRange(0, keys.size());
+    }
+
+    public synchronized long tick() {
+        return ++clock;
+    }
+
+    /** Records a write before it is sent. Keys with a write in flight are left out; empty if none remains. */
+    public synchronized Optional<Write> begin(List<Change> wanted, boolean sync) {
+        long number = lastNumber + 1;
+        Map<Integer, String> changes = new TreeMap<>();
+        for (Change change : wanted) {
+            if (keys.get(change.key).isBusy()) continue;
+            boolean deletes = change.padding.isEmpty();
+            changes.put(change.key, deletes ? null : Values.of(number, change.key, change.padding.getAsInt()));
+        }
+        if (changes.isEmpty()) return Optional.empty();
+        lastNumber = number;
+        var write = new Write(number, changes, sync, tick());
+        changes.keySet().forEach(key -> keys.get(key).writes.add(write));
+        writes.add(write);
+        return Optional.of(write);
+    }
+
+    public synchronized void acknowledge(Write write) {
+        write.acknowledged = tick();
+    }
+
+    /** The library has said that the write had no effect. */
+    public synchronized void reject(Write write) {
+        write.changes.keySet().forEach(key -> keys.get(key).writes.removeLast());
+        rejected.add(write.number);
+    }
+
+    /** Checks each key alone: it shows every write that was acknowledged before the read. */
+    public synchronized void checkKeys(Read read, String source, Clause clause) {
+        checkKeys(read, acknowledgedBefore(read), source, clause);
+    }
+
+    /** As {@link #checkKeys}, and all keys show the same point in time. */
+    public synchronized void checkPointInTime(Read read, String source, Clause clause) {
+        checkKeys(read, acknowledgedBefore(read), source, clause);
+        checkCut(read, acknowledgedBefore(read), Rule.ORDERED, "mixed state in " + source, clause);
+    }
+
+    /** Checks two scans of one snapshot. */
+    public synchronized void checkSnapshot(Read first, Map<Integer, String> second) {
+        checkPointInTime(first, "a snapshot", Clause.SNAPSHOTS);
+        for (int key = first.range.from(); key < first.range.to(); key++)
+            if (!Objects.equals(first.values.get(key), second.get(key)))
+                throw new Violation(
+                        Clause.SNAPSHOTS,
+                        "change in a snapshot: %s had %s, and then %s"
+                                .formatted(
+                                        KeyRange.name(key),
+                                        Values.describe(key, first.values.get(key)),
+                                        Values.describe(key, second.get(key))));
+    }
+
+    /** Checks the contents after one or more crashes. */
+    public synchronized void checkRecovery(Read read) {
+        String source = "the recovered store";
+        checkKeys(read, Write::isDurable, source, Clause.DURABILITY);
+        // a crash between the rewrites of two keys may leave half of their batch
+        if (!rewriting) checkCut(read, Write::isDurable, Rule.ATOMIC, "partial batch in " + source, Clause.BATCHES);
+        if (claims.contains(Guarantee.ORDERED_RECOVERY))
+            checkCut(read, Write::isDurable, Rule.ORDERED, "hole in " + source, Clause.SUFFIX);
+    }
+
+    private static Predicate<Write> acknowledgedBefore(Read read) {
+        return write -> write.acknowledged < read.called;
+    }
+
+    private Optional<Conflict> conflict(Read read, Predicate<Write> required, Rule rule) {
+        return new CutSearch(keys.subList(read.range.from(), read.range.to()), read.values, required, read.returned)
+                .conflict(rule);
+    }
+
+    private void checkKeys(Read read, Predicate<Write> required, String source, Clause clause) {
+        Optional<Conflict> found = conflict(read, required, Rule.PER_KEY);
+        if (found.isEmpty()) return;
+        KeyHistory history = found.get().history();
+        String value = read.values.get(history.key);
+        String explanation = " in " + source + ": " + explain(read, found.get());
+        if (value != null) {
+            OptionalLong write = Values.writeOf(history.key, value);
+            if (write.isEmpty()) throw new Violation(Clause.VALUES, "damaged value" + explanation);
+            if (rejected.contains(write.getAsLong()))
+                throw new Violation(Clause.VALUES, "rejected write" + explanation);
+        }
+        // a delete that a crash has just undone is a lost write like any other
+        boolean justLost = clause == Clause.DURABILITY && found.get().version() > 0;
+        if (history.value(found.get().version()) == null && !justLost)
+            throw new Violation(Clause.DELETES, "deleted key" + explanation);
+        throw new Violation(clause, "missing write" + explanation);
+    }
+
+    private void checkCut(Read read, Predicate<Write> required, Rule rule, String anomaly, Clause clause) {
+        conflict(read, required, rule).ifPresent(found -> {
+            throw new Violation(clause, anomaly + ": " + explain(read, found));
+        });
+    }
+
+    private String explain(Read read, Conflict conflict) {
+        int key = conflict.history().key;
+        return KeyRange.name(key) + " has " + Values.describe(key, read.values.get(key))
+                + "\n  it must have " + conflict.history().describe(conflict.version()) + ", or a later write"
+                + conflict.reason().map(reason -> "\n  because " + reason).orElse("")
+                + "\n  the last write that was sent is " + lastNumber;
+    }
+
+    /**
+     * Returns the keys that need a synced write of their value before the contents are durable: a killed process leaves
+     * unsynced data in the page cache. With ordered recovery there are none, since any synced write does that.
+     */
+    public synchronized List<Integer> beginRewrite(Read contents) {
+        if (claims.contains(Guarantee.ORDERED_RECOVERY)) return List.of();
+        rewriting = true;
+        return keys.stream()
+                .filter(history -> history.lastVersion(Write::isDurable) < history.writes.size())
+                .map(history -> history.key)
+                .filter(key -> contents.values.get(key) != null || claims.contains(Guarantee.DELETES))
+                .toList();
+    }
+
+    /** Takes contents that were checked and are durable as the baseline, and forgets the writes before it. */
+    public synchronized void restartFrom(Read contents) {
+        keys.forEach(history -> history.restartFrom(contents.values.get(history.key)));
+        writes.clear();
+        rejected.clear();
+        rewriting = false;
+    }
+
+    /** The baseline and the writes since, one per line. */
+    public synchronized List<String> lines() {
+        Stream<String> baseline = keys.stream()
+                .filter(history -> history.value(0) != null)
+                .map(it -> "baseline: " + KeyRange.name(it.key) + " has " + Values.describe(it.key, it.value(0)));
+        Stream<String> sent = writes.stream()
+                .map(write -> write.called + ".." + (write.acknowledged == Write.NEVER ? "" : write.acknowledged) + " "
+                        + write + (rejected.contains(write.number) ? ", then rejected" : ""));
+        return Stream.concat(baseline, sent).toList();
+    }
+}

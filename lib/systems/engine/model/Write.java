@@ -1,0 +1,59 @@
+package systems.engine.model;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** One batch that was sent. Its times are ticks of the logical clock of its {@link ExpectedState}. */
+public final class Write {
+    static final long NEVER = Long.MAX_VALUE;
+
+    final long number;
+    /** A null value deletes its key. */
+    final Map<Integer, String> changes;
+
+    final long called;
+    long acknowledged = NEVER;
+    private final boolean sync;
+
+    Write(long number, Map<Integer, String> changes, boolean sync, long called) {
+        this.number = number;
+        this.changes = changes;
+        this.sync = sync;
+        this.called = called;
+    }
+
+    /** The changes by the names of their keys. */
+    public Map<String, String> batch() {
+        Map<String, String> batch = new LinkedHashMap<>();
+        changes.forEach((key, value) -> batch.put(KeyRange.name(key), value));
+        return batch;
+    }
+
+    public boolean sync() {
+        return sync;
+    }
+
+    /** Its name in the summary of a hunt. */
+    public String operation() {
+        if (changes.size() > 1) return "batch";
+        return changes.containsValue(null) ? "delete" : "put";
+    }
+
+    boolean isDurable() {
+        return sync && acknowledged != NEVER;
+    }
+
+    @Override
+    public String toString() {
+        String keys = changes.entrySet().stream()
+                .map(it -> (it.getValue() == null ? "delete " : "put ") + KeyRange.name(it.getKey()))
+                .collect(Collectors.joining(", "));
+        return "write %d (%s; %s, %s)"
+                .formatted(
+                        number,
+                        keys,
+                        sync ? "synced" : "unsynced",
+                        acknowledged == NEVER ? "in flight" : "acknowledged");
+    }
+}
