@@ -4,11 +4,14 @@ import driver.EmbeddedServer;
 import driver.Place;
 import driver.Told;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import kit.UsageError;
 
 /** A driver of {@code kind: engine}. Its program hosts a storage library, and needs no client. */
 final class YamlEngine extends YamlServer implements EmbeddedServer {
@@ -23,6 +26,17 @@ final class YamlEngine extends YamlServer implements EmbeddedServer {
         if (file.has("guarantees")) guarantees.removeIf(guarantee -> !claimed.contains(name(guarantee)));
         if (file.map("env").containsKey(ADDRESS))
             throw new IOException("env must not have " + ADDRESS + ", which Casebook sets");
+    }
+
+    @Override
+    public List<String> command(Place node, List<Integer> members) throws IOException {
+        List<String> command = super.command(node, members);
+        String program = command.getFirst();
+        // a file beside the driver has an absolute path by now
+        if (program.startsWith("./") && !Files.exists(Path.of(program)))
+            throw new UsageError(folder().resolve(program).normalize()
+                    + " does not exist: build it, or name the program with --binary");
+        return command;
     }
 
     @Override

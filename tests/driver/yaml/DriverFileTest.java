@@ -23,6 +23,7 @@ import kit.Ledger;
 import kit.Options;
 import kit.Repository;
 import kit.TestCase;
+import kit.UsageError;
 import kit.Verdict;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -186,6 +187,13 @@ class DriverFileTest {
         assertThat(
                 assertThrows(IOException.class, () -> read("kind: engine")).getMessage(),
                 is("the key command is missing"));
+    }
+
+    @Test
+    void anEngineThatIsNotBuiltSaysSo() throws IOException {
+        YamlServer engine = read("kind: engine\ncommand: ./unbuilt");
+        var error = assertThrows(UsageError.class, () -> engine.command(node(), List.of(2)));
+        assertThat(error.getMessage(), containsString(folder.resolve("unbuilt") + " does not exist: build it"));
     }
 
     private EmbeddedServer engine(String lines) throws IOException {
