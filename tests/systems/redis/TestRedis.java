@@ -7,16 +7,21 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import kit.Repository;
+import kit.SetupError;
 import redis.clients.jedis.Jedis;
 
 /** A Redis on a free port, with options of its own, for one test. */
 final class TestRedis implements AutoCloseable {
+    private static final int CLUSTER_BUS_OFFSET = 10_000;
+
     final String url;
+    private final List<Port> ports;
     private final Process process;
 
     TestRedis(Path folder, String... options) throws IOException {
-        Port port = Port.free();
-        port.release();
+        ports = portWithClusterBus();
+        ports.forEach(Port::release);
+        Port port = ports.getFirst();
         url = "redis://" + port.address();
         var line = Stream.concat(
                         Stream.of(
@@ -36,6 +41,18 @@ final class TestRedis implements AutoCloseable {
                 .redirectOutput(folder.resolve("redis.log").toFile())
                 .start();
         awaitAnswer();
+    }
+
+    /** In cluster mode Redis also binds a higher port, and exits if a connection has it. */
+    private static List<Port> portWithClusterBus() {
+        while (true) {
+            Port bus = Port.free();
+            try {
+                return List.of(Port.fixedOn("127.0.0.1", bus.number() - CLUSTER_BUS_OFFSET), bus);
+            } catch (SetupError taken) {
+                bus.close();
+            }
+        }
     }
 
     private void awaitAnswer() {
@@ -66,5 +83,6 @@ final class TestRedis implements AutoCloseable {
     @Override
     public void close() {
         process.destroyForcibly().onExit().join();
+        ports.forEach(Port::close);
     }
 }
