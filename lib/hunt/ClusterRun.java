@@ -55,7 +55,17 @@ final class ClusterRun {
         return List.copyOf(findings);
     }
 
+    /** The kinds of fault that hit in the round of this number; none if it did not run. */
+    List<String> faultsThatHit(int round) {
+        if (round < 1 || round > rounds.size()) return List.of();
+        return rounds.get(round - 1).steps().stream()
+                .filter(TakenStep::hasHit)
+                .map(taken -> taken.step().name())
+                .toList();
+    }
+
     void roundBegins(Round round, int nodeCount) {
+        if (!rounds.isEmpty()) rounds.getLast().histories().clear(); // only those of the last round are saved
         rounds.add(round);
         nodes = nodeCount;
     }

@@ -7,9 +7,11 @@ import deploy.Deployment;
 import deploy.LoopbackOnly;
 import fault.BreakableNode;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -136,12 +138,25 @@ final class Clusters {
         });
     }
 
-    /** Repeats the script of a run that lacks evidence. Returns the last run, which settles the others if it is decided. */
+    /**
+     * Repeats the script of a run that lacks evidence, and returns the last run. That settles the others if it is decided,
+     * and each kind of fault of the undecided round has hit again.
+     */
     ClusterRun repeatIfUndecided(ClusterRun first, Script script) {
+        if (!first.isWorthRepeating()) return first;
         List<ClusterRun> runs = new ArrayList<>(List.of(first));
-        while (runs.getLast().isWorthRepeating() && runs.size() <= REPETITIONS)
-            runs.add(replay(script, first.coverage()));
-        if (!runs.getLast().isUndecided()) runs.forEach(run -> first.coverage().settled(run.name()));
+        int round = first.rounds().size();
+        Set<String> untested = new HashSet<>(first.faultsThatHit(round));
+        for (int i = 0; i < REPETITIONS; i++) {
+            ClusterRun repeated = replay(script, first.coverage());
+            runs.add(repeated);
+            if (repeated.isWorthRepeating()) continue;
+            if (repeated.isUndecided()) break;
+            untested.removeAll(repeated.faultsThatHit(round));
+            if (!untested.isEmpty() && repeated.findings().isEmpty()) continue;
+            runs.forEach(run -> first.coverage().settled(run.name()));
+            break;
+        }
         return runs.getLast();
     }
 

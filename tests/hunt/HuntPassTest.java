@@ -98,6 +98,19 @@ class HuntPassTest {
     }
 
     @Test
+    void aRepetitionWhoseFaultMissesSettlesNothing() {
+        var rounds = new AtomicInteger();
+        AdminAction missesWhenRepeated = (_, _) -> {
+            if (rounds.get() == 1 || rounds.get() == 2) throw new IOException("refused");
+        };
+        Case.Body body = FakeHunt.of(c -> Idle.cluster(c, 1), Map.of("compact", missesWhenRepeated), (c, _, _) -> {
+            if (rounds.incrementAndGet() == 1) c.untested("nothing was read");
+        });
+        Result result = hunt.run("--runs 1", Idle.replaying(body, "compact 1"));
+        assertThat(result.reason(), containsString("nothing was read"));
+    }
+
+    @Test
     void aKnownBugDoesNotHideAnUndecidedRound() throws IOException {
         Files.writeString(
                 hunt.folder().resolve("Mine.yaml"),
