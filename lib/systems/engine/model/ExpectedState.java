@@ -132,8 +132,9 @@ public final class ExpectedState {
             if (rejected.contains(write.getAsLong()))
                 throw new Violation(Clause.VALUES, "rejected write" + explanation);
         }
-        // a delete that a crash has just undone is a lost write like any other
-        boolean justLost = clause == Clause.DURABILITY && found.get().version() > 0;
+        // a delete that a crash or a close has just undone is a lost write like any other
+        boolean justLost = (clause == Clause.DURABILITY || clause == Clause.REOPEN)
+                && found.get().version() > 0;
         if (history.value(found.get().version()) == null && !justLost)
             throw new Violation(Clause.DELETES, "deleted key" + explanation);
         throw new Violation(clause, "missing write" + explanation);
