@@ -54,7 +54,7 @@ public record ClassCache(Path file) {
      *
      * @param usesBefore after so many uses the archive costs no more than it would have spared
      */
-    List<String> use(List<String> command, int usesBefore) throws IOException {
+    public List<String> use(List<String> command, int usesBefore) throws IOException {
         try (var _ = FileGuard.hold(file.resolveSibling("archive.lock"), LIMIT.multipliedBy(2), "makes a cache")) {
             if (log().exists() || used() <= usesBefore || !lists().areComplete()) return listing();
             Case.prepares("making the class cache of " + command.getLast());

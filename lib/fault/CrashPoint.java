@@ -12,8 +12,9 @@ import kit.Together;
  * the point is not reached, it loses power when this is undone.
  */
 public final class CrashPoint implements Fault {
-    /** Also the time in which a server can answer for what it has not synced. */
-    private static final long POLL_NANOS = 40_000_000;
+    private static final long POLL_NANOS = 10_000_000;
+    /** The time in which a server can answer for what it has not synced. */
+    private static final long HOLD_NANOS = 40_000_000;
 
     private final BreakableNode node;
     private final LossyDisk disk;
@@ -65,7 +66,8 @@ public final class CrashPoint implements Fault {
     }
 
     private String losePowerAtThePoint() {
-        for (boolean dark = false; !dark && !undone; LockSupport.parkNanos(POLL_NANOS)) dark = disk.isDark();
+        while (!undone && !disk.isDark()) LockSupport.parkNanos(POLL_NANOS);
+        if (!undone) LockSupport.parkNanos(HOLD_NANOS);
         String lastCall = disk.moments().getLast();
         disk.cutAt(PowerCut.END);
         reached = disk.isDark();

@@ -90,7 +90,10 @@ public final class EmbeddedStore implements Deployed {
     private OwnNodes addNode(OwnServer<EmbeddedServer> driver) {
         var group = NodeGroup.numbered("", List.of(1));
         if (!(driver.server() instanceof Engine)) return new OwnNodes(c, deployment, group, driver);
-        var hosted = new HostedEngine(driver, c.workspace().freshDataFolder("tmp"));
+        var hosted = new HostedEngine(
+                driver,
+                c.workspace().freshDataFolder("tmp"),
+                c.repository().cache().resolve("engines"));
         c.closeAtEnd(hosted::deleteTemporaryFiles);
         var nodes = new OwnNodes(
                 c, deployment, group, new OwnServer<>(hosted, driver.name(), driver.fingerprint(), driver.libraries()));

@@ -1,21 +1,28 @@
 package systems.engine;
 
+import cluster.ClassCache;
 import com.fasterxml.jackson.core.JsonFactory;
 import driver.EmbeddedServer;
 import driver.Place;
 import driver.host.EngineHost;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import kit.ChildProcess;
+import kit.Digests;
 import kit.Leftovers;
 import kit.Unchecked;
 import kit.os.ClassPath;
 import systems.own.OwnServer;
 
 /** Runs a Java driver in a JVM of its own, without the kit's client libraries. */
-record HostedEngine(OwnServer<EmbeddedServer> driver, Path temporaryFolder) implements EmbeddedServer {
+record HostedEngine(OwnServer<EmbeddedServer> driver, Path temporaryFolder, Path cacheFolder)
+        implements EmbeddedServer {
     private static final List<String> OPTIONS = List.of(
             "-XX:+UseSerialGC",
             "-XX:TieredStopAtLevel=1",
@@ -24,18 +31,36 @@ record HostedEngine(OwnServer<EmbeddedServer> driver, Path temporaryFolder) impl
             "--sun-misc-unsafe-memory-access=allow");
 
     @Override
-    public List<String> command(Place node, List<Integer> members) {
+    public List<String> command(Place node, List<Integer> members) throws IOException {
+        List<Path> classPath = new ArrayList<>(ClassPath.paths(driver.libraries()));
+        classPath.addAll(List.of(jarOf(EngineHost.class), jarOf(JsonFactory.class)));
+        // a class cache covers only jars, which must come first; an edit of the driver then leaves it valid
+        Map<Boolean, List<Path>> byIsJar = classPath.stream().collect(Collectors.partitioningBy(Files::isRegularFile));
+        List<String> command = java(ClassPath.of(byIsJar.get(true), byIsJar.get(false)));
+        command.addAll(1, classCacheOptions(byIsJar.get(true)));
+        command.add(1, "-Djava.io.tmpdir=" + temporaryFolder);
+        command.add(driver.server().getClass().getName());
+        command.add(node.hostOf(ports().getFirst()));
+        command.add(String.valueOf(node.portOf(ports().getFirst())));
+        return command;
+    }
+
+    private static List<String> java(String classPath) {
         List<String> command = new ArrayList<>(List.of(ChildProcess.OWN_JAVA));
         command.addAll(OPTIONS);
-        command.addAll(List.of(
-                "-Djava.io.tmpdir=" + temporaryFolder,
-                "-cp",
-                ClassPath.of(driver.libraries(), jarOf(EngineHost.class), jarOf(JsonFactory.class)),
-                EngineHost.class.getName(),
-                driver.server().getClass().getName(),
-                node.hostOf(ports().getFirst()),
-                String.valueOf(node.portOf(ports().getFirst()))));
+        command.addAll(List.of("-cp", classPath, EngineHost.class.getName()));
         return command;
+    }
+
+    /** The first store of these jars lists its classes, and later ones restart sooner by them. */
+    private List<String> classCacheOptions(List<Path> jars) throws IOException {
+        var identity = new StringBuilder(Runtime.version().toString());
+        for (Path jar : jars) identity.append(jar).append(Files.getLastModifiedTime(jar));
+        String digest = Digests.sha256(identity.toString().getBytes(StandardCharsets.UTF_8));
+        Path folder = Files.createDirectories(cacheFolder.resolve(digest.substring(0, 12)));
+        var cache = new ClassCache(folder.resolve("host.jsa"));
+        List<String> listing = cache.use(java(ClassPath.of(jars)), 1);
+        return listing.isEmpty() ? cache.options() : listing;
     }
 
     private static Path jarOf(Class<?> type) {
