@@ -2,6 +2,8 @@
 //DEPS com.h2database:h2:2.5.252
 
 import driver.Engine;
+import driver.FaultModel;
+import driver.Place;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,6 +26,12 @@ public class H2 implements Engine {
     private MVStore store;
     private MVMap<String, String> map;
     private int retentionMs;
+
+    /** H2 promises no durability in a power failure. It has none if the file header is stored before its chunk. */
+    @Override
+    public FaultModel faultModel(Place node) {
+        return FaultModel.STANDARD.without("torn-write");
+    }
 
     @Override
     public void open(Path folder, Settings settings) {

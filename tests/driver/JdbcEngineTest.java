@@ -69,7 +69,8 @@ class JdbcEngineTest {
         Path script = Files.writeString(
                 scratch.resolve("Databases.java"), "//DEPS " + String.join(" ", LIBRARIES) + "\nclass Databases {}\n");
         List<URL> jars = new ArrayList<>();
-        for (Path jar : new Jbang(Repository.find()).jars(script, LIBRARIES)) jars.add(jar.toUri().toURL());
+        for (Path jar : new Jbang(Repository.find()).jars(script, LIBRARIES))
+            jars.add(jar.toUri().toURL());
         var loader = new URLClassLoader(jars.toArray(URL[]::new), ClassLoader.getPlatformClassLoader());
         for (Driver driver : ServiceLoader.load(Driver.class, loader)) REGISTERED.add(visible(driver));
         for (Driver driver : REGISTERED) DriverManager.registerDriver(driver);
