@@ -3,6 +3,7 @@ package kit;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Function;
+import kit.cli.CommandText;
 
 /** The bundled driver that {@code --target NAME@RELEASE} stands for. */
 public record TargetRelease(String target, String release, DriverCopy driver) {
@@ -21,12 +22,11 @@ public record TargetRelease(String target, String release, DriverCopy driver) {
         try {
             return loader.apply(file);
         } catch (UsageError e) {
-            String detail = e.getMessage()
-                    .replace("--driver " + file, file.getFileName().toString());
-            String problem = detail.contains("do not resolve")
-                    ? "this release does not exist, or cannot be fetched"
-                    : "the bundled driver does not support this release";
-            throw new UsageError(flag + ": " + problem + "\n" + detail);
+            if (e.getMessage().contains("do not resolve"))
+                throw new UsageError(flag + ": this release does not exist, or cannot be fetched. For details, run"
+                        + " ./jbang build " + CommandText.quoted(file.toString()));
+            String detail = e.getMessage().replace("--driver " + file + " ", "");
+            throw new UsageError(flag + ": the bundled driver does not support this release\n" + detail);
         }
     }
 }

@@ -26,7 +26,9 @@ public final class ThisSystem implements TestedSystem {
     private static final String ETCD = "etcd";
     private static final String MONGODB = "mongodb";
     private static final String ZOOKEEPER = "zookeeper";
-    private static final Map<String, String> DRIVERS = Map.of(MONGODB, "MongoReplicaSet", ZOOKEEPER, "ApacheZooKeeper");
+    private static final String JGROUPS_RAFT = "jgroups-raft";
+    private static final Map<String, String> DRIVERS =
+            Map.of(MONGODB, "MongoReplicaSet", ZOOKEEPER, "ApacheZooKeeper", JGROUPS_RAFT, "JGroupsRaft");
     /** Targets whose nodes read a configuration file. */
     static final Set<String> HAVE_FILES = Set.of(REFERENCE, FERRIUM);
 
@@ -75,7 +77,7 @@ public final class ThisSystem implements TestedSystem {
 
     @Override
     public List<String> targets(Repository repository) {
-        return List.of(REFERENCE, FERRIUM, ETCD, MONGODB, ZOOKEEPER);
+        return List.of(REFERENCE, FERRIUM, ETCD, MONGODB, ZOOKEEPER, JGROUPS_RAFT);
     }
 
     @Override
@@ -100,7 +102,7 @@ public final class ThisSystem implements TestedSystem {
 
     @Override
     public boolean hasVersions(String target) {
-        return Set.of(ETCD, ZOOKEEPER).contains(target);
+        return Set.of(ETCD, ZOOKEEPER, JGROUPS_RAFT).contains(target);
     }
 
     @Override

@@ -1,10 +1,8 @@
 package systems.own;
 
 import cluster.OlderRelease;
-import compile.CaseCompiler;
-import compile.CompileError;
 import compile.Directives;
-import compile.Jbang;
+import compile.JavaDrivers;
 import compile.SharedJvm;
 import deploy.remote.RemoteSite;
 import driver.Place;
@@ -21,7 +19,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.WeakHashMap;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import kit.Case;
 import kit.DriverCopy;
@@ -30,7 +27,6 @@ import kit.Repository;
 import kit.TargetRelease;
 import kit.TestedSystem;
 import kit.TestedSystems;
-import kit.TextFile;
 import kit.Unchecked;
 import kit.UsageError;
 import kit.cli.CommandText;
@@ -48,7 +44,6 @@ import search.Choices;
 public record OwnServer<T extends Server>(T server, String name, String fingerprint, String libraries) {
     private static final Map<Case, Map<List<Path>, ClassLoader>> LOADERS_OF_HUNTS =
             Collections.synchronizedMap(new WeakHashMap<>());
-    private static final Pattern PACKAGE = Pattern.compile("(?m)^\\s*package\\s+([\\w.]+)\\s*;");
 
     /** The nodes of a cluster: those that a {@link RemoteSite} has, else the wanted ones. */
     public static List<Integer> nodes(Case c, List<Integer> wanted) {
@@ -139,14 +134,11 @@ public record OwnServer<T extends Server>(T server, String name, String fingerpr
             throw new UsageError("--driver " + file + ": no such file; " + CommandText.script("new_driver.java")
                     + " generates a skeleton");
         try {
-            String text = TextFile.typed(file);
-            List<Path> classes = compiled(file.toAbsolutePath(), repository);
+            List<Path> classes = JavaDrivers.compile(file, repository);
             SharedJvm.loads(classes.getFirst());
-            var packaged = PACKAGE.matcher(text);
-            String main = (packaged.find() ? packaged.group(1) + "." : "") + name;
             if (!loaders.containsKey(classes))
                 loaders.put(classes, ClassPath.loader(classes, OwnServer.class.getClassLoader()));
-            Class<?> own = Class.forName(main, true, loaders.get(classes));
+            Class<?> own = JavaDrivers.load(file, loaders.get(classes));
             if (!kind.isAssignableFrom(own))
                 throw new UsageError("--driver " + file + ": " + name + " does not implement " + kind.getName());
             var constructor = own.getDeclaredConstructor();
@@ -156,10 +148,6 @@ public record OwnServer<T extends Server>(T server, String name, String fingerpr
                 throw new UsageError("--driver " + file + ": ports() is empty, and clients need one");
             return new OwnServer<>(
                     server, name, classes.getFirst().getFileName().toString(), ClassPath.of(classes));
-        } catch (CompileError e) {
-            throw new UsageError("--driver " + file + " " + e.getMessage());
-        } catch (ClassNotFoundException e) {
-            throw new UsageError("--driver " + file + ": it has no class " + name + " to match its file name");
         } catch (NoSuchMethodException e) {
             throw new UsageError("--driver " + file + ": " + name + " has no constructor without parameters");
         } catch (ReflectiveOperationException e) {
@@ -182,12 +170,5 @@ public record OwnServer<T extends Server>(T server, String name, String fingerpr
     /** What reports and the ledger call the server of this file. */
     public static String nameOf(Path file) {
         return file.getFileName().toString().replaceFirst("\\.java$", "");
-    }
-
-    /** The classes of a driver's file and of those that its {@code //SOURCES} name, then the jars of all. */
-    private static List<Path> compiled(Path file, Repository repository) throws IOException {
-        var directives = Directives.of(file);
-        return new CaseCompiler(repository)
-                .compile(directives.sources(), new Jbang(repository).jars(file, directives.libraries()));
     }
 }
