@@ -1,0 +1,343 @@
+# Real bugs in unmodified releases, for tools/find_bugs.java. docs/hunt-results.md explains the keys.
+# Add an entry before hunting it, and keep it if it is missed.
+products:
+  h2: {case: 802, target: h2, subset: true}
+  jgroups-raft: {case: 248, target: jgroups-raft, subset: true}
+  badger: {case: 802, driver: docs/examples/badger/badger.yaml, program: badger-engine, subset: true}
+  artemis: {case: 717, target: artemis, subset: true}
+  etcd: {case: 248, target: etcd, program: etcd, subset: true}
+  postgres: {case: 535, target: postgres, subset: true}
+  sqlite: {case: 802, target: sqlite}
+  rocksdb: {case: 802, target: rocksdb}
+  zookeeper: {case: 248, target: zookeeper}
+  nats: {case: 144, driver: drivers/NatsStreams.java, program: nats-server}
+  kafka: {case: 144, target: kafka}
+
+bugs:
+  h2-synced-commits:
+    product: h2
+    summary: A crash loses synced commits once file space is reused.
+    affected: 2.5.252
+    control: 2.4.240
+    report: no report found
+    symptom:
+      check: 'recovery\.keeps-synced-writes'
+
+  h2-4247:
+    product: h2
+    summary: The compaction at a clean close loses committed rows.
+    affected: 2.3.232
+    control: 2.4.240
+    report: https://github.com/h2database/h2database/issues/4247
+    symptom:
+      check: 'reopen\.keeps-writes'
+
+  h2-chunk-race:
+    product: h2
+    summary: A race in MVStore corrupts the file.
+    affected: 2.2.220
+    control: 2.4.240
+    report: https://github.com/h2database/h2database/issues/3877
+    symptom:
+      check: 'recovery\.opens|requests\.succeed|integrity\.check-passes'
+      text: 'File corrupted in chunk \d+, expected page length'
+
+  jgroups-raft-read-commits:
+    product: jgroups-raft
+    summary: A read makes an isolated leader acknowledge writes.
+    affected: 1.1.4
+    control: 1.1.0
+    report: no report found
+    symptom:
+      check: 'history\..*|replicas\.agree'
+      text: 'lost acknowledged write|acknowledged then gone|lost append|diverged replicas'
+
+  jgroups-raft-snapshot:
+    product: jgroups-raft
+    summary: An unsynced snapshot prevents the restart.
+    affected: 1.1.4
+    also: "1.1.0"
+    report: no report found
+    unconfirmed: Seen on the simulated disk only. 1.1.0 stores snapshots in the same way.
+    symptom:
+      check: 'cluster\..*'
+      text: '(?s)EOFException.*initStateMachineFromLog'
+      steps: 'power-loss|torn-write'
+
+  badger-2286:
+    product: badger
+    summary: A deleted key returns after value-log GC and a compaction. The fix for the report is incomplete.
+    affected: 4.9.6
+    report: https://github.com/dgraph-io/badger/issues/2286
+    symptom:
+      check: 'deletes\.stay-deleted'
+
+  badger-2207:
+    product: badger
+    summary: Open fails on an empty file that a crash left.
+    affected: 4.9.6
+    report: https://github.com/dgraph-io/badger/issues/2207
+    symptom:
+      check: 'recovery\.opens'
+      text: 'Create a new file'
+
+  artemis-paging:
+    product: artemis
+    summary: A power loss empties a paging folder's address.txt, and confirmed messages are skipped.
+    affected: 2.57.0
+    report: no report found
+    unconfirmed: Seen on the simulated disk only.
+    symptom:
+      check: 'history\.none-lost'
+      steps: 'power-loss|torn-write'
+
+  etcd-14370:
+    product: etcd
+    summary: A single node acknowledges a write before it is durable.
+    affected: 3.5.1
+    also: ">=3.5.0 <3.5.5"
+    control: 3.5.33
+    report: https://github.com/etcd-io/etcd/issues/14370
+    needs: clusters of one node
+    symptom:
+      check: 'history\..*'
+      text: 'lost acknowledged write|acknowledged then gone|lost append'
+      steps: 'kill|power-loss|torn-write'
+      nodes: 1
+
+  etcd-13766:
+    product: etcd
+    summary: After a crash under load, a member skips committed entries.
+    affected: 3.5.1
+    also: ">=3.5.0 <3.5.3"
+    control: 3.5.33
+    report: https://github.com/etcd-io/etcd/issues/13766
+    symptom:
+      check: 'replicas\.agree'
+      text: 'diverged replicas'
+      steps: 'kill|power-loss|torn-write'
+
+  etcd-14685:
+    product: etcd
+    summary: After a crash during defragmentation, a member applies entries twice.
+    affected: 3.5.5
+    also: ">=3.5.0 <3.5.6"
+    control: 3.5.33
+    report: https://github.com/etcd-io/etcd/pull/14685
+    symptom:
+      check: 'history\.versions-match-writes'
+      text: 'duplicate write|changed version'
+      steps: '(?s)defrag.*(kill|power-loss|torn-write)'
+
+  etcd-20418:
+    product: etcd
+    summary: A member that was paused serves a stale linearizable read.
+    affected: 3.5.5
+    also: ">=3.5.0 <3.5.28"
+    control: 3.5.33
+    report: https://github.com/etcd-io/etcd/issues/20418
+    symptom:
+      check: 'history\.(is-linearizable|appends-apply-once)'
+      text: 'stale read'
+      steps: 'pause'
+
+  etcd-17780:
+    product: etcd
+    summary: The revision decreases after a crash during a compaction.
+    affected: 3.5.5
+    also: ">=3.5.0 <3.5.14"
+    control: 3.5.33
+    report: https://github.com/etcd-io/etcd/issues/17780
+    needs: a check of revisions, and a crash at the right point
+    symptom:
+      check: '.*revision.*'
+      text: 'decreas|fell|went back'
+      steps: '(?s)compact.*(kill|power-loss|torn-write|failpoint)'
+
+  etcd-15220:
+    product: etcd
+    summary: A progress notification overtakes the events of its watch.
+    affected: 3.5.5
+    also: ">=3.5.0 <3.5.8"
+    control: 3.5.33
+    report: https://github.com/etcd-io/etcd/issues/15220
+    needs: watches
+    symptom:
+      check: 'watch.*'
+      text: 'progress'
+
+  etcd-15271:
+    product: etcd
+    summary: A watch goes back in time when its member gets a snapshot after a partition.
+    affected: 3.5.5
+    also: ">=3.5.0 <3.5.8"
+    control: 3.5.33
+    report: https://github.com/etcd-io/etcd/issues/15271
+    needs: watches
+    symptom:
+      check: 'watch.*'
+      text: 'went back|out of order|duplicate'
+
+  etcd-18089:
+    product: etcd
+    summary: A watch misses a deletion at the revision of a compaction.
+    affected: 3.5.5
+    also: ">=3.5.0 <3.5.16"
+    control: 3.5.33
+    report: https://github.com/etcd-io/etcd/issues/18089
+    needs: watches
+    symptom:
+      check: 'watch.*'
+      text: '(miss|lost).*delet'
+      steps: 'compact'
+
+  etcd-17529:
+    product: etcd
+    summary: A slow watch loses events after a compaction.
+    affected: 3.5.5
+    also: ">=3.5.0 <3.5.13"
+    control: 3.5.33
+    report: https://github.com/etcd-io/etcd/issues/17529
+    needs: watches
+    symptom:
+      check: 'watch.*'
+      text: '(miss|lost).*(put|set|write)'
+      steps: 'compact'
+
+  postgres-write-skew:
+    product: postgres
+    summary: Serializable transactions miss each other's inserts.
+    affected: 12.3.0
+    control: 18.6.0
+    report: https://jepsen.io/analyses/postgresql-12.3
+    symptom:
+      check: 'serializable\.is-kept'
+      text: 'G2-item|write skew'
+
+  postgres-index-build:
+    product: postgres
+    summary: A concurrent index build misses the rows of a prepared transaction.
+    affected: 12.3.0
+    control: 18.6.0
+    report: https://www.postgresql.org/docs/release/12.6/
+    needs: prepared transactions and index builds
+    symptom:
+      check: 'index\.finds-every-row'
+      steps: 'prepare'
+
+  postgres-publication:
+    product: postgres
+    summary: Subscribers miss rows of a table that is published during a write transaction.
+    affected: 17.4.0
+    control: 18.6.0
+    report: https://www.postgresql.org/docs/release/17.5/
+    needs: change feeds
+    symptom:
+      check: 'feed\.misses-no-row'
+
+  sqlite-wal-reset:
+    product: sqlite
+    summary: A checkpoint that races with a reset of the WAL leaves committed pages out.
+    affected: 3.51.2.0
+    control: 3.54.1.0
+    report: https://sqlite.org/wal.html#walresetbug
+    symptom:
+      check: 'integrity\.check-passes|reads\.are-current|reopen\.keeps-writes'
+      steps: '(?i)journal.mode=wal'
+
+  rocksdb-10573:
+    product: rocksdb
+    summary: The folder is not synced after CURRENT is renamed, so a power loss can undo the rename.
+    affected: 7.6.0
+    control: 11.8.1
+    report: https://github.com/facebook/rocksdb/pull/10573
+    symptom:
+      check: 'recovery\.opens'
+      text: 'CURRENT|MANIFEST.*No such file|No such file.*MANIFEST'
+      steps: 'power-loss|torn-write'
+
+  rocksdb-10257:
+    product: rocksdb
+    summary: Writes stall for ever, because no compaction is scheduled.
+    affected: 7.6.0
+    control: 11.8.1
+    report: https://github.com/facebook/rocksdb/issues/10257
+    unconfirmed: The release notes name the fix, in 8.7.0, but no first affected release.
+    symptom:
+      check: 'requests\.end-in-time'
+      text: 'write'
+
+  rocksdb-12731:
+    product: rocksdb
+    summary: A checkpoint links an unsynced WAL, and loses data on power loss.
+    affected: 7.6.0
+    control: 11.8.1
+    report: https://github.com/facebook/rocksdb/pull/12731
+    unconfirmed: The release notes name the fix, in 9.4.0, but no first affected release.
+    needs: backups
+    symptom:
+      check: '(backup|restored).*'
+      steps: 'power-loss|torn-write'
+
+  zookeeper-4925:
+    product: zookeeper
+    summary: A rejoined member leads with a gap in its log, and a follower misses acknowledged writes.
+    affected: 3.9.3
+    control: 3.9.4
+    report: https://issues.apache.org/jira/browse/ZOOKEEPER-4925
+    symptom:
+      check: 'replicas\.agree'
+      text: 'diverged replicas'
+
+  zookeeper-4466:
+    product: zookeeper
+    summary: An ordinary watch cancels a recursive watch on the same path.
+    affected: 3.8.4
+    control: 3.9.4
+    report: https://issues.apache.org/jira/browse/ZOOKEEPER-4466
+    needs: watches
+    symptom:
+      check: 'watch.*'
+      text: 'recursive'
+
+  nats-6888:
+    product: nats
+    summary: A stream vanishes when nodes are killed.
+    affected: 2.10.22
+    control: 2.10.25
+    report: https://github.com/nats-io/nats-server/issues/6888
+    symptom:
+      check: 'cluster\..*|r9\.acked-is-readable'
+      text: 'stream not found|No matching streams'
+      steps: 'kill|power-loss|torn-write'
+
+  kafka-15489:
+    product: kafka
+    summary: An isolated controller never steps down.
+    affected: 3.6.2
+    control: 4.2.0
+    report: https://issues.apache.org/jira/browse/KAFKA-15489
+    needs: a check of who claims to lead
+    symptom:
+      check: 'cluster\.step-down-in-time'
+
+  kafka-17754:
+    product: kafka
+    summary: A delayed commit ends the next transaction, and exposes aborted records.
+    affected: 3.6.2
+    control: 4.2.0
+    report: https://issues.apache.org/jira/browse/KAFKA-17754
+    unconfirmed: A flaw of the protocol before 4.0. Case 526 shows it on 3.9.1, and was not run on this release.
+    needs: transactions
+    symptom:
+      check: 'rolled-back\.are-not|seen\.whole-and-once'
+
+  kafka-20734:
+    product: kafka
+    summary: A commit never completes on a partition that had no leader.
+    affected: 4.3.1
+    control: 4.2.0
+    report: https://issues.apache.org/jira/browse/KAFKA-20734
+    needs: transactions
+    symptom:
+      check: 'settled\.none-is-open|committed\.are-read'
