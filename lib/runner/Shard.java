@@ -9,10 +9,10 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
 /** One of several machines that share a run: {@code 2/5} is the second of five. Together they run each case once. */
-record Shard(int number, int of) {
+public record Shard(int number, int of) {
     private static final Pattern WORD = Pattern.compile("([1-9]\\d{0,3})/([1-9]\\d{0,3})");
 
-    static final class Converter implements ITypeConverter<Shard> {
+    public static final class Converter implements ITypeConverter<Shard> {
         @Override public Shard convert(String word) {
             Matcher m = WORD.matcher(word);
             if (!m.matches() || Integer.parseInt(m.group(1)) > Integer.parseInt(m.group(2))) throw new TypeConversionException(word + " is not a shard such as 2/5");

@@ -1,0 +1,170 @@
+package runner.benchmark;
+
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import kit.Repository;
+import kit.Unchecked;
+import kit.UsageError;
+import kit.cleanup.CommandEnd;
+import kit.cli.Commands;
+import kit.cli.Minutes;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import runner.RunAll;
+import runner.Shard;
+
+/** The command line of tools/find_bugs.java. */
+@Command(
+        sortOptions = false,
+        description = "Runs the default hunts on releases with known bugs, and prints the score as Markdown.")
+public final class Benchmark {
+    @Option(names = "--subset", description = "only the products of the 20-minute subset")
+    boolean subset;
+
+    @Option(names = "--only", split = ",", paramLabel = "NAME", description = "products or releases: etcd,h2@2.5.252")
+    List<String> only = new ArrayList<>();
+
+    @Option(
+            names = "--shard",
+            paramLabel = "K/N",
+            converter = Shard.Converter.class,
+            description = "only the Kth of N parts of the releases")
+    Shard shard = new Shard(1, 1);
+
+    @Option(
+            names = "--minutes",
+            paramLabel = "N",
+            converter = Minutes.class,
+            description = "the time for each release (default: 1)")
+    Duration budget = Duration.ofMinutes(1);
+
+    @Option(
+            names = "--results",
+            paramLabel = "FOLDER",
+            description = "where results are saved and resumed (default: runs/benchmark)")
+    Path folder;
+
+    @Option(
+            names = "--report",
+            split = ",",
+            paramLabel = "FOLDER",
+            description = "merge and print the results in these folders; hunt nothing")
+    List<Path> reported = new ArrayList<>();
+
+    @Option(names = "--bugs", paramLabel = "FILE", description = "the data file (default: tools/real-bugs.yaml)")
+    Path bugFile;
+
+    @Parameters(
+            paramLabel = "SUBJECTS WORD",
+            description = {
+                "instead, run the cases that the words select on each line of the file SUBJECTS:",
+                "GROUP NAME [VARIABLE=VALUE]... FLAG..."
+            })
+    List<String> subjectsAndWords = new ArrayList<>();
+
+    private final Repository repository;
+    private final Hunter hunter;
+    private final PrintStream out;
+    private final PrintStream err;
+
+    Benchmark(Repository repository, Hunter hunter, PrintStream out, PrintStream err) {
+        this.repository = repository;
+        this.hunter = hunter;
+        this.out = out;
+        this.err = err;
+        folder = repository.runs().resolve("benchmark");
+        bugFile = repository.root().resolve("tools/real-bugs.yaml");
+    }
+
+    /** Runs the command and ends the JVM. */
+    public static void run(String[] args) {
+        Repository repository = Repository.find();
+        CommandEnd.with(new Benchmark(repository, new DefaultHunter(repository), System.out, System.err).execute(args));
+    }
+
+    int execute(String... args) {
+        CommandLine cli =
+                new CommandLine(this).setStopAtPositional(true).setCommandName("./jbang tools/find_bugs.java");
+        return Commands.execute(
+                cli,
+                args,
+                err,
+                () -> cli.usage(out),
+                parsed -> subjectsAndWords.isEmpty() ? score(parsed) : runSubjects(parsed));
+    }
+
+    private int runSubjects(CommandLine.ParseResult parsed) {
+        if (subjectsAndWords.size() < 2 || !parsed.matchedOptions().isEmpty())
+            throw new UsageError(
+                    "give either options, or a file of subjects and the words that select cases; see --help");
+        List<String> words = subjectsAndWords.subList(1, subjectsAndWords.size());
+        new SubjectList(repository, words, out).run(Path.of(subjectsAndWords.getFirst()));
+        return 0;
+    }
+
+    private int score(CommandLine.ParseResult parsed) {
+        if (!budget.isPositive()) throw new UsageError("--minutes must be more than 0");
+        if (!reported.isEmpty() && (parsed.hasMatchedOption("--minutes") || parsed.hasMatchedOption("--results")))
+            throw new UsageError("--report hunts nothing: leave --minutes and --results out");
+        List<Bug> bugs = BugFile.read(bugFile);
+        List<Release> all = bugs.stream().flatMap(Bug::releases).distinct().toList();
+        List<Release> selected = select(all);
+        if (selected.isEmpty()) {
+            err.println("no release is selected");
+            return RunAll.NOTHING_SELECTED;
+        }
+        var score = new Score(bugs, selected, reported.isEmpty() ? hunt(selected, all) : merge(all));
+        new ScoreReport(score, out).print();
+        return score.exitCode();
+    }
+
+    private List<Release> select(List<Release> all) {
+        for (String name : only)
+            if (all.stream().noneMatch(release -> isNamed(release, name)))
+                throw new UsageError("--only " + name + " matches none of "
+                        + all.stream().map(Release::name).toList());
+        List<Release> wanted = all.stream()
+                .filter(release -> !subset || release.product().inSubset())
+                .filter(release -> only.isEmpty() || only.stream().anyMatch(name -> isNamed(release, name)))
+                .toList();
+        return IntStream.range(0, wanted.size())
+                .filter(index -> index % shard.of() == shard.number() - 1)
+                .mapToObj(wanted::get)
+                .toList();
+    }
+
+    private static boolean isNamed(Release release, String name) {
+        return release.name().equals(name) || release.product().name().equals(name);
+    }
+
+    private SavedResults merge(List<Release> all) {
+        for (Path given : reported) if (!Files.isDirectory(given)) throw new UsageError(given + ": no such folder");
+        return SavedResults.read(reported, all);
+    }
+
+    private SavedResults hunt(List<Release> selected, List<Release> all) {
+        Unchecked.run("cannot create " + folder, () -> Files.createDirectories(folder));
+        SavedResults results = SavedResults.read(List.of(folder), all);
+        results.require(Conditions.of(repository.root(), all, budget), "this run");
+        List<Release> due = selected.stream()
+                .filter(release -> !results.of(release).status().wasHunted())
+                .toList();
+        err.println(
+                due.size() + " of " + selected.size() + " releases to hunt; results in " + repository.shown(folder));
+        for (Release release : due) {
+            err.print(release.name() + ": ");
+            HuntResult result = hunter.hunt(release, budget, folder.resolve(release.name()));
+            err.println(result.describe() + "; findings: " + result.findings().size());
+            results.require(Conditions.of(repository.root(), all, budget), "the checkout has changed, and now");
+            results.save(folder, release, result);
+        }
+        return results;
+    }
+}

@@ -1,0 +1,55 @@
+package runner.benchmark;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import kit.Repository;
+import kit.TextFile;
+import kit.Unchecked;
+import kit.os.OperatingSystem;
+import runner.benchmark.HuntResult.Status;
+
+/** Runs a product's default hunt, with the same options for each release. */
+record DefaultHunter(Repository repository) implements Hunter {
+    /** Time for downloads, the first start and the last round. */
+    private static final Duration OVERTIME = Duration.ofMinutes(3);
+
+    private static final int LOG_TAIL_BYTES = 2000;
+
+    @Override
+    public HuntResult hunt(Release release, Duration budget, Path folder) {
+        Optional<Path> binary = release.program().flatMap(OperatingSystem::onPath);
+        if (release.program().isPresent() && binary.isEmpty())
+            return HuntResult.notRun(Status.MISSING, release.program().get() + " is not on the PATH");
+
+        Path log = Unchecked.get("cannot create " + folder, () -> Files.createDirectories(folder))
+                .resolve("runner.log");
+        ProcessBuilder command = RunnerProcess.command(repository, arguments(release, binary, budget))
+                .directory(repository.root().toFile())
+                .redirectError(log.toFile());
+        // the checkout's own runs/ keeps only the latest runs
+        command.environment().put("CASEBOOK_HOME", repository.root().toString());
+        command.environment().put("CASEBOOK_FOLDER", folder.toAbsolutePath().toString());
+        List<JsonNode> events = new ArrayList<>();
+        int exitCode = RunnerProcess.run(command, budget.plus(OVERTIME), event -> {
+            events.add(event);
+            return true;
+        });
+        List<String> tail = TextFile.tail(log, LOG_TAIL_BYTES);
+        return HuntReader.read(events, budget, "exit code " + exitCode + (tail.isEmpty() ? "" : ", " + tail.getLast()));
+    }
+
+    static List<String> arguments(Release release, Optional<Path> binary, Duration budget) {
+        List<String> arguments = new ArrayList<>(release.selection());
+        binary.ifPresent(file ->
+                arguments.addAll(List.of("--binary", file.toAbsolutePath().toString())));
+        String minutes = String.format(Locale.ROOT, "%.5f", budget.toMillis() / 60_000.0);
+        arguments.addAll(List.of("--minutes", minutes, "--keep-going", "--shrink-minutes", "0"));
+        return arguments;
+    }
+}

@@ -1,0 +1,80 @@
+package runner.benchmark;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import kit.Unchecked;
+import kit.Verdict;
+import kit.text.Json;
+import runner.benchmark.HuntResult.Finding;
+import runner.benchmark.HuntResult.Status;
+
+/** Turns the runner's events and the files of a hunt into its result. */
+final class HuntReader {
+    private HuntReader() {}
+
+    /** The runner's last message explains a run in which no case ended. */
+    static HuntResult read(List<JsonNode> events, Duration budget, String lastMessage) {
+        Optional<JsonNode> ended = named(events, "case-ended").findFirst();
+        if (ended.isEmpty()) return HuntResult.notRun(Status.SETUP_ERROR, lastMessage);
+        Path folder = Path.of(ended.get().path("folder").asText());
+        String verdict = ended.get().path("verdict").asText();
+        String reason = ended.get().path("reason").asText().lines().findFirst().orElse(verdict);
+        JsonNode hunt = readIfPresent(folder.resolve("hunt.json"));
+        if (hunt.path("clusters").asInt() == 0) return HuntResult.notRun(Status.SETUP_ERROR, reason);
+
+        List<Finding> findings = findings(events, hunt, folder);
+        if (verdict.equals("ERROR") || verdict.equals("SKIP"))
+            return new HuntResult(Status.SETUP_ERROR, reason, findings);
+        if (!verdict.equals("FAIL") && !Verdict.valueOf(verdict).good())
+            return new HuntResult(Status.UNDECIDED, reason, findings);
+        boolean interrupted = named(events, "run-ended")
+                .anyMatch(event -> event.path("interrupted").asBoolean());
+        long huntedMs = hunt.path("huntedMs").asLong();
+        if (interrupted || huntedMs < budget.toMillis())
+            return new HuntResult(Status.UNDECIDED, "the hunt was cut off after " + huntedMs / 1000 + " s", findings);
+        return new HuntResult(Status.COMPLETE, "", findings);
+    }
+
+    private static List<Finding> findings(List<JsonNode> events, JsonNode hunt, Path folder) {
+        List<Finding> findings = new ArrayList<>();
+        for (JsonNode found : hunt.path("findings")) {
+            JsonNode schedule =
+                    readIfPresent(folder.resolve(found.path("cluster").asText() + "-schedule.json"));
+            findings.add(new Finding(
+                    found.path("title").asText(),
+                    found.path("counterexample").asText(),
+                    found.path("firstMs").asLong(),
+                    schedule.path("nodes").asInt(),
+                    Json.values(schedule.path("steps")).map(JsonNode::asText).collect(Collectors.joining("\n"))));
+        }
+        // a check that fails at the end of the case is not in hunt.json
+        for (JsonNode failed : named(events, "check-failed").toList()) {
+            var late = new Finding(
+                    failed.path("check").asText(),
+                    failed.at("/failure/got").asText(),
+                    hunt.path("huntedMs").asLong(),
+                    0,
+                    "");
+            if (findings.stream()
+                    .noneMatch(finding -> !finding.inLedger() && finding.check().equals(late.check())))
+                findings.add(late);
+        }
+        return findings;
+    }
+
+    private static Stream<JsonNode> named(List<JsonNode> events, String name) {
+        return events.stream().filter(event -> event.path("event").asText().equals(name));
+    }
+
+    private static JsonNode readIfPresent(Path file) {
+        if (!Files.exists(file)) return Json.MAPPER.missingNode();
+        return Unchecked.get("cannot read " + file, () -> Json.MAPPER.readTree(file.toFile()));
+    }
+}
