@@ -9,6 +9,6 @@ import runner.benchmark.Benchmark;
 
 class FindBugs {
     static void main(String[] args) {
-        Benchmark.run(args);
+        System.exit(Benchmark.run(args)); // this call also keeps the script out of the daemon
     }
 }

@@ -243,7 +243,7 @@ bugs:
     report: https://sqlite.org/wal.html#walresetbug
     symptom:
       check: 'integrity\.check-passes|reads\.are-current|reopen\.keeps-writes'
-      steps: '(?i)journal.mode=wal'
+      steps: 'journal=wal'
 
   rocksdb-10573:
     product: rocksdb
@@ -265,7 +265,7 @@ bugs:
     unconfirmed: The release notes name the fix, in 8.7.0, but no first affected release.
     symptom:
       check: 'requests\.end-in-time'
-      text: 'write'
+      text: 'write did not return'
 
   rocksdb-12731:
     product: rocksdb

@@ -10,7 +10,6 @@ import java.util.stream.IntStream;
 import kit.Repository;
 import kit.Unchecked;
 import kit.UsageError;
-import kit.cleanup.CommandEnd;
 import kit.cli.Commands;
 import kit.cli.Minutes;
 import picocli.CommandLine;
@@ -83,10 +82,10 @@ public final class Benchmark {
         bugFile = repository.root().resolve("tools/real-bugs.yaml");
     }
 
-    /** Runs the command and ends the JVM. */
-    public static void run(String[] args) {
+    /** Runs the command and returns its exit code. */
+    public static int run(String[] args) {
         Repository repository = Repository.find();
-        CommandEnd.with(new Benchmark(repository, new DefaultHunter(repository), System.out, System.err).execute(args));
+        return new Benchmark(repository, new DefaultHunter(repository), System.out, System.err).execute(args);
     }
 
     int execute(String... args) {

@@ -97,7 +97,8 @@ class RunnerProcessTest {
             //DESCRIPTION Fails if a variable is set.
             //JAVA 25+
             //MAIN Red
-            //DEPS casebook:casebook:1.2.0
+            //DEPS ../lib/Casebook.java
+            //SYSTEM service
             class Red {
                 static void main(String[] args) {
                     kit.Case.run(args, c -> c.check("no.bug", System.getenv("BUG"), org.hamcrest.Matchers.nullValue()));
