@@ -5,10 +5,12 @@
 //MAIN FindBugs
 //DEPS ../lib/Casebook.java
 
+import kit.Repository;
 import runner.benchmark.Benchmark;
 
 class FindBugs {
     static void main(String[] args) {
-        System.exit(Benchmark.run(args)); // this call also keeps the script out of the daemon
+        // System.exit also keeps this script out of the daemon
+        System.exit(new Benchmark(Repository.find()).execute(args));
     }
 }

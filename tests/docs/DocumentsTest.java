@@ -24,6 +24,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import runner.NewCase;
 import runner.NewDriver;
 import runner.RunOptions;
+import runner.benchmark.Benchmark;
 
 /** The documents say what is so: the example compiles, links lead somewhere, flags exist, and the rules of size hold. */
 class DocumentsTest {
@@ -64,6 +65,7 @@ class DocumentsTest {
         known.addAll(CommandSpec.forAnnotatedObject(new LoadCommand()).optionsMap().keySet());
         known.addAll(CommandSpec.forAnnotatedObject(new Install()).optionsMap().keySet());
         known.addAll(CommandSpec.forAnnotatedObject(new CheckCommand()).optionsMap().keySet());
+        known.addAll(CommandSpec.forAnnotatedObject(new Benchmark(Repository.find())).optionsMap().keySet());
         known.addAll(List.of("--help", "--peers", "--defects", "--clauses", "--bench", "--list-defects", "--data", "--enable-native-access", "--release", "--kills-only", "--resume", "--part", "--address"));
         ClauseTables.sources(root.resolve("reference")).forEach(server -> FLAG.matcher(read(server)).results().forEach(flag -> known.add(flag.group())));
         for (Path document : documents()) {

@@ -73,6 +73,10 @@ public final class Benchmark {
     private final PrintStream out;
     private final PrintStream err;
 
+    public Benchmark(Repository repository) {
+        this(repository, new DefaultHunter(repository), System.out, System.err);
+    }
+
     Benchmark(Repository repository, Hunter hunter, PrintStream out, PrintStream err) {
         this.repository = repository;
         this.hunter = hunter;
@@ -83,12 +87,7 @@ public final class Benchmark {
     }
 
     /** Runs the command and returns its exit code. */
-    public static int run(String[] args) {
-        Repository repository = Repository.find();
-        return new Benchmark(repository, new DefaultHunter(repository), System.out, System.err).execute(args);
-    }
-
-    int execute(String... args) {
+    public int execute(String... args) {
         CommandLine cli =
                 new CommandLine(this).setStopAtPositional(true).setCommandName("./jbang tools/find_bugs.java");
         return Commands.execute(

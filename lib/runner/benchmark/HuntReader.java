@@ -30,15 +30,16 @@ final class HuntReader {
         if (hunt.path("clusters").asInt() == 0) return HuntResult.notRun(Status.SETUP_ERROR, reason);
 
         List<Finding> findings = findings(events, hunt, folder);
+        boolean interrupted = named(events, "run-ended")
+                .anyMatch(event -> event.path("interrupted").asBoolean());
+        if (interrupted) return new HuntResult(Status.UNDECIDED, "the hunt was stopped before its end", findings);
         if (verdict.equals("ERROR") || verdict.equals("SKIP"))
             return new HuntResult(Status.SETUP_ERROR, reason, findings);
         if (!verdict.equals("FAIL") && !Verdict.valueOf(verdict).good())
             return new HuntResult(Status.UNDECIDED, reason, findings);
-        boolean interrupted = named(events, "run-ended")
-                .anyMatch(event -> event.path("interrupted").asBoolean());
         long huntedMs = hunt.path("huntedMs").asLong();
-        if (interrupted || huntedMs < budget.toMillis())
-            return new HuntResult(Status.UNDECIDED, "the hunt was cut off after " + huntedMs / 1000 + " s", findings);
+        if (huntedMs < budget.toMillis())
+            return new HuntResult(Status.UNDECIDED, "the hunt ended after only " + huntedMs / 1000 + " s", findings);
         return new HuntResult(Status.COMPLETE, "", findings);
     }
 

@@ -44,6 +44,7 @@ class HuntReaderTest {
         "FAIL,1,1000,false,COMPLETE",
         "FAIL,1,999,false,UNDECIDED",
         "PASS,1,1000,true,UNDECIDED",
+        "ERROR,1,1000,true,UNDECIDED",
         "INCONCLUSIVE,1,1000,false,UNDECIDED",
         "ERROR,1,1000,false,SETUP_ERROR",
         "FAIL,0,0,false,SETUP_ERROR",
