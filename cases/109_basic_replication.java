@@ -26,7 +26,7 @@ class BasicReplication {
     static void main(String[] args) { Case.run(args, BasicReplication::check); }
 
     static void check(Case c) {
-        try (var cluster = ReplicatedLog.cluster(c).nodes(3).needing(Capability.PER_NODE_READ).start()) {
+        try (var cluster = ReplicatedLog.cluster(c).nodes(3).orOneNode().needing(Capability.PER_NODE_READ).start()) {
             Topic topic = cluster.createTopic();
             List<Append> sent = cluster.producer().write(topic, 3);
             c.step("three records are acknowledged", () -> {

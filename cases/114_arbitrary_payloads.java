@@ -69,7 +69,7 @@ class ArbitraryPayloads {
     }
 
     static void check(Case c) {
-        try (var cluster = ReplicatedLog.cluster(c).nodes(3).needing(Capability.PER_NODE_READ).start()) {
+        try (var cluster = ReplicatedLog.cluster(c).nodes(3).orOneNode().needing(Capability.PER_NODE_READ).start()) {
             var run = new ArbitraryPayloads(c, cluster);
             c.step("every replica holds the payloads of each run", () -> {
                 for (int i = 0; i < RUNS; i++) run.once(Stream.generate(() -> Payload.drawn(c.random())).limit(1 + c.random().nextInt(MOST)).toList());

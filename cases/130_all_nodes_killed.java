@@ -14,6 +14,8 @@ import static org.hamcrest.Matchers.*;
 
 import history.Append;
 import history.Entry;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,7 +41,7 @@ class AllNodesKilled {
     }
 
     static void check(Case c) {
-        try (var cluster = ReplicatedLog.cluster(c).nodes(3).needing(Capability.PER_NODE_READ).start()) {
+        try (var cluster = ReplicatedLog.cluster(c).nodes(3).orOneNode().needing(Capability.PER_NODE_READ).start()) {
             var run = new AllNodesKilled(c, cluster);
             c.step("a thousand records in ten topics are acknowledged", run::write);
             c.step("all nodes are killed at once, and started in another order", run::kill);
@@ -59,8 +61,10 @@ class AllNodesKilled {
     }
 
     void kill() {
-        cluster.kill(1, 2, 3);
-        cluster.restart(3, 1, 2);
+        List<Integer> order = new ArrayList<>(cluster.ids());
+        cluster.kill(order.toArray(Integer[]::new));
+        Collections.rotate(order, 1);
+        cluster.restart(order.toArray(Integer[]::new));
         cluster.waitForConsensus(cluster.bounds().quorumBack());
         c.check("restarted.term-is-not-lower", cluster.term(), greaterThanOrEqualTo(term));
         sent.keySet().forEach(topic -> cluster.waitForInSync(cluster.bounds().restartInSync(), topic, cluster.ids()));

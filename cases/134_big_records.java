@@ -46,10 +46,11 @@ class BigRecords {
     }
 
     static void check(Case c) {
-        try (var cluster = ReplicatedLog.cluster(c).nodes(3).needing(Capability.PER_NODE_READ, Capability.TOPIC_SETTINGS).start()) {
+        try (var cluster = ReplicatedLog.cluster(c).nodes(3).orOneNode()
+                .needing(Capability.PER_NODE_READ, Capability.TOPIC_SETTINGS).start()) {
             var run = new BigRecords(c, cluster);
             c.step("big records are acknowledged", () -> run.write("before"));
-            c.step("the leader is killed, and big records are acknowledged again", run::crash);
+            cluster.stepWithPeers("the leader is killed, and big records are acknowledged again", run::crash);
             c.step("every node holds them byte for byte", run::holds);
         }
     }

@@ -43,18 +43,20 @@ class LogPowerLoss {
 
     static void check(Case c) {
         try (var cluster = ReplicatedLog.cluster(c)
+                .orOneNode()
                 .onLossyDisks()
                 .property("log.flush.interval.messages", "1")
                 .start()) {
             var run = new LogPowerLoss(c, cluster);
-            c.step(
+            cluster.stepWithPeers(
                     "a follower loses power",
                     () -> run.lose(
                             "follower",
                             Set.of(cluster.others(cluster.partitionLeader(run.topic))
                                     .iterator()
                                     .next())));
-            c.step("the leader does", () -> run.lose("leader", Set.of(cluster.partitionLeader(run.topic))));
+            cluster.stepWithPeers(
+                    "the leader does", () -> run.lose("leader", Set.of(cluster.partitionLeader(run.topic))));
             c.step("all nodes do at once", () -> run.lose("all", cluster.ids()));
         }
         c.step(
@@ -64,8 +66,11 @@ class LogPowerLoss {
 
     /** What its checks find is a matter of settings. */
     private static void asItComes(Case c) {
-        try (var cluster =
-                ReplicatedLog.cluster(c).named("plain").onLossyDisks().start()) {
+        try (var cluster = ReplicatedLog.cluster(c)
+                .named("plain")
+                .orOneNode()
+                .onLossyDisks()
+                .start()) {
             new LogPowerLoss(c, cluster).lose("plain", cluster.ids());
         }
     }

@@ -44,7 +44,8 @@ class LogUpgrade {
     }
 
     static void check(Case c) {
-        try (var cluster = ReplicatedLog.cluster(c).nodes(3).upgradable().start()) {
+        try (var cluster =
+                ReplicatedLog.cluster(c).nodes(3).orOneNode().upgradable().start()) {
             var run = new LogUpgrade(c, cluster);
             c.step("each node becomes the next release", () -> run.roll("upgrade", LogNode::upgrade));
             c.step("each becomes the old one again", () -> run.roll("rollback", LogNode::downgrade));

@@ -69,11 +69,15 @@ class Transactions {
     static void check(Case c) throws ExecutionException, InterruptedException {
         try (var cluster = ReplicatedLog.cluster(c)
                 .nodes(3)
+                .orOneNode()
                 .needing(Capability.TRANSACTIONS)
                 .start()) {
             var run = new Transactions(c, cluster);
             try (var admin = Admin.create(Map.of("bootstrap.servers", run.all))) {
-                var places = Map.of(0, List.of(1), 1, List.of(2), 2, List.of(3));
+                var places = PARTITIONS.stream()
+                        .collect(Collectors.toMap(
+                                TopicPartition::partition,
+                                p -> List.of(p.partition() % cluster.ids().size() + 1)));
                 admin.createTopics(List.of(new NewTopic(TOPIC, places))).all().get();
                 c.step("clients commit and roll back, while each node is killed and comes back", run::writeBesideKills);
                 c.step("every transaction ends", () -> run.end(admin));

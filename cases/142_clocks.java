@@ -52,7 +52,7 @@ class LogClocks {
     }
 
     static void check(Case c) {
-        var asked = ReplicatedLog.cluster(c).nodes(3);
+        var asked = ReplicatedLog.cluster(c).nodes(3).orOneNode();
         // Kafka would apply its retention, of a week, only every five minutes
         if (c.options().driver().isEmpty() && c.options().target(c.header()).equals("kafka"))
             asked.property("log.retention.check.interval.ms", "500").property("log.initial.task.delay.ms", "0");

@@ -21,7 +21,7 @@ class LogLeaks {
     }
 
     static void check(Case c) {
-        try (var cluster = ReplicatedLog.cluster(c).nodes(3).start()) {
+        try (var cluster = ReplicatedLog.cluster(c).nodes(3).orOneNode().start()) {
             Topic topic = cluster.createTopic();
             c.step(
                     "again and again a new producer writes, and all is read",

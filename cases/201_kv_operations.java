@@ -47,7 +47,7 @@ class KvOperations {
     }
 
     static void check(Case c) {
-        try (var cluster = KeyValue.cluster(c).nodes(3).start()) {
+        try (var cluster = KeyValue.cluster(c).nodes(3).orOneNode().start()) {
             var run = new KvOperations(c, cluster);
             c.step("five values are set, and read through every node", run::values);
             c.step("ten values are set at the same time", run::together);

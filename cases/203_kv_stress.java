@@ -40,7 +40,7 @@ class KvStress {
     }
 
     static void check(Case c) {
-        try (var cluster = KeyValue.cluster(c).nodes(3).start()) {
+        try (var cluster = KeyValue.cluster(c).nodes(3).orOneNode().start()) {
             var run = new KvStress(c, cluster);
             c.step("fifty writes begin together", run::writes);
             c.step("fifty reads begin together", run::reads);

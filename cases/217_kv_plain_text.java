@@ -51,7 +51,7 @@ class KvPlainText {
     }
 
     static void check(Case c) {
-        try (var cluster = KeyValue.cluster(c).named("tls").nodes(3).tls(TlsMode.TLS).start()) {
+        try (var cluster = KeyValue.cluster(c).named("tls").nodes(3).orOneNode().tls(TlsMode.TLS).start()) {
             var run = new KvPlainText(c, cluster);
             c.step("clients in plain text are refused on both ports of every node", run::clients);
             c.step("so are the first bytes of other protocols, and bytes without sense", run::bytes);

@@ -54,7 +54,8 @@ class KvLoad {
     static void check(Case c) {
         if (!KeyValue.hasTls(c)) throw new Skipped("it compares plain text with TLS, and a driver has no certificates");
         for (TlsMode mode : List.of(TlsMode.OFF, TlsMode.TLS)) {
-            try (var cluster = KeyValue.cluster(c).named(mode.name().toLowerCase()).nodes(3).tls(mode).start()) {
+            try (var cluster = KeyValue.cluster(c).named(mode.name().toLowerCase()).nodes(3).orOneNode()
+                    .tls(mode).start()) {
                 var run = new KvLoad(c, cluster, mode);
                 c.step("TLS " + mode + ": warm-up", run::warmUp);
                 for (int clients : new int[] {1, 8, 32}) c.step("TLS " + mode + ": " + clients + " clients without a pause", () -> run.judged("closed-" + clients, Workload.closed(cluster, "closed-" + clients, clients, run.time)));

@@ -62,7 +62,7 @@ class KvBadRequests {
     }
 
     static void check(Case c) {
-        for (int nodes : new int[] {1, 3}) {
+        for (int nodes : KeyValue.sizes(c, 1, 3)) {
             try (var cluster = KeyValue.cluster(c).named("of" + nodes).nodes(nodes).needing(Capability.RAW_REQUESTS).start()) {
                 var run = new KvBadRequests(c, cluster);
                 int leader = cluster.waitForLeader(cluster.bounds().failover());

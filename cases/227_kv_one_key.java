@@ -50,7 +50,7 @@ class KvOneKey {
     }
 
     static void check(Case c) {
-        try (var cluster = KeyValue.cluster(c).nodes(3).needing(Capability.EXISTED_FLAG).start()) {
+        try (var cluster = KeyValue.cluster(c).nodes(3).orOneNode().needing(Capability.EXISTED_FLAG).start()) {
             var run = new KvOneKey(c, cluster);
             c.step("fifty times, ten clients delete one value at the same time", run::deletes);
             c.step("eight clients update keys of their own", run::ownKeys);
@@ -90,7 +90,7 @@ class KvOneKey {
             var clients = IntStream.range(0, CLIENTS).mapToObj(i -> pool.submit(() -> mixed(i))).toList();
             cluster.pass(java.time.Duration.ofNanos(PACE_NANOS * OPERATIONS / 3));
             int old = cluster.waitForLeader(cluster.bounds().failover());
-            cluster.kill(old);
+            cluster.killAndServeOn(old);
             for (var answers : clients) c.check("one-key.every-client-was-served", answers.get(), hasItem(ACKED));
             cluster.restart(old);
             cluster.waitForReady(cluster.ids());

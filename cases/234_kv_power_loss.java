@@ -40,10 +40,12 @@ class KvPowerLoss {
     }
 
     static void check(Case c) {
-        try (var cluster = KeyValue.cluster(c).nodes(3).onLossyDisks().start()) {
+        try (var cluster =
+                KeyValue.cluster(c).nodes(3).orOneNode().onLossyDisks().start()) {
             var run = new KvPowerLoss(c, cluster);
-            c.step("the leader loses power during writes", () -> run.lose("leader", Set.of(run.leader())));
-            c.step(
+            cluster.stepWithPeers(
+                    "the leader loses power during writes", () -> run.lose("leader", Set.of(run.leader())));
+            cluster.stepWithPeers(
                     "a follower does",
                     () -> run.lose(
                             "follower",

@@ -45,16 +45,24 @@ class KvFullDisk {
     }
 
     static void check(Case c) {
-        try (var cluster = KeyValue.cluster(c).nodes(3).onLossyDisks().start()) {
+        try (var cluster =
+                KeyValue.cluster(c).nodes(3).orOneNode().onLossyDisks().start()) {
             var run = new KvFullDisk(c, cluster);
-            c.step("a follower's disk is full: the others serve", run::followerIsFull);
-            c.step("the leader's is: another node serves", () -> run.leaderIsFull(run.leader()));
+            c.step("a value is set while there is room", run::setFirst);
+            cluster.stepWithPeers("a follower's disk is full: the others serve", run::followerIsFull);
+            cluster.stepWithPeers("the leader's is: another node serves", () -> run.leaderIsFull(run.leader()));
             c.step("all are: no answer promises what is not kept", () -> run.fill("all", cluster.ids(), _ -> {}));
         }
     }
 
     private static String value(int i) {
         return "x".repeat(20_000) + i;
+    }
+
+    private void setFirst() {
+        String key = cluster.key("before");
+        c.require("before.acked", cluster.client().set(key, value(0)).said(), is(ACKED));
+        acknowledged.put(key, value(0));
     }
 
     private int leader() {

@@ -13,6 +13,7 @@
 import static kit.Processors.stretchedAtMost;
 import static org.hamcrest.Matchers.*;
 
+import java.time.Duration;
 import java.util.function.Consumer;
 import kit.Case;
 import systems.KeyValue;
@@ -36,7 +37,7 @@ class KvUpgrade {
     }
 
     static void check(Case c) {
-        try (var cluster = KeyValue.cluster(c).nodes(3).upgradable().start()) {
+        try (var cluster = KeyValue.cluster(c).nodes(3).orOneNode().upgradable().start()) {
             var run = new KvUpgrade(c, cluster);
             c.step("each node becomes the next release", () -> run.roll("upgrade", KvNode::upgrade));
             c.step("each becomes the old one again", () -> run.roll("rollback", KvNode::downgrade));
@@ -55,9 +56,12 @@ class KvUpgrade {
         }
         cluster.waitForAcks(cluster.bounds().failover(), load, MORE);
         load.stop();
+        Duration pause = cluster.hasPeers()
+                ? cluster.bounds().failover()
+                : cluster.bounds().quorumBack();
         c.check(
                 way + ".longest-pause-ms",
                 load.longestGap().toMillis(),
-                lessThanOrEqualTo(stretchedAtMost(cluster.bounds().failover()).toMillis()));
+                lessThanOrEqualTo(stretchedAtMost(pause).toMillis()));
     }
 }

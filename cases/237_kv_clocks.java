@@ -45,11 +45,11 @@ class KvClocks {
     }
 
     static void check(Case c) {
-        try (var cluster = KeyValue.cluster(c).nodes(3).start()) {
+        try (var cluster = KeyValue.cluster(c).nodes(3).orOneNode().start()) {
             var run = new KvClocks(c, cluster);
             run.requireMonotonicTimers();
             c.step("the leader's clock jumps to and fro", run::jumps);
-            c.step("the next leader's clock is four hours behind that of the last one", run::behind);
+            cluster.stepWithPeers("the next leader's clock is four hours behind that of the last one", run::behind);
         }
     }
 

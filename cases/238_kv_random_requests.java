@@ -32,11 +32,14 @@ class KvRandomRequests {
         Case.run(args, KvRandomRequests::check);
     }
 
-    private static final Vocabulary WORDS = new Vocabulary(3, 30)
-            .writes("small", "set", "size=0,1,100")
-            .writes("large", "set", "size=65536,1000000")
-            .deletes("delete")
-            .reads("get");
+    private static Vocabulary words(int nodes) {
+        return new Vocabulary(nodes, 30)
+                .writes("small", "set", "size=0,1,100")
+                .writes("large", "set", "size=65536,1000000")
+                .deletes("delete")
+                .reads("get");
+    }
+
     private final Case c;
     private final KvCluster cluster;
     private final String folder;
@@ -51,8 +54,8 @@ class KvRandomRequests {
     }
 
     static void check(Case c) {
-        try (var cluster = KeyValue.cluster(c).nodes(3).start()) {
-            new RandomRuns(c, WORDS, 1).each(run -> {
+        try (var cluster = KeyValue.cluster(c).nodes(3).orOneNode().start()) {
+            new RandomRuns(c, words(cluster.ids().size()), 1).each(run -> {
                 var judge = new KvRandomRequests(c, cluster, run);
                 run.follow(cluster, judge::asked);
                 cluster.restart(

@@ -42,8 +42,11 @@ class KvExpiry {
     }
 
     static void check(Case c) {
-        try (var cluster =
-                KeyValue.cluster(c).nodes(3).needing(Capability.EXPIRY).start()) {
+        try (var cluster = KeyValue.cluster(c)
+                .nodes(3)
+                .orOneNode()
+                .needing(Capability.EXPIRY)
+                .start()) {
             var run = new KvExpiry(c, cluster);
             c.step("the same value is set again, for another time", run::again);
             c.step("all clocks jump two hours ahead", () -> run.jump("ahead", FAR));

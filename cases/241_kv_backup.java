@@ -24,6 +24,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import kit.Case;
+import kit.Skipped;
 import kit.Together;
 import systems.KeyValue;
 import systems.kv.Answer;
@@ -57,17 +58,21 @@ class KvBackup {
         try (var old = KeyValue.cluster(c)
                 .named("old")
                 .nodes(3)
+                .orOneNode()
                 .needing(Capability.BACKUP)
                 .start()) {
             c.step("keys are set, replaced and deleted", () -> run.fill(old));
             c.step("a backup is taken while that goes on", () -> run.backUp(old));
-            grows = old.has(Capability.LEARNER);
+            grows = old.has(Capability.LEARNER) && old.hasPeers();
         }
         KeyValue wanted = KeyValue.cluster(c).named("new").restoredFrom(run.backup);
-        try (var restored = (grows ? wanted.ids(4).later(5) : wanted.nodes(3)).launch()) {
+        try (var restored = (grows ? wanted.ids(4).later(5) : wanted.nodes(3).orOneNode()).launch()) {
             c.step("a new cluster starts from it, with its own members only", restored.members()::foundInTime);
             c.step("it has the data, and takes more", () -> run.serves(restored));
-            restored.step(Capability.LEARNER, "it gets a second member", () -> run.grow(restored));
+            if (grows) c.step("it gets a second member", () -> run.grow(restored));
+            else
+                c.note("left out: it gets a second member; "
+                        + (restored.hasPeers() ? Capability.LEARNER.otherwise() : Skipped.NEEDS_PEERS));
         }
     }
 

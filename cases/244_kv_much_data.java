@@ -50,11 +50,11 @@ class KvMuchData {
     }
 
     static void check(Case c) {
-        var cluster = KeyValue.cluster(c).nodes(3).start();
+        var cluster = KeyValue.cluster(c).nodes(3).orOneNode().start();
         try {
             var run = new KvMuchData(c, cluster);
             c.step("a follower is away, and the others take many keys and large values", run::fill);
-            c.step("it returns, and has them", run::returned);
+            cluster.stepWithPeers("it returns, and has them", run::returned);
             c.step("all nodes are killed, and have them after their start", run::restarted);
         } finally {
             cluster.closeUnjudged(); // the usual end would read every key at every node
@@ -75,8 +75,10 @@ class KvMuchData {
 
     void fill() {
         int leader = cluster.waitForLeader(cluster.bounds().failover());
-        away = cluster.others(leader).iterator().next();
-        cluster.kill(away);
+        if (cluster.hasPeers()) {
+            away = cluster.others(leader).iterator().next();
+            cluster.kill(away);
+        }
         KvClient writer = cluster.clientFrom(leader);
         KvClient reader = cluster.clientFrom(
                 cluster.others(leader, away).stream().findFirst().orElse(leader));

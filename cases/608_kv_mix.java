@@ -23,7 +23,7 @@ class KvMix {
     private static final List<String> GOALS = List.of("rate>=85%", "p50<300ms", "p99<2s", "max<5s");
 
     static void check(Case c) {
-        try (var cluster = KeyValue.cluster(c).nodes(3).start()) {
+        try (var cluster = KeyValue.cluster(c).nodes(3).orOneNode().start()) {
             var mix = SteadyMix.on(c, cluster);
             var load = new JudgedLoad(c);
             c.step("keys are set and read at a steady rate", () -> load.send(mix.start(), mix.span()));

@@ -26,6 +26,7 @@ class LeaseOutlivesAStalledNode {
 
     static void check(Case c) {
         var cluster = Coordination.start(c);
+        if (cluster.nodes().size() == 1) throw new Skipped(Skipped.NEEDS_PEERS);
         if (cluster.nodes().size() < 3) throw new Skipped("it needs three nodes, of which two serve while one stalls");
         cluster.work();
         for (var node : cluster.nodes()) c.step(node + " stalls", () -> stall(c, cluster, node));

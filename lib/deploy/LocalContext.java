@@ -76,6 +76,7 @@ final class LocalContext implements NodeContext, AutoCloseable {
 
     @Override
     public String at(String port) {
+        if (plan.isPeerPort(port)) return peer(id, port);
         plan.requirePort(port);
         return declaredPorts.isEmpty()
                 ? allocated(port).address()

@@ -46,7 +46,13 @@ public interface Site {
         /** Rejects the name of a port that is not among the declared ones, if any are declared. */
         public void requirePort(String port) {
             if (!server.ports().isEmpty() && !server.ports().contains(port))
-                throw new IllegalArgumentException("at(\"" + port + "\"): ports() has " + server.ports());
+                throw new IllegalArgumentException("at(\"" + port + "\"): ports() has " + server.ports()
+                        + ", and peerPorts() has " + server.peerPorts());
+        }
+
+        /** Whether only {@code peerPorts()} has this name. */
+        public boolean isPeerPort(String port) {
+            return server.peerPorts().contains(port) && !server.ports().contains(port);
         }
 
         /** Skips a case that breaks a cluster of another size: its idea of a majority would be wrong. */

@@ -45,7 +45,7 @@ public interface KeyValueServer extends Server {
 
     /**
      * The number of nodes, unless {@code --nodes} gives another. With 1, cases that need peers are skipped. A greater
-     * number counts only for a store without a single leader: for other stores, each case chooses its size.
+     * number holds for hunts, and for all cases of a store without a single leader.
      */
     default int clusterSize() {
         return 3;

@@ -29,7 +29,7 @@ public interface Place {
     /** The beginning of a command line for a server on a JVM: this JVM's {@code java} and a class path with the driver's classes and {@code //DEPS}. */
     List<String> java();
 
-    /** {@code host:port} of one of the server's ports. */
+    /** {@code host:port} at which this node listens, for a name in {@code ports()} or {@code peerPorts()}. */
     String at(String port);
 
     /**

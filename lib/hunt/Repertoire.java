@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import nemesis.ScheduleGenerator;
 import nemesis.kinds.FaultKind;
@@ -42,10 +42,11 @@ record Repertoire(List<String> names, Map<String, String> leftOut) {
                     : Optional.of(standard ? "outside the fault model; --faults adds them" : "not in --faults");
             reason.ifPresentOrElse(why -> repertoire.leftOut.put(name, why), () -> repertoire.names.add(name));
         }
-        new TreeSet<>(target.actions().keySet())
-                .stream()
-                        .filter(name -> asked.contains(name) || (standard && model.includes(name, true)))
-                        .forEach(repertoire.names::add);
+        new TreeMap<>(target.actions()).forEach((name, action) -> {
+            if (!asked.contains(name) && !(standard && model.includes(name, true))) return;
+            if (action instanceof UnavailableAction(String reason)) repertoire.leftOut.put(name, reason);
+            else repertoire.names.add(name);
+        });
         return repertoire;
     }
 

@@ -53,7 +53,7 @@ public final class Options {
     Path minioBinary;
     @Option(names = "--etcd-endpoints", paramLabel = "HOST:PORT", split = ",", description = "etcd to use (default: the etcd on the PATH, one per case)")
     List<String> etcdEndpoints = new ArrayList<>();
-    @Option(names = "--nodes", paramLabel = "N", description = "nodes per cluster, at least what the case needs")
+    @Option(names = "--nodes", paramLabel = "N", description = "nodes per cluster; 1 skips what needs peers")
     Integer nodes;
     @Option(names = "--base-port", paramLabel = "PORT", description = "node i listens on PORT+i-1 (default: free ports from the system)", defaultValue = "0")
     int basePort;
@@ -308,6 +308,7 @@ public final class Options {
     /** The wanted number of nodes, never fewer than the case needs. */
     public int nodes(int needed) {
         usage.mark("--nodes");
+        if (nodes != null && nodes == 1 && needed > 1) throw new Skipped(Skipped.NEEDS_PEERS);
         if (nodes != null && nodes < needed) throw new UsageError("--nodes " + nodes + ": this case needs at least " + needed);
         return nodes == null ? needed : nodes;
     }

@@ -3,6 +3,7 @@ package systems;
 import cluster.LossyDisks;
 import deploy.Deployment;
 import deploy.remote.RemoteSite;
+import driver.KeyValueServer;
 import hunt.Target;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -27,6 +28,7 @@ import systems.kv.TlsMode;
 import systems.own.BundledDriver;
 import systems.own.OwnKeyValue;
 import systems.own.OwnServer;
+import systems.own.Topology;
 import systems.products.etcd.EtcdDriver;
 import systems.products.ferrium.FerriumDriver;
 import tls.KeyKind;
@@ -49,6 +51,7 @@ public final class KeyValue {
     private List<Integer> ids = List.of(1, 2, 3);
     private List<Integer> later = List.of();
     private boolean links;
+    private boolean fitsOneNode;
     private boolean anyTopology;
     private boolean recorded;
     private boolean lossyDisks;
@@ -66,21 +69,25 @@ public final class KeyValue {
     /** Starts the next cluster of a hunt: {@code Hunt.run(c, setup -> KeyValue.huntTarget(c, setup))}. */
     public static Target huntTarget(Case c, Target.Setup setup) {
         KeyValue wanted = cluster(c).named(setup.name()).anyTopology();
-        if (hasSingleLeader(c)) wanted.nodes(setup.choices().rotate("nodes", huntedSizes(c)));
+        Topology topology = topology(c);
+        if (topology.hasSingleLeader()) wanted.nodes(setup.choices().rotate("nodes", huntedSizes(c, topology.nodes())));
         if (setup.links() && wanted.ids.size() > 1) wanted.links();
         return (setup.lossyDisks() ? wanted.onLossyDisks() : wanted).start().huntTarget();
     }
 
     /** A driver need not support a single node. */
-    private static List<Integer> huntedSizes(Case c) {
-        if (c.options().nodesGiven().isPresent() || c.options().on().isPresent()) return List.of(c.options().nodesOr(3));
+    private static List<Integer> huntedSizes(Case c, int nodes) {
+        if (nodes != Topology.USUAL_NODES || c.options().nodesGiven().isPresent() || c.options().on().isPresent())
+            return List.of(c.options().nodesOr(nodes));
         return Stream.of(3, 3, 1, 3, 3, 5, 3, 3)
             .filter(size -> size == 3 || (size == 1 ? c.options().driver().isEmpty()  : size <= c.options().maxNodes())).toList();
     }
 
-    /** Those of these numbers of nodes that {@code --on} or {@code --at} can give; all, if it can give none. */
+    /** Those of these numbers of nodes that the server, {@code --on} and {@code --at} allow; all, if none is. */
     public static List<Integer> sizes(Case c, Integer... wanted) {
-        var there = Stream.of(wanted).filter(n -> RemoteSite.of(c).map(site -> site.gives(n)).orElse(true)).toList();
+        boolean oneNode = topology(c).isOneNode();
+        var there = Stream.of(wanted).filter(n -> n == 1 || !oneNode)
+            .filter(n -> RemoteSite.of(c).map(site -> site.gives(n)).orElse(true)).toList();
         if (there.isEmpty()) return List.of(wanted);
         there.forEach(count -> requireAllowed(c, count)); // before the case works on a smaller cluster
         if (there.size() < wanted.length) c.note("of clusters of " + List.of(wanted) + " nodes, it judges " + there);
@@ -93,14 +100,17 @@ public final class KeyValue {
     }
 
     /** False for a sharded or leaderless store, whose clusters have the size that its driver names. */
-    public static boolean hasSingleLeader(Case c) { return OwnKeyValue.sizeWithoutLeader(c).isEmpty(); }
+    public static boolean hasSingleLeader(Case c) { return topology(c).hasSingleLeader(); }
+
+    private static Topology topology(Case c) { return Topology.of(c, KeyValueServer.class); }
 
     /** Whether the target can run with TLS. */
     public static boolean hasTls(Case c) { return c.options().driver().map(file -> OwnKeyValue.supportsTls(c, file)).orElse(true); }
 
     private static void requireAllowed(Case c, int nodes) {
-        if (nodes > c.options().maxNodes())
-            throw new Skipped("it needs " + nodes + " nodes; give --max-nodes " + nodes);
+        if (nodes <= c.options().maxNodes()) return;
+        if (topology(c).isOneNode()) throw new Skipped(Skipped.NEEDS_PEERS);
+        throw new Skipped("it needs " + nodes + " nodes; give --max-nodes " + nodes);
     }
 
     /** This many, by default 3, with the ids 1, 2 and so on. The case is skipped where {@code --max-nodes} allows fewer. */
@@ -128,6 +138,12 @@ public final class KeyValue {
     /** The case counts on no leader and no size, so that it also runs on sharded and leaderless stores. */
     public KeyValue anyTopology() {
         anyTopology = true;
+        return orOneNode();
+    }
+
+    /** The case also runs on a server of one node. Without this call it is skipped there, if it asks for more. */
+    public KeyValue orOneNode() {
+        fitsOneNode = true;
         return this;
     }
 
@@ -206,10 +222,7 @@ public final class KeyValue {
 
     /** Starts all nodes side by side and waits for nothing; a target whose nodes must be told to form a cluster has none yet. */
     public KvCluster launch() {
-        if (shelf.isEmpty() && etcd.isEmpty()) OwnKeyValue.sizeWithoutLeader(c).ifPresent(size -> {
-            if (!anyTopology) throw new Skipped("it needs a cluster with a single leader, and this store has none");
-            ids = IntStream.rangeClosed(1, size).boxed().toList();
-        });
+        if (shelf.isEmpty() && etcd.isEmpty()) fitTo(topology(c));
         requireMemory();
         return c.settingUp(() -> {
             var config = new KvConfig(name, OwnServer.nodes(c, ids), later, links, recorded, certificates(), settings, new Bounds(c.options().timeScale()));
@@ -223,6 +236,16 @@ public final class KeyValue {
             cluster.launch();
             return cluster;
         });
+    }
+
+    private void fitTo(Topology topology) {
+        if (topology.isOneNode()) {
+            if (links || !later.isEmpty() || (ids.size() > 1 && !fitsOneNode)) throw new Skipped(Skipped.NEEDS_PEERS);
+            ids = List.of(ids.getFirst());
+        } else if (!topology.hasSingleLeader()) {
+            if (!anyTopology) throw new Skipped("it needs a cluster with a single leader, and this store has none");
+            ids = IntStream.rangeClosed(1, topology.nodes()).boxed().toList();
+        }
     }
 
     private Optional<Certificates> certificates() {

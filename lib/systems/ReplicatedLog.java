@@ -5,6 +5,7 @@ import static org.hamcrest.Matchers.is;
 import cluster.LossyDisks;
 import deploy.Deployment;
 import deploy.remote.RemoteSite;
+import driver.LogServer;
 import hunt.Target;
 import java.nio.file.Path;
 import java.util.EnumSet;
@@ -25,6 +26,7 @@ import systems.log.Driver;
 import systems.log.LogCluster;
 import systems.own.BundledDriver;
 import systems.own.OwnLog;
+import systems.own.Topology;
 import systems.products.chronik.ChronikDriver;
 import systems.products.kafka.KafkaDriver;
 
@@ -43,6 +45,7 @@ public final class ReplicatedLog {
     private String name = "";
     private int nodes = 3;
     private boolean links;
+    private boolean fitsOneNode;
     private int electionTimeoutMs = 1000;
     private int heartbeatIntervalMs = 100;
     private boolean tuned;
@@ -58,14 +61,17 @@ public final class ReplicatedLog {
 
     /** Starts the next cluster of a hunt. */
     public static Target huntTarget(Case c, Target.Setup setup) {
-        ReplicatedLog wanted = cluster(c).named(setup.name()).nodes(c.options().nodesOr(3));
-        wanted.links = setup.links();
+        ReplicatedLog wanted = cluster(c).named(setup.name()).nodes(c.options().nodesOr(topology(c).nodes()));
+        wanted.links = setup.links() && wanted.nodes > 1;
         wanted.lossyDisks = setup.lossyDisks();
         return wanted.start().huntTarget();
     }
 
+    private static Topology topology(Case c) { return Topology.of(c, LogServer.class); }
+
     /** This many, by default 3. The case is skipped where {@code --max-nodes} allows fewer. */
     public ReplicatedLog nodes(int count) {
+        if (count > c.options().maxNodes() && topology(c).isOneNode()) throw new Skipped(Skipped.NEEDS_PEERS);
         if (count > c.options().maxNodes()) throw new Skipped("it needs " + count + " nodes; give --max-nodes " + count);
         nodes = count;
         return this;
@@ -74,6 +80,12 @@ public final class ReplicatedLog {
     /** A name for the cluster of a case that has several. */
     public ReplicatedLog named(String clusterName) {
         name = clusterName + "-";
+        return this;
+    }
+
+    /** The case also runs on a server of one node. Without this call it is skipped there, if it asks for more. */
+    public ReplicatedLog orOneNode() {
+        fitsOneNode = true;
         return this;
     }
 
@@ -137,6 +149,10 @@ public final class ReplicatedLog {
 
     /** Starts all nodes side by side and waits for nothing. */
     public LogCluster launch() {
+        if (shelf.isEmpty() && kafka.isEmpty() && topology(c).isOneNode()) {
+            if (links || (nodes > 1 && !fitsOneNode)) throw new Skipped(Skipped.NEEDS_PEERS);
+            nodes = 1;
+        }
         requireMemory();
         var config = new ClusterConfig(name, nodes, links, electionTimeoutMs, heartbeatIntervalMs, properties, new Bounds(c.options().timeScale()));
         return c.settingUp(() -> {

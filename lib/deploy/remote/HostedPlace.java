@@ -30,6 +30,7 @@ class HostedPlace implements NodeContext {
 
     @Override
     public String at(String port) {
+        if (node.plan.isPeerPort(port)) return peer(id(), port);
         node.plan.requirePort(port);
         return c.options().at().isEmpty() ? node.at(port) : GivenAddresses.given(node.plan, id(), port);
     }

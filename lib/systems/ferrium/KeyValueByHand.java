@@ -1,5 +1,6 @@
 package systems.ferrium;
 
+import driver.KeyValueServer;
 import java.nio.file.Path;
 import java.util.stream.Collectors;
 import kit.ByHand;
@@ -12,6 +13,7 @@ import systems.kv.Api;
 import systems.kv.KvCluster;
 import systems.kv.KvNode;
 import systems.kv.TlsMode;
+import systems.own.Topology;
 
 /**
  * The key-value store in a shell: three nodes, or as many as {@code --nodes} says, under mutual TLS, and command lines for curl. A server of one's own has
@@ -25,7 +27,9 @@ final class KeyValueByHand implements ByHand {
         if (c.options().target(c.header()).equals("etcd")) throw new UsageError("--shell key-value starts no etcd");
         boolean own = c.options().driver().isPresent();
         KeyValue described = KeyValue.cluster(c).anyTopology();
-        if (own && (Namespaces.isInside() || c.options().network() == NetworkChoice.PRIVATE)) described.links();
+        boolean hasPeers = !Topology.of(c, KeyValueServer.class).isOneNode();
+        if (own && hasPeers && (Namespaces.isInside() || c.options().network() == NetworkChoice.PRIVATE))
+            described.links();
         KvCluster cluster = described
                 .nodes(c.options().nodesOr(NODES))
                 .tls(own ? TlsMode.OFF : TlsMode.MTLS)

@@ -104,7 +104,10 @@ public final class ThisSystem implements TestedSystem {
 
     /** Three nodes, or as many as {@code --nodes} says. */
     private static String startByHand(Case c) {
-        var cluster = ReplicatedLog.cluster(c).nodes(c.options().nodesOr(3)).start();
+        var cluster = ReplicatedLog.cluster(c)
+                .nodes(c.options().nodesOr(3))
+                .orOneNode()
+                .start();
         return ByHand.greeting(cluster.whereabouts(), "cluster, node(1), topic, producer, faults");
     }
 

@@ -10,6 +10,7 @@ import history.LogRule;
 import hunt.AdminAction;
 import hunt.Round;
 import hunt.Target;
+import hunt.UnavailableAction;
 import hunt.keys.KeyWorkload;
 import java.util.List;
 import java.util.Map;
@@ -30,9 +31,11 @@ final class KvTarget implements Target {
         this.sampler = sampler;
         workload = new KeyWorkload(cluster.c, cluster.deployment(), List.copyOf(cluster.ids()), driver.keyAccess());
         actions = new TreeMap<>(driver.actions());
-        if (cluster.ids().size() >= 3 && cluster.deployment().site().isLocal())
+        if (cluster.deployment().site().isLocal())
             driver.reconfiguration()
-                    .ifPresent(voters -> actions.put("replace-member", new MemberReplacement(cluster, voters)));
+                    .ifPresent(voters -> actions.put(
+                            "replace-member",
+                            UnavailableAction.below(3, cluster.ids().size(), new MemberReplacement(cluster, voters))));
     }
 
     @Override

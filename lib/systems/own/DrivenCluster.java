@@ -70,9 +70,10 @@ public abstract class DrivenCluster<T extends SessionServer, S extends Session<?
                 .boxed()
                 .toList();
         if (ids.isEmpty()) throw new UsageError("a cluster needs a node: --nodes or the driver's nodes() gives none");
+        if (needs.contains(Need.LINKS) && ids.size() == 1) throw new Skipped(Skipped.NEEDS_PEERS);
         deployment.allowPrivateNetwork();
         if (!server.fixedPorts().isEmpty()) deployment.requirePrivateNetwork("its nodes use the same port numbers");
-        if (needs.contains(Need.LINKS) && ids.size() > 1 && server.peerPorts().isEmpty())
+        if (needs.contains(Need.LINKS) && server.peerPorts().isEmpty())
             deployment.requirePrivateNetwork("the driver names no peer ports");
         boolean hasPeers = ids.size() > 1
                 && (deployment.isOnPrivateNetwork() || !server.peerPorts().isEmpty());

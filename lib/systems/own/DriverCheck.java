@@ -5,7 +5,6 @@ import cluster.Wait;
 import cluster.Wait.Seen;
 import compile.FileGuard;
 import deploy.remote.RemoteSite;
-import driver.KeyValueServer;
 import driver.Told;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -50,7 +49,9 @@ final class DriverCheck {
     private final boolean singleLeader;
     private final int size;
     private final boolean triesProxies;
+    private boolean answered;
     private boolean formed;
+    private boolean replicated;
 
     /** Prepares a cluster for a trial. */
     @FunctionalInterface
@@ -64,19 +65,14 @@ final class DriverCheck {
         standing = !c.options().at().isEmpty() || c.options().on().isPresent();
         bound = new Bounds(c.options().timeScale()).health();
         request = own.request(c);
-        Optional<KeyValueServer> leaderless = Optional.of(own.server())
-                .filter(KeyValueServer.class::isInstance)
-                .map(KeyValueServer.class::cast)
-                .filter(store -> !store.hasSingleLeader());
-        singleLeader = leaderless.isEmpty();
-        triesProxies =
-                !standing && !own.server().peerPorts().isEmpty() && c.options().network() != NetworkChoice.PRIVATE;
-        // the check needs a majority without one node
-        size = Math.max(
-                3,
-                c.options()
-                        .nodesGiven()
-                        .orElse(leaderless.map(KeyValueServer::clusterSize).orElse(3)));
+        var topology = Topology.of(c, own.server());
+        singleLeader = topology.hasSingleLeader();
+        // the check of a cluster needs a majority without one node
+        size = topology.isOneNode() ? 1 : Math.max(3, topology.nodes());
+        triesProxies = size > 1
+                && !standing
+                && !own.server().peerPorts().isEmpty()
+                && c.options().network() != NetworkChoice.PRIVATE;
     }
 
     /** Returns why proxies cannot cut its nodes apart. @throws SetupError that says what the driver does not do */
@@ -130,7 +126,8 @@ final class DriverCheck {
             } catch (UsageError e) {
                 wrong.set(e.getMessage());
             } catch (Wrong | SetupError | UnsupportedOperationException e) {
-                wrong.set("the driver " + own.name() + " is not ready for cases: " + e.getMessage() + slower("" + e));
+                wrong.set("the driver " + own.name() + " is not ready for cases: " + e.getMessage() + slower("" + e)
+                        + oneNodeHint());
             }
         }));
         if (wrong.get() != null) {
@@ -138,6 +135,13 @@ final class DriverCheck {
             throw new SetupError(wrong.get());
         }
         Json.MAPPER.writeValue(good.toFile(), Map.of("aroundLinks", around.get()));
+    }
+
+    /** A server that has no peers fails the check of a cluster with little sign of the cause. */
+    private String oneNodeHint() {
+        return answered && !replicated && size > 1 && !standing
+                ? ". If the server runs as one node, let clusterSize() return 1, or write nodes: 1 in YAML"
+                : "";
     }
 
     /** Where time ran out, how there is more of it. */
@@ -180,12 +184,18 @@ final class DriverCheck {
         ids.forEach(id -> nodes.process(id).start());
         try {
             ids.forEach(id -> serves(nodes, id));
+            answered = true;
             int leader = leader(nodes, ids);
             formed = true;
+            if (size == 1) awaitFirstWrite(trial, leader);
             values(trial, ids, leader);
             grows(trial, leader);
             if (standing) return c.options().on().isPresent() ? "" : "its nodes are already running";
             leader = trial.leader(leader);
+            if (size == 1) {
+                dies(nodes, leader);
+                return "";
+            }
             int follower = leader == 1 ? 2 : 1;
             if (!singleLeader) { // any node may hold the key, so none can be taken away while it is asked for
                 dies(nodes, follower);
@@ -217,6 +227,12 @@ final class DriverCheck {
         });
     }
 
+    /** A single node that names no leader may still be electing itself. */
+    private void awaitFirstWrite(Trial trial, int id) {
+        String said = Patience.lastWhile(it -> !it.equals(Trial.DONE), bound, () -> trial.write(id, "first", request));
+        must(trial.writes() + " at node " + id, said, Trial.DONE);
+    }
+
     private void values(Trial trial, List<Integer> ids, int leader) {
         must(trial.writes() + " at node " + leader, trial.write(leader, "a", request), Trial.DONE);
         for (int id : ids) { // a follower may send clients on; whether it may be late is for the cases to judge
@@ -225,6 +241,7 @@ final class DriverCheck {
             got = Patience.lastWhile(it -> !it.equals("value a"), request, () -> trial.read(id, request));
             must(trial.reads() + " at node " + id + " of what was written at node " + leader, got, "value a");
         }
+        replicated = true;
         trial.more(leader);
     }
 

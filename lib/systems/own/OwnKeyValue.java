@@ -9,6 +9,7 @@ import driver.KeyValueServer.Feature;
 import driver.NotTaken;
 import driver.Place;
 import driver.Refused;
+import driver.Told;
 import hunt.keys.KeyAccess;
 import hunt.keys.KeyOperation;
 import java.io.IOException;
@@ -64,18 +65,6 @@ public final class OwnKeyValue extends OwnNodes implements Driver {
         var cuttable =
                 chooseNetwork(c, deployment, own, config.links(), (ids, links) -> KeyValueTrial.of(c, own, ids, links));
         return new OwnKeyValue(c, deployment, config, own, cuttable, wanted);
-    }
-
-    /** The size of the clusters of {@code --driver}, if its store has no single leader. */
-    public static OptionalInt sizeWithoutLeader(Case c) {
-        return c
-                .options()
-                .driver()
-                .map(file -> OwnServer.of(c, file, KeyValueServer.class).server())
-                .filter(server -> !server.hasSingleLeader())
-                .stream()
-                .mapToInt(server -> c.options().nodesOr(server.clusterSize()))
-                .findFirst();
     }
 
     public static boolean supportsTls(Case c, Path driver) {
@@ -265,6 +254,12 @@ public final class OwnKeyValue extends OwnNodes implements Driver {
     }
 
     @Override
+    public Told tell(int id) throws Exception {
+        Told told = super.tell(id);
+        return new Told(orOnlyNode(told.leader()), told.term(), told.applied());
+    }
+
+    @Override
     public Set<Capability> capabilities() {
         Set<Capability> all = EnumSet.noneOf(Capability.class);
         server.features().forEach(feature -> all.add(CAPABILITIES.get(feature)));
@@ -287,7 +282,7 @@ public final class OwnKeyValue extends OwnNodes implements Driver {
 
     @Override
     public boolean hasSingleLeader() {
-        return server.hasSingleLeader();
+        return server.hasSingleLeader() || isOneNode();
     }
 
     @Override

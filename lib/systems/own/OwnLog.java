@@ -6,6 +6,7 @@ import driver.LogServer;
 import driver.LogServer.Client;
 import driver.LogServer.Feature;
 import driver.NotTaken;
+import driver.Told;
 import history.Entry;
 import java.io.IOException;
 import java.time.Duration;
@@ -143,7 +144,7 @@ public final class OwnLog extends OwnNodes implements Driver {
     /** As this node tells; empty where it names none. */
     OptionalInt leader(int id, String log) throws IOException {
         try {
-            return look(() -> server.leader(place(id), log));
+            return orOnlyNode(look(() -> server.leader(place(id), log)));
         } catch (Exception e) {
             throw new IOException("node " + id + " does not name the leader of " + log + ": " + e, e);
         }
@@ -162,9 +163,15 @@ public final class OwnLog extends OwnNodes implements Driver {
     }
 
     @Override
+    public Told tell(int id) throws Exception {
+        Told told = super.tell(id);
+        return new Told(orOnlyNode(told.leader()), told.term(), told.applied());
+    }
+
+    @Override
     public Set<Capability> capabilities() {
         Set<Capability> all = EnumSet.noneOf(Capability.class);
-        if (server.features().contains(Feature.LOCAL_READS)) all.add(Capability.PER_NODE_READ);
+        if (server.features().contains(Feature.LOCAL_READS) || isOneNode()) all.add(Capability.PER_NODE_READ);
         if (tellsTerms()) all.add(Capability.TERM_VISIBLE);
         if (cuttable) all.add(Capability.LINK_FAULTS);
         return all;

@@ -10,6 +10,7 @@ import driver.Place;
 import driver.Server;
 import driver.Told;
 import hunt.AdminAction;
+import hunt.UnavailableAction;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -66,6 +67,7 @@ public class OwnNodes extends DeployedDriver {
     private volatile boolean terms;
 
     private volatile boolean applied;
+    private volatile boolean namesLeaders;
 
     /** Prepares addresses, folders and command lines; no local process is started. */
     public OwnNodes(Case c, Deployment deployment, NodeGroup group, OwnServer<? extends Server> own) {
@@ -223,6 +225,16 @@ public class OwnNodes extends DeployedDriver {
         return told;
     }
 
+    /** A node without peers leads, even if it never says so. Once it has named a leader, only its word counts. */
+    final OptionalInt orOnlyNode(OptionalInt leader) {
+        if (leader.isPresent()) namesLeaders = true;
+        return namesLeaders || !isOneNode() ? leader : OptionalInt.of(ids.getFirst());
+    }
+
+    final boolean isOneNode() {
+        return deployment.ids().size() == 1;
+    }
+
     /** What the driver learns of a node in a moment. */
     <T> T look(Callable<T> question) throws Exception {
         long limitNanos = (long) (LOOK * Processors.stretched(own.request(c)).toNanos());
@@ -237,10 +249,14 @@ public class OwnNodes extends DeployedDriver {
     public Map<String, AdminAction> actions() {
         Map<String, AdminAction> actions = new TreeMap<>();
         if (own.overrides("compact")) actions.put("compact", (node, _) -> server.compact(place(node)));
-        if (own.overrides("transferLeadership") && ids.size() > 1)
+        if (own.overrides("transferLeadership"))
             actions.put(
                     "transfer-leader",
-                    AdminAction.transfer(ids, (to, leader) -> server.transferLeadership(place(leader), place(to))));
+                    UnavailableAction.below(
+                            2,
+                            ids.size(),
+                            AdminAction.transfer(
+                                    ids, (to, leader) -> server.transferLeadership(place(leader), place(to)))));
         return actions;
     }
 

@@ -18,6 +18,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import kit.Case;
 import kit.SetupError;
+import kit.Skipped;
 import kit.Together;
 import systems.log.Breakable;
 import systems.log.LinkFaults;
@@ -90,6 +91,23 @@ public abstract class ElectingCluster<N extends Machine> extends JudgedCluster i
     /** All nodes that may run, also those that did not found the cluster. */
     public List<N> nodes() {
         return List.copyOf(nodes.values());
+    }
+
+    /** False for a server that runs as one node. */
+    public boolean hasPeers() {
+        return ids().size() > 1;
+    }
+
+    /** A step that needs several nodes. On one node, a note says that it is left out. */
+    public void stepWithPeers(String title, Case.Work work) {
+        if (hasPeers()) c.step(title, work);
+        else c.note("left out: " + title + "; " + Skipped.NEEDS_PEERS);
+    }
+
+    /** Kills a node while the case needs service. A node without peers that could take over starts again at once. */
+    public void killAndServeOn(int id) {
+        kill(id);
+        if (!hasPeers()) restart(id);
     }
 
     /** Nodes whose process runs. */

@@ -73,9 +73,10 @@ public final class Rimio {
 
     /** Starts the next cluster of a hunt. Any write quorum of at least a majority has the same guarantees. */
     public static Target huntTarget(Case c, Target.Setup setup) {
-        Rimio wanted = cluster(c).nodes(3).minWriteReplicas(setup.choices().rotate("min-write-replicas", List.of(2, 2, 3)))
+        Rimio wanted = cluster(c).nodes(c.options().nodesOr(3) == 1 ? 1 : 3)
+            .minWriteReplicas(setup.choices().rotate("min-write-replicas", List.of(2, 2, 3)))
             .totalSlots(setup.choices().choose("total-slots", 8, 1, 32));
-        wanted.links = setup.links();
+        wanted.links = setup.links() && wanted.nodes > 1;
         wanted.lossyDisks = setup.lossyDisks();
         RimioCluster cluster = wanted.start();
         var workload = new KeyWorkload(c, cluster.deployment(), cluster.deployment().ids(), new BlobAccess(cluster));

@@ -152,7 +152,7 @@ public final class Vocabulary {
                 if (!stays) keys.put(key, o.leaves);
             }
             boolean due = standing.taken.size() % asksPerKill == asksPerKill - 1;
-            for (int kills = due ? dice.between(1, nodes - 1) : 0; kills > 0; kills--)
+            for (int kills = due ? dice.between(1, Math.max(1, nodes - 1)) : 0; kills > 0; kills--)
                 standing.take(Step.Change.KILL.of(dice.between(1, nodes)));
             standing.take(Step.Change.RESTART.of(Integer.parseInt(row.get(Step.Ask.NODE))));
             options.putAll(row);

@@ -75,7 +75,9 @@ public final class SqlCluster extends JudgedCluster {
     public enum Need {
         FAILOVER,
         PARTITIONS,
-        LOSSY_DISKS
+        LOSSY_DISKS,
+        /** As {@link #PARTITIONS}, but a single node runs without them. */
+        AVAILABLE_LINKS
     }
 
     private SqlCluster(Case c, Set<Need> needs) {
@@ -88,11 +90,11 @@ public final class SqlCluster extends JudgedCluster {
                         .boxed()
                         .toList());
         if (ids.size() == 1 && (needs.contains(Need.FAILOVER) || needs.contains(Need.PARTITIONS)))
-            throw new Skipped("a single node has no peer to fail over to");
+            throw new Skipped(Skipped.NEEDS_PEERS);
+        boolean links = needs.contains(Need.PARTITIONS) || (needs.contains(Need.AVAILABLE_LINKS) && ids.size() > 1);
         deployment.allowPrivateNetwork();
-        if (needs.contains(Need.PARTITIONS))
-            deployment.requirePrivateNetwork("databases advertise their own addresses");
-        deployment.withLinks(needs.contains(Need.PARTITIONS)).onLossyDisks(needs.contains(Need.LOSSY_DISKS));
+        if (links) deployment.requirePrivateNetwork("databases advertise their own addresses");
+        deployment.withLinks(links).onLossyDisks(needs.contains(Need.LOSSY_DISKS));
         nodes = new OwnNodes(c, deployment, NodeGroup.numbered("", ids), driver);
         if (deployment.hasLinks()) network().requireTraffic();
         ids.forEach(id -> Secrets.of(server.url(nodes.place(id))).forEach(Secrets::keep));

@@ -28,7 +28,7 @@ public final class SqlTarget implements Target {
 
     public static Target start(Case c, Setup setup) {
         List<SqlCluster.Need> needs = new ArrayList<>();
-        if (setup.links()) needs.add(SqlCluster.Need.PARTITIONS);
+        if (setup.links()) needs.add(SqlCluster.Need.AVAILABLE_LINKS);
         // a lossy disk makes each start and recovery take much longer
         if (setup.lossyDisks()
                 && setup.choices().rotate("disk", List.of("plain", "lossy")).equals("lossy"))

@@ -2,6 +2,7 @@ package systems.products.etcd;
 
 import driver.NotTaken;
 import hunt.AdminAction;
+import hunt.UnavailableAction;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,15 +18,14 @@ record EtcdOperator(EtcdDriver driver, List<Integer> ids) implements Reconfigura
         return Map.of(
                 "compact", (node, _) -> compact(driver.client(node)),
                 "defragment", (node, _) -> driver.client(node).post("maintenance/defragment", Map.of()),
-                "transfer-leader",
-                        AdminAction.transfer(
-                                ids,
-                                (to, leader) -> driver.client(leader)
-                                        .post(
-                                                "maintenance/transfer-leadership",
-                                                Map.of(
-                                                        "targetID",
-                                                        memberId(leader, to).orElseThrow()))));
+                "transfer-leader", UnavailableAction.below(2, ids.size(), AdminAction.transfer(ids, this::transfer)));
+    }
+
+    private void transfer(int to, int leader) throws Exception {
+        driver.client(leader)
+                .post(
+                        "maintenance/transfer-leadership",
+                        Map.of("targetID", memberId(leader, to).orElseThrow()));
     }
 
     private static void compact(EtcdClient client) throws IOException, NotTaken {
