@@ -80,9 +80,8 @@ public abstract class DrivenCluster<T extends SessionServer, S extends Session<?
         if (needs.contains(Need.LINKS) && !hasPeers)
             throw new Skipped(driver.name() + " has no links between nodes that could be partitioned");
         mustCut = needs.contains(Need.LINKS);
-        Optional<OlderRelease> older = Optional.of(system)
-                .filter(_ -> needs.contains(Need.TWO_RELEASES))
-                .map(this::olderRelease);
+        Optional<OlderRelease> older =
+                needs.contains(Need.TWO_RELEASES) ? Optional.of(driver.older(c)) : Optional.empty();
         boolean all = needs.contains(Need.AVAILABLE_FAULTS);
         deployment
                 .withLinks(needs.contains(Need.LINKS) || ((all || needs.contains(Need.AVAILABLE_LINKS)) && hasPeers))
@@ -97,14 +96,6 @@ public abstract class DrivenCluster<T extends SessionServer, S extends Session<?
                 .toList();
         older.ifPresent(deployment::beginAs);
         consistsOf(new Cluster(ids.stream().map(own::process).toList()));
-    }
-
-    private OlderRelease olderRelease(DrivenSystem<T> system) {
-        if (c.options().olderVersion().isEmpty()) return OlderRelease.ofProgram(c.options());
-        String older = system.load(c, c.options().olderVersion()).libraries();
-        return new OlderRelease(line -> line.stream()
-                .map(word -> word.replace(driver.libraries(), older))
-                .toList());
     }
 
     /** Starts all nodes and waits until each answers the trial. Until then a failure is one of the set-up. */

@@ -1,6 +1,7 @@
 package systems.own;
 
 import cluster.Node;
+import cluster.OlderRelease;
 import cluster.Port;
 import cluster.Wait;
 import cluster.Wait.Seen;
@@ -35,6 +36,7 @@ import java.util.function.UnaryOperator;
 import kit.Case;
 import kit.ChildProcess;
 import kit.NetworkChoice;
+import kit.Options;
 import kit.Patience;
 import kit.Processors;
 import kit.SetupError;
@@ -202,6 +204,11 @@ public class OwnNodes extends DeployedDriver {
         Duration own = Duration.ofNanos(
                 (long) (server.longestStop().toNanos() * c.options().timeScale()));
         return own.compareTo(usual) > 0 ? own : usual;
+    }
+
+    @Override
+    public OlderRelease older(Options options) {
+        return own.older(c);
     }
 
     public String target() {
