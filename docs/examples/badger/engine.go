@@ -41,6 +41,13 @@ func Open(folder string, settings Settings) (*Engine, error) {
 		Maintenance: map[string]func() error{
 			"value-log-gc": func() error { return classify(db.RunValueLogGC(discardRatio)) },
 			"flatten":      func() error { return db.Flatten(1) },
+			// The collector knows only of garbage that a compaction has counted.
+			"flatten-and-gc": func() error {
+				if err := db.Flatten(1); err != nil {
+					return err
+				}
+				return classify(db.RunValueLogGC(discardRatio))
+			},
 		},
 	}, nil
 }
