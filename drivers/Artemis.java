@@ -41,6 +41,7 @@ import org.apache.activemq.artemis.core.config.ha.SharedStorePrimaryPolicyConfig
 import org.apache.activemq.artemis.core.config.impl.ConfigurationImpl;
 import org.apache.activemq.artemis.core.server.ActiveMQServers;
 import org.apache.activemq.artemis.core.server.JournalType;
+import org.apache.activemq.artemis.core.settings.impl.AddressSettings;
 
 /**
  * Two brokers share one store, the folder of node 1. The one that has its file lock serves, and the other waits. With
@@ -48,6 +49,7 @@ import org.apache.activemq.artemis.core.server.JournalType;
  */
 public class Artemis implements QueueServer {
     private static final boolean REPLICATES = "replication".equals(System.getenv("ARTEMIS_HA"));
+    private static final int NEVER = Integer.MAX_VALUE;
 
     @Override
     public int nodes() {
@@ -80,6 +82,7 @@ public class Artemis implements QueueServer {
                 "-DjournalFileSize=" + node.choose("journal-file-size", 1 << 20, 1 << 17),
                 "-DjournalCompactMinFiles=" + node.choose("journal-compact-min-files", 10, 2),
                 "-DjournalPoolFiles=" + node.choose("journal-pool-files", -1, 2),
+                "-DpageAtBytes=" + pageAtBytes(node),
                 Broker.class.getName(),
                 "" + (REPLICATES ? node : node.member(1)).folder(),
                 node.at("client"),
@@ -88,6 +91,11 @@ public class Artemis implements QueueServer {
             line.addAll(
                     List.of("" + node.id(), node.member(node.id() == 1 ? 2 : 1).at("client")));
         return line;
+    }
+
+    /** The size above which a queue without a length limit keeps its messages in page files. */
+    private static int pageAtBytes(Place node) {
+        return node.choose("page-at-bytes", NEVER, 5000, 50_000);
     }
 
     /** A shared store needs no network, and does not fail under the other broker. A replicating pair has no quorum. */
@@ -114,6 +122,10 @@ public class Artemis implements QueueServer {
                     .setMessageExpiryScanPeriod(500)
                     .addAcceptorConfiguration("clients", "tcp://" + args[1])
                     .setHAPolicyConfiguration(new SharedStorePrimaryPolicyConfiguration().setWaitForActivation(false));
+            int pageAt = Integer.getInteger("pageAtBytes");
+            if (pageAt != NEVER)
+                config.addAddressSetting(
+                        "#", new AddressSettings().setMaxSizeBytes(pageAt).setPageSizeBytes(pageAt / 2));
             if (args.length > 3) replicate(config, args[1], args[3].equals("1"), args[4]);
             config.setBrokerInstance(Path.of(args[0]).toFile());
             var broker = ActiveMQServers.newActiveMQServer(config);
@@ -156,7 +168,7 @@ public class Artemis implements QueueServer {
                 .setClientFailureCheckPeriod(5000)
                 .setUseTopologyForLoadBalancing(false);
         try {
-            return new Connection(locator);
+            return new Connection(locator, pageAtBytes(node) != NEVER);
         } catch (Exception e) {
             locator.close();
             throw e;
@@ -166,14 +178,16 @@ public class Artemis implements QueueServer {
     /** A consumer works in a transaction, since the core client gives a message back by a rollback alone. */
     private static final class Connection implements Client {
         private final ServerLocator locator;
+        private final boolean pages;
         private final ClientSession plain;
         private final ClientSession transacted;
         private final Map<String, ClientConsumer> consumers = new HashMap<>();
         private ClientProducer producer;
         private boolean begun;
 
-        Connection(ServerLocator locator) throws Exception {
+        Connection(ServerLocator locator, boolean pages) throws Exception {
             this.locator = locator;
+            this.pages = pages;
             var sessions = locator.createSessionFactory();
             plain = sessions.createSession().start();
             transacted = sessions.createSession(false, false, 0).start();
@@ -185,10 +199,15 @@ public class Artemis implements QueueServer {
             String dead = settings.deadLetters().isEmpty() ? "nowhere" : settings.deadLetters();
             ClientMessage request = plain.createMessage(false);
             ManagementHelper.putOperationInvocation(request, "broker", "addAddressSettings", queue, """
-                {"addressFullMessagePolicy": "FAIL", "maxSizeMessages": %s, "expiryDelay": %s,
+                {"addressFullMessagePolicy": "%s", "maxSizeMessages": %s, "expiryDelay": %s,
                  "maxDeliveryAttempts": %s, "deadLetterAddress": "%s", "expiryAddress": "%s"}
                 """.formatted(
-                    limit(settings.maxLength()), limit(settings.ttlMs()), limit(settings.maxDeliveries()), dead, dead));
+                            pages && settings.maxLength() == 0 ? "PAGE" : "FAIL",
+                            limit(settings.maxLength()),
+                            limit(settings.ttlMs()),
+                            limit(settings.maxDeliveries()),
+                            dead,
+                            dead));
             try (var management = new ClientRequestor(plain, "activemq.management")) {
                 ClientMessage reply = management.request(request);
                 if (!ManagementHelper.hasOperationSucceeded(reply))

@@ -9,3 +9,12 @@ rows:
     releases: "<=2.57.0"
     kind: bug
     reproduce: ./jbang cases/715_queue_changes_under_load.java
+  - check: 717/history.none-lost
+    clause: Q11
+    seen: "The address.txt of a paging folder is never fsynced. A power loss empties it, and the pages are skipped."
+    got: "lost message of {text}AMQ222285: File address.txt at {text} is empty{text}"
+    since: 2.57.0
+    releases: "<=2.57.0"
+    kind: bug
+    reproduce: ./jbang run_all.java 717 --faults power-loss --choose page-at-bytes=5000
+    sometimes: true

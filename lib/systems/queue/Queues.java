@@ -3,11 +3,14 @@ package systems.queue;
 import static kit.FailureKind.liveness;
 import static systems.own.Call.noneAgainst;
 
+import cluster.Node;
 import driver.QueueServer;
 import driver.QueueServer.Feature;
 import driver.QueueServer.Settings;
 import hunt.Target;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -102,7 +105,7 @@ public final class Queues extends DrivenCluster<QueueServer, QueueClient> {
                     .contains(Drained.MARKER_OVERTOOK);
             c.trail().forget();
             var delivered = noneAgainst("each confirmed message reaches a consumer");
-            c.check("history.none-lost", history.lost(), proven ? delivered : liveness(delivered));
+            c.check("history.none-lost", lostMessages(), proven ? delivered : liveness(delivered));
             c.requireEvidence("the history of the queues", history.evidence());
             c.check("history.none-invented", history.invented(), noneAgainst("only messages that were sent"));
             // a fault may take an acknowledgement, and only a mark tells that repeat from a wrong one
@@ -110,6 +113,14 @@ public final class Queues extends DrivenCluster<QueueServer, QueueClient> {
                 c.check("history.none-repeated", history.repeated(), noneAgainst("no unmarked delivery after an ack"));
             c.check("history.in-order", history.overtaken(BACKLOG), noneAgainst("the order of each producer"));
         });
+    }
+
+    private List<String> lostMessages() {
+        List<String> lost = new ArrayList<>(history.lost());
+        if (lost.isEmpty()) return lost;
+        List<Path> logs = processes.nodes().stream().map(Node::log).toList();
+        lost.set(0, lost.getFirst() + FileWarnings.in(logs, c.workspace().dataFolder()));
+        return lost;
     }
 
     /** Arguments for messages that two consumers had at once; faults may cause that, so a quiet case asks. */

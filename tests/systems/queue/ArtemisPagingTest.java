@@ -1,0 +1,51 @@
+package systems.queue;
+
+import static org.hamcrest.MatcherAssert.assertThat;
+import static org.hamcrest.Matchers.*;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import kit.Ledger;
+import kit.Leftovers;
+import kit.Repository;
+import kit.TestCase;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import search.Choices;
+
+class ArtemisPagingTest {
+    @TempDir
+    Path folder;
+
+    private boolean excusesLossAfter(String line) throws IOException {
+        Path log = Files.writeString(folder.resolve("n1.log"), "INFO using " + folder + "/n1\n" + line + "\n");
+        String got = "lost message of backlog:" + FileWarnings.in(List.of(log), folder);
+        Ledger.Row row = Ledger.of(Repository.find(), "Artemis").rows().get("717/history.none-lost");
+        return row.got().stream().anyMatch(known -> known.is(got));
+    }
+
+    @Test
+    void theLedgerExcusesALossOnlyAfterTheWarningOfItsCause() throws IOException {
+        String paging = folder + "/n1/data/paging/1";
+        assertThat(excusesLossAfter("[main] WARN AMQ222285: File address.txt at " + paging + " is empty."), is(true));
+        assertThat(excusesLossAfter("[main] WARN cannot read " + paging), is(false));
+        assertThat(excusesLossAfter(""), is(false));
+    }
+
+    @Test
+    void theFirstClusterOfAHuntPagesASmallBacklog() {
+        List<String> files = new ArrayList<>();
+        var result = TestCase.runOn("queue", folder, List.of("--nodes", "1", "--timeout", "600"), c -> {
+            c.closeAtEnd(Choices.drawn(Map.of(), 1, 0));
+            try (Queues queues = Queues.start(c)) {
+                queues.client().send(queues.declare(Queues.BACKLOG), 60);
+                Leftovers.tree(c.workspace().dataFolder()).forEach(file -> files.add("" + file.getFileName()));
+            }
+        });
+        assertThat(result.reason(), files, hasItems("000000001.page", "000000002.page"));
+    }
+}
