@@ -4,6 +4,7 @@ import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.*;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import compile.Directives;
 import driver.KeyValueServer;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -81,9 +82,27 @@ class TargetReleaseTest {
     }
 
     @Test
+    void aPlainNumberKeepsTheQualifierAndSelectsSystemAndRows() {
+        TestedSystem keyValue = TestedSystems.called("etcd");
+        for (String release : List.of("1.1.0", "1.1.0.Final")) {
+            Path copy = keyValue.driverOf("jgroups-raft", release).orElseThrow().write(repository);
+            assertThat(Directives.of(copy).libraries(), contains("org.jgroups:jgroups-raft:1.1.0.Final"));
+        }
+        assertThat(systemsOf("jgroups-raft@1.1.0"), contains(keyValue.name()));
+        assertThat(ledgerOf("jgroups-raft@1.1.0").about("248"), not(empty()));
+        assertThat(ledgerOf("jgroups-raft@2.0.0").about("248"), empty());
+    }
+
+    private Ledger ledgerOf(String target) {
+        Options options = ofRunner("--target", target);
+        return Ledger.of(repository, options, options.target());
+    }
+
+    @Test
     void aReleaseThatCannotBeUsedIsRefusedBeforeAnyCase() {
         assertThat(refusal("--target", "zookeeper@"), containsString("a release is a version"));
         assertThat(refusal("--target", "zookeeper@3.9 x,3.9.4"), containsString("a release is a version"));
+        assertThat(refusal("--target", "jgroups-raft@0.0.0"), containsString("@0.0.0: this release does not exist"));
         assertThat(refusal("--target", "mongodb@7.0"), containsString("no version of mongodb can be chosen"));
         String own = repository.root().resolve("docs/examples/MyStore.java").toString();
         assertThat(refusal("--target", "zookeeper@3.9.4", "--driver", own), containsString("names the release"));
