@@ -1,7 +1,8 @@
 package systems.own;
 
 import static org.hamcrest.MatcherAssert.assertThat;
-import static org.hamcrest.Matchers.containsString;
+import static org.hamcrest.Matchers.contains;
+import static org.hamcrest.Matchers.hasItem;
 import static org.hamcrest.Matchers.is;
 import static org.hamcrest.Matchers.stringContainsInOrder;
 
@@ -9,9 +10,11 @@ import deploy.Deployment;
 import deploy.NodeGroup;
 import driver.KeyValueServer;
 import driver.Place;
+import hunt.Hunt;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import kit.Case;
 import kit.Result;
@@ -21,7 +24,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import runner.UserFolder;
 import systems.KeyValue;
@@ -66,14 +68,10 @@ class OneNodeTest {
         assertThat(result.reason(), result.verdict(), is(Verdict.PASS));
     }
 
-    @Tag("long")
-    @ParameterizedTest
-    @CsvSource({"key-value, --lang python, 210, 206, 248", "log, --lang python --log, 109, 102, 144"})
-    void aServerWithoutALeaderPassesUntilItForgets(
-            String kind, String flags, String alone, String withPeers, String hunt) throws IOException {
+    private UserFolder writeDriver(String kind, String... flags) throws IOException {
         var user = new UserFolder(folder);
         user.copy("tests/systems/own", "single.py");
-        user.newDriver("own.yaml", flags.split(" "));
+        user.newDriver("own.yaml", flags);
         Files.writeString(folder.resolve("own.yaml"), """
             kind: %s
             nodes: 1
@@ -81,12 +79,49 @@ class OneNodeTest {
             client: python3 ./own-client.py
             features: transfer-leader
             """.formatted(kind));
-        String hunted = hunt + " --driver own.yaml --seed 1 --minutes 0 --shrink-minutes 0";
-        String output = user.run(alone + " " + withPeers + " " + hunted + " --min 2 --jobs 1", 0);
-        assertThat(output, containsString("[" + withPeers + "] SKIP  " + REASON));
-        assertThat(output, stringContainsInOrder("left out: ", "cut, ", "transfer-leader (" + REASON + ")"));
+        return user;
+    }
 
+    private Result run(Verdict expected, String flags, Case.Body body) throws IOException {
+        List<String> options = new ArrayList<>(List.of(flags.split(" ")));
+        options.addAll(List.of("--driver", folder.resolve("own.yaml").toString()));
+        Result result = TestCase.run(Files.createTempDirectory(folder, "run"), options, body);
+        assertThat(result.reason() + result.checksWith(Verdict.FAIL), result.verdict(), is(expected));
+        return result;
+    }
+
+    private void passesUntilItForgets(UserFolder user, Case.Body hunt) throws IOException {
+        String flags = "--seed 1 --choose disk-mode=real --shrink-minutes 0";
+        assertThat(
+                run(Verdict.PASS, flags + " --minutes 0", hunt).notes(),
+                hasItem(stringContainsInOrder("left out: cut, ", "throttle, transfer-leader (" + REASON + ")")));
         user.edit("single.py", "sys.argv[2] + \"/single.db\"", "\":memory:\"");
-        assertThat(user.run(hunted, 1), containsString("FAIL " + hunt + "/"));
+        run(Verdict.FAIL, flags + " --faults kill", hunt);
+    }
+
+    @Tag("long")
+    @Test
+    void aStoreThatNamesNoLeaderIsTested() throws IOException {
+        UserFolder user = writeDriver("key-value", "--lang", "python");
+        run(Verdict.PASS, "--seed 1", c -> {
+            try (var cluster = KeyValue.cluster(c).nodes(3).orOneNode().start()) {
+                c.check("cluster.has-one-node", cluster.ids(), contains(1));
+                cluster.stepWithPeers("a follower is killed", () -> cluster.kill(2));
+                cluster.killAndServeOn(cluster.waitForLeader(cluster.bounds().failover()));
+                c.check("restarted.serves", cluster.client().set("key", "value").acked(), is(true));
+            }
+        });
+        passesUntilItForgets(user, c -> Hunt.run(c, setup -> KeyValue.huntTarget(c, setup)));
+    }
+
+    @Tag("long")
+    @Test
+    void aLogThatNamesNoLeaderIsTested() throws IOException {
+        UserFolder user = writeDriver("log", "--lang", "python", "--log");
+        assertThat(
+                run(Verdict.SKIP, "--seed 1", c -> ReplicatedLog.cluster(c).start())
+                        .reason(),
+                is(REASON));
+        passesUntilItForgets(user, c -> Hunt.run(c, setup -> ReplicatedLog.huntTarget(c, setup)));
     }
 }
