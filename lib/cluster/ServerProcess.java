@@ -80,9 +80,22 @@ final class ServerProcess {
 
     /** With what it started, also what it left in the background. */
     List<ProcessHandle> family() {
-        Stream<ProcessHandle> family =
-                first.isAlive() ? ProcessTable.withDescendants(first.toHandle()).stream() : Stream.empty();
-        return Stream.concat(family, marked().stream()).distinct().toList();
+        return Stream.concat(tree().stream(), marked().stream()).distinct().toList();
+    }
+
+    private List<ProcessHandle> tree() {
+        return first.isAlive() ? ProcessTable.withDescendants(first.toHandle()) : List.of();
+    }
+
+    /** A child that is forked after the listing, and hides its environment as PostgreSQL's do, would never be found. */
+    private List<ProcessHandle> stoppedTree() {
+        List<ProcessHandle> listed = tree();
+        if (listed.size() <= 1 || Thread.currentThread().isInterrupted()) return listed;
+        Unchecked.quietly(() -> {
+            send("STOP", listed);
+            awaitStop(listed);
+        });
+        return Stream.concat(listed.stream(), tree().stream()).distinct().toList();
     }
 
     /** The process that listens on a port of the node; while none does, the first. */
@@ -160,11 +173,15 @@ final class ServerProcess {
     }
 
     /** A process can fork until the signal takes effect. */
-    private void stopLateChildren(List<ProcessHandle> listed) {
+    private static void awaitStop(List<ProcessHandle> listed) {
         Patience.lastWhile(
                 running -> running,
                 STOP_DELIVERY,
                 () -> listed.stream().anyMatch(p -> ProcessTable.state(p.pid()).equals("R")));
+    }
+
+    private void stopLateChildren(List<ProcessHandle> listed) {
+        awaitStop(listed);
         List<ProcessHandle> forkedSince =
                 all().stream().filter(p -> !listed.contains(p)).toList();
         if (!forkedSince.isEmpty()) send("STOP", forkedSince);
@@ -187,9 +204,13 @@ final class ServerProcess {
                     });
     }
 
-    /** SIGKILL to all, the first one first, so that none is started again. Returns at once. */
+    /** SIGKILL to all, the first one first, so that none is started again. It does not wait for their end. */
     void kill() {
-        List<ProcessHandle> all = all();
+        List<ProcessHandle> marked = marked();
+        List<ProcessHandle> all = Stream.concat(stoppedTree().stream(), marked.stream())
+                .distinct()
+                .toList();
+        known = all;
         killed = true;
         first.destroyForcibly();
         all.forEach(ProcessHandle::destroyForcibly);

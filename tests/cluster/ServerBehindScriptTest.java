@@ -129,6 +129,26 @@ class ServerBehindScriptTest {
         }
     }
 
+    /** PostgreSQL's children overwrite their environment, so that only their parent leads to them. */
+    @Test
+    void aKillReachesNewChildrenThatHideTheirEnvironment() {
+        String mark = "FORKED_BY=" + ProcessHandle.current().pid() + ".";
+        try (var port = Port.free();
+                var node = node(port, "for i in $(seq 300); do env -i " + mark + " sleep 20 & done; wait")) {
+            node.start();
+            var script = ProcessHandle.of(node.incarnation()).orElseThrow();
+            Wait.until(
+                    "it forks",
+                    LIMIT,
+                    () -> {},
+                    () -> Wait.Seen.when(ProcessTable.withDescendants(script).size() > 3, "no"));
+            node.kill();
+            assertThat(ProcessTable.startedWith(mark), is(empty()));
+        } finally {
+            ProcessTable.startedWith(mark).forEach(ProcessHandle::destroyForcibly);
+        }
+    }
+
     @Test
     void aChildForkedJustBeforeAPauseIsStoppedToo() {
         for (int steps = 0; steps < 10_000; steps += 250) {
