@@ -128,7 +128,7 @@ final class Clusters {
     /** Runs a script on a new cluster, up to the first round that does not pass. */
     ClusterRun replay(Script script, Coverage coverage) {
         return use(script.settings(), Choices::fixed, coverage, cluster -> {
-            coverage.clusterStarted(new Repertoire(List.of(), Map.of()));
+            coverage.clusterStarted(cluster.target(), new Repertoire(List.of(), Map.of()));
             script.rounds().forEach(round -> round.steps().forEach(new StepSyntax(cluster.target())::require));
             for (Script.Part round : script.rounds()) {
                 if (!cluster.isUsable())

@@ -33,6 +33,7 @@ final class Coverage {
     private final Set<String> tested = new HashSet<>();
 
     private boolean shrinking;
+    private boolean embedded;
     private int clusters;
     private int rounds;
     private int decidedRounds;
@@ -53,7 +54,8 @@ final class Coverage {
         return shrinking;
     }
 
-    synchronized void clusterStarted(Repertoire repertoire) {
+    synchronized void clusterStarted(Target target, Repertoire repertoire) {
+        embedded = target.isEmbedded();
         if (clusters++ == 0) firstServedMs = requests.elapsedMs();
         repertoire.names().forEach(name -> faults.putIfAbsent(name, 0L));
         leftOut.putAll(repertoire.leftOut());
@@ -131,13 +133,13 @@ final class Coverage {
     }
 
     synchronized String headline() {
-        return String.join(
+        String work = String.join(
                 ", ",
                 huntedMs() / 1000 + " s",
                 counted(rounds, "round"),
                 counted(sum(requests.served()), "operation"),
-                counted(sum(faults), "fault"),
-                counted(leaderChanges.get(), "leader change"));
+                counted(sum(faults), "fault"));
+        return embedded ? work : work + ", " + counted(leaderChanges.get(), "leader change");
     }
 
     private static String counted(long count, String noun) {
@@ -153,7 +155,8 @@ final class Coverage {
         Map<String, String> lines = new LinkedHashMap<>();
         lines.put(
                 "covered",
-                headline() + ", " + counted(clusters, "cluster") + "; failover " + pace.measuredMs() + " ms");
+                headline() + ", " + counted(clusters, embedded ? "store" : "cluster")
+                        + (embedded ? "; restart " : "; failover ") + pace.measuredMs() + " ms");
         lines.put("operations", counts(requests.served()) + "; " + requests.failed() + " requests failed");
         lines.put("faults", counts(faults));
         lines.put("settings", String.join(" ", settings(true)));

@@ -154,7 +154,7 @@ public final class Hunt {
     private void runRounds(HuntedCluster cluster, long startMs) {
         Repertoire repertoire =
                 Repertoire.of(cluster.target(), c.options().hunt().faults());
-        coverage.clusterStarted(repertoire);
+        coverage.clusterStarted(cluster.target(), repertoire);
         long servedMs = c.elapsedMs();
         int leastRounds = Math.max(1, coverage.rounds()) + MIN_ROUNDS; // the calibration does not count
         while (true) {

@@ -149,9 +149,9 @@ public final class ExpectedState {
     private String explain(Read read, Conflict conflict) {
         int key = conflict.history().key;
         return KeyRange.name(key) + " has " + Values.describe(key, read.values.get(key))
-                + "\n  it must have " + conflict.history().describe(conflict.version()) + ", or a later write"
-                + conflict.reason().map(reason -> "\n  because " + reason).orElse("")
-                + "\n  the last write that was sent is " + lastNumber;
+                + ",\n  but must have " + conflict.history().describe(conflict.version()) + ", or a later write"
+                + conflict.reason().map(reason -> ",\n  because " + reason).orElse("")
+                + ";\n  the last write that was sent is " + lastNumber;
     }
 
     /**
