@@ -135,6 +135,11 @@ final class Injector {
                 .collect(Collectors.toSet());
     }
 
+    boolean silences(int node) {
+        return active.stream()
+                .anyMatch(it -> it.kind.silencesNode() && it.nodes().contains(node));
+    }
+
     boolean isHealed() {
         return active.isEmpty();
     }

@@ -264,13 +264,22 @@ final class StepRunner implements AutoCloseable {
         long limitMs = patient ? target.longestOutage().toMillis() : longestAwaitMs();
         boolean served = await(limitMs, () -> {
             WaitObserver.poll("a write is acknowledged");
-            return servesSince(from);
+            return servesSince(from) && !isFailoverDue();
         });
         if (outageBegan && (served || !coverage.pace.isMeasured()))
             coverage.pace.add((System.nanoTime() - from) / 1_000_000);
 
         outageBegan = false;
         servedJustNow = served;
+    }
+
+    /** A cut-off leader that wrongly acknowledges writes loses them only if its fault outlasts the election. */
+    private boolean isFailoverDue() {
+        return target.hasLeader() && hasMajority() && injector.silences(leadership.leader());
+    }
+
+    private boolean hasMajority() {
+        return 2 * injector.disabled().size() < deployment.ids().size();
     }
 
     private void awaitWrites(int count) {
@@ -295,8 +304,7 @@ final class StepRunner implements AutoCloseable {
 
     /** Without a majority there is little to wait for. */
     private long longestAwaitMs() {
-        boolean majority = 2 * injector.disabled().size() < deployment.ids().size();
-        return majority
+        return hasMajority()
                 ? Math.max((long) LONGEST_AWAIT * failoverMs(), coverage.pace.measuredMs() * 3 / 2)
                 : failoverMs() / 3;
     }

@@ -62,6 +62,11 @@ public interface FaultKind {
         return false;
     }
 
+    /** Whether the other nodes are certain to hear nothing from its nodes, so that a leader among them is replaced. */
+    default boolean silencesNode() {
+        return endsProcessAtOnce();
+    }
+
     /** Whether it acts on a lossy disk. */
     default boolean needsLossyDisk() {
         return false;

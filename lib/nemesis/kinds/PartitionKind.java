@@ -47,6 +47,11 @@ record PartitionKind(CutMode mode) implements NetworkKind {
     }
 
     @Override
+    public boolean silencesNode() {
+        return true;
+    }
+
+    @Override
     public Runnable apply(Case c, Deployment deployment, ScheduleStep step) {
         return deployment.network().isolate(mode, nodes(step).toArray(Integer[]::new))::undo;
     }

@@ -14,6 +14,11 @@ final class PauseKind implements FaultKind {
     }
 
     @Override
+    public boolean silencesNode() {
+        return true;
+    }
+
+    @Override
     public Runnable apply(Case c, Deployment deployment, ScheduleStep step) {
         return Pause.besideOtherFaults(deployment.node(step.number(0)).process())
                 .in(c)::undo;
