@@ -39,6 +39,10 @@ record HostedEngine(OwnServer<EmbeddedServer> driver, Path temporaryFolder, Path
         List<String> command = java(ClassPath.of(byIsJar.get(true), byIsJar.get(false)));
         command.addAll(1, classCacheOptions(byIsJar.get(true)));
         command.add(1, "-Djava.io.tmpdir=" + temporaryFolder);
+        // child processes inherit the path of the kit's native SQLite, which another release must not load
+        if (!classPath.contains(jarOf(org.sqlite.JDBC.class)))
+            command.addAll(
+                    1, List.of("-Dorg.sqlite.tmpdir=" + temporaryFolder, "-Dorg.sqlite.lib.path=" + temporaryFolder));
         command.add(driver.server().getClass().getName());
         command.add(node.hostOf(ports().getFirst()));
         command.add(String.valueOf(node.portOf(ports().getFirst())));

@@ -13,6 +13,7 @@ import kit.Options;
 import kit.Repository;
 import kit.Skipped;
 import kit.TestedSystem;
+import systems.own.BundledDriver;
 import systems.own.OwnServer;
 
 /** Storage libraries: SQLite, H2, RocksDB, or any other by its driver. */
@@ -24,12 +25,8 @@ public final class ThisSystem implements TestedSystem {
     static OwnServer<EmbeddedServer> load(Case c) {
         if (c.options().on().isPresent() || !c.options().at().isEmpty())
             throw new Skipped("a storage library runs in a local process, which the case starts");
-        Path file = c.options().driver().orElseGet(() -> bundled(DEFAULT_DRIVER));
+        Path file = c.options().driver().orElseGet(() -> BundledDriver.original(DEFAULT_DRIVER));
         return c.settingUp(() -> OwnServer.of(c, file, EmbeddedServer.class));
-    }
-
-    private static Path bundled(String name) {
-        return Repository.find().root().resolve("drivers/" + name + ".java");
     }
 
     @Override
@@ -64,7 +61,7 @@ public final class ThisSystem implements TestedSystem {
 
     @Override
     public Optional<Path> driverOf(String target) {
-        return Optional.ofNullable(BUNDLED.get(target)).map(ThisSystem::bundled);
+        return Optional.ofNullable(BUNDLED.get(target)).map(BundledDriver::original);
     }
 
     @Override

@@ -54,8 +54,11 @@ public final class ExpectedState {
         long number = lastNumber + 1;
         Map<Integer, String> changes = new TreeMap<>();
         for (Change change : wanted) {
-            if (keys.get(change.key).isBusy()) continue;
+            KeyHistory history = keys.get(change.key);
+            if (history.isBusy()) continue;
             boolean deletes = change.padding.isEmpty();
+            // a commit that changes nothing need not sync, not even the earlier delete of its key
+            if (sync && deletes && history.value(history.writes.size()) == null) continue;
             changes.put(change.key, deletes ? null : Values.of(number, change.key, change.padding.getAsInt()));
         }
         if (changes.isEmpty()) return Optional.empty();

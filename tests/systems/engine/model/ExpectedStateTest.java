@@ -83,6 +83,13 @@ class ExpectedStateTest {
     }
 
     @Test
+    void noSyncedWriteDeletesAKeyThatIsAbsentAlready() {
+        acknowledged(true, put(0));
+        acknowledged(false, delete(0));
+        assertThat(state.begin(List.of(delete(0)), true), is(Optional.empty()));
+    }
+
+    @Test
     void aRejectedWriteMustNotAppear() {
         Write write = state.begin(List.of(put(0)), true).orElseThrow();
         assertThat(state.begin(List.of(put(0)), true), is(Optional.empty()));
