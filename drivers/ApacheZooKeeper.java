@@ -6,6 +6,7 @@
 //DEPS com.fasterxml.jackson.core:jackson-databind:2.22.1
 //DEPS com.fasterxml.jackson.core:jackson-core:2.22.1
 //DEPS com.fasterxml.jackson.core:jackson-annotations:2.22
+//DEPS org.slf4j:slf4j-api:2.0.17
 //DEPS org.slf4j:slf4j-simple:2.0.17
 //SOURCES nodes/ZooKeeperSettings.java
 
