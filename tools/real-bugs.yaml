@@ -51,6 +51,7 @@ bugs:
     symptom:
       check: 'history\..*|replicas\.agree'
       text: 'lost acknowledged write|acknowledged then gone|lost append|diverged replicas'
+      steps: 'cut|blackhole|pause'
 
   jgroups-raft-snapshot:
     product: jgroups-raft
@@ -89,6 +90,7 @@ bugs:
     unconfirmed: Seen on the simulated disk only.
     symptom:
       check: 'history\.none-lost'
+      text: 'AMQ222285: File address\.txt'
       steps: 'power-loss|torn-write'
 
   etcd-14370:
