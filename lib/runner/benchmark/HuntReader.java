@@ -30,8 +30,9 @@ final class HuntReader {
         if (hunt.path("clusters").asInt() == 0) return HuntResult.notRun(Status.SETUP_ERROR, reason);
 
         List<Finding> findings = findings(events, hunt, folder);
+        // also true without that event, which a killed runner never sends
         boolean interrupted = named(events, "run-ended")
-                .anyMatch(event -> event.path("interrupted").asBoolean());
+                .allMatch(event -> event.path("interrupted").asBoolean());
         if (interrupted) return new HuntResult(Status.UNDECIDED, "the hunt was stopped before its end", findings);
         if (verdict.equals("ERROR") || verdict.equals("SKIP"))
             return new HuntResult(Status.SETUP_ERROR, reason, findings);

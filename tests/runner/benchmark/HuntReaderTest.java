@@ -60,6 +60,12 @@ class HuntReaderTest {
     }
 
     @Test
+    void theHuntOfAKilledRunnerIsUndecided() throws IOException {
+        HuntResult result = read("ERROR", "{\"clusters\": 1}");
+        assertEquals(Status.UNDECIDED, result.status());
+    }
+
+    @Test
     void findingsGetTheirStepsAndNoFailedCheckIsLost() throws IOException {
         Files.writeString(
                 folder.resolve("c2-schedule.json"),
