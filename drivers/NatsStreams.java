@@ -12,6 +12,7 @@ import driver.NotTaken;
 import driver.Place;
 import driver.Told;
 import io.nats.client.Connection;
+import io.nats.client.JetStreamApiException;
 import io.nats.client.Message;
 import io.nats.client.Nats;
 import io.nats.client.Options;
@@ -37,6 +38,7 @@ public class NatsStreams implements LogServer {
     private static final Duration LIMIT = Duration.ofSeconds(5);
     private static final int AT_ONCE = 500;
     private static final int PAUSE_MS = 50;
+    private static final int NO_SUITABLE_PEERS = 10005;
     private volatile int replicas = 3;
 
     @Override
@@ -148,8 +150,20 @@ public class NatsStreams implements LogServer {
             return connection.getStatus() == Connection.Status.CONNECTED;
         }
 
+        /** Just after the first election, the leader may not yet know enough peers to place the replicas. */
         @Override
         public void create(String log) throws Exception {
+            for (long deadline = System.nanoTime() + LIMIT.toNanos(); ; Thread.sleep(PAUSE_MS)) {
+                try {
+                    addStream(log);
+                    return;
+                } catch (JetStreamApiException e) {
+                    if (e.getApiErrorCode() != NO_SUITABLE_PEERS || System.nanoTime() > deadline) throw e;
+                }
+            }
+        }
+
+        private void addStream(String log) throws IOException, JetStreamApiException {
             connection
                     .jetStreamManagement()
                     .addStream(StreamConfiguration.builder()
