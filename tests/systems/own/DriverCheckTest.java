@@ -128,7 +128,7 @@ class DriverCheckTest {
         plus-is-space | 'casebook a+b' and 'casebook a b' are one key
         asks-another | tell() answers for node 2, which was killed
         applied-stays | applied() must grow with each write
-        loses | get() at node 2
+        loses | get() at node 2 of what was written at node 1 returned 'absent', not 'value a'. If the server runs
         clients-wait | while another client waits for node 2, which is paused\
         """)
     void aWrongOneIsToldWhy(String flaw, String why) {
