@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import kit.Skipped;
 import nemesis.kinds.FaultKind;
 import search.Dice;
 import search.FaultSchedule;
@@ -22,6 +23,8 @@ public record ScheduleGenerator(Deployment deployment, List<Integer> targets) {
     /** The reason for which no target can have this kind of fault. */
     public Optional<String> unavailable(FaultKind kind) {
         if (drawFault(kind, new Dice(0), new ActiveFaults(deployment.ids())).isPresent()) return Optional.empty();
+        if (kind.scope() == FaultKind.Scope.NETWORK && deployment.ids().size() == 1)
+            return Optional.of(Skipped.NEEDS_PEERS);
         return unavailable(kind, kind.draw(new Dice(0), deployment, targets));
     }
 

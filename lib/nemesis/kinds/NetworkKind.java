@@ -23,7 +23,7 @@ interface NetworkKind extends FaultKind {
             links(deployment.network(), step);
             return Optional.empty();
         } catch (NoWitness | Skipped e) {
-            return Optional.of(deployment.ids().size() == 1 ? Skipped.NEEDS_PEERS : e.getMessage());
+            return Optional.of(e.getMessage());
         }
     }
 
