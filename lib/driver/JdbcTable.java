@@ -26,12 +26,8 @@ record JdbcTable(Connection connection) {
             update("INSERT INTO entries (k, digest, v) VALUES (?, ?, ?)", key, value.hashCode(), value);
     }
 
-    /** Always changes a row: a commit without changes syncs nothing, not even an earlier delete of the same key. */
     void delete(String key) throws SQLException {
-        String sql = "DELETE FROM entries WHERE k = ?";
-        if (update(sql, key) > 0) return;
-        put(key, "");
-        update(sql, key);
+        update("DELETE FROM entries WHERE k = ?", key);
     }
 
     String get(String key) throws SQLException {

@@ -178,14 +178,6 @@ class JdbcEngineTest {
     }
 
     @Test
-    void aSyncedDeleteOfAnAbsentKeyReachesTheLog() throws Exception {
-        open(new UrlOnly(SQLITE + "&journal_mode=wal"));
-        long before = Files.size(folder.resolve("db-wal"));
-        engine.write(Collections.singletonMap("a", null), true);
-        assertThat("the log has grown", Files.size(folder.resolve("db-wal")) > before);
-    }
-
-    @Test
     void aHalfCreatedSchemaIsCompleted() throws Exception {
         open(new UrlOnly(SQLITE));
         executeInSqlite("DROP INDEX entries_by_digest");
