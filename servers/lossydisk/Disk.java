@@ -91,6 +91,7 @@ public final class Disk {
 
     private static void dropCache(Entry entry) {
         entry.cached.clear();
+        entry.handles = 0;
         entry.names.values().forEach(Disk::dropCache);
     }
 
@@ -279,6 +280,13 @@ public final class Disk {
         return cuts;
     }
 
+    /** Returns whether the kernel's pages of the file are in use and current. Each hard link has pages of its own. */
+    synchronized boolean addHandle(String path) {
+        Entry file = find(path);
+        file.handles++;
+        return file.handles > 1 && file.places.size() == 1;
+    }
+
     private Entry opened(String path, long cut) {
         if (cut != cuts) throw new Refused(Refused.IO);
         return find(path);
@@ -406,8 +414,10 @@ public final class Disk {
     }
 
     synchronized void close(String path) throws IOException {
-        if (ext4 != null && !dark) ext4.closed(find(path));
-        Kept.close(find(path));
+        Entry file = find(path);
+        if (file.handles > 0) file.handles--;
+        if (ext4 != null && !dark) ext4.closed(file);
+        Kept.close(file);
     }
 
     long size() {

@@ -15,6 +15,8 @@ import org.cryptomator.jfuse.api.DirFiller;
 import org.cryptomator.jfuse.api.Errno;
 import org.cryptomator.jfuse.api.FileInfo;
 import org.cryptomator.jfuse.api.Fuse;
+import org.cryptomator.jfuse.api.FuseConfig;
+import org.cryptomator.jfuse.api.FuseConnInfo;
 import org.cryptomator.jfuse.api.FuseOperations;
 import org.cryptomator.jfuse.api.Stat;
 import org.cryptomator.jfuse.api.Statvfs;
@@ -86,6 +88,7 @@ final class Door implements FuseOperations {
     @Override
     public Set<Operation> supportedOperations() {
         return EnumSet.of(
+                Operation.INIT,
                 Operation.GET_ATTR,
                 Operation.CREATE,
                 Operation.OPEN,
@@ -112,6 +115,11 @@ final class Door implements FuseOperations {
                 Operation.REMOVE_XATTR);
     }
 
+    @Override
+    public void init(FuseConnInfo connection, FuseConfig config) {
+        PageCache.keepOnModification(connection);
+    }
+
     private static void fill(Stat stat, Entry entry) {
         stat.setMode(entry.mode);
         stat.setUid(entry.uid);
@@ -128,12 +136,18 @@ final class Door implements FuseOperations {
 
     @Override
     public int create(String path, int mode, FileInfo file) {
-        return done(() -> file.setFh(disk.make(path, Entry.file(mode), null)));
+        return done(() -> {
+            file.setFh(disk.make(path, Entry.file(mode), null));
+            disk.addHandle(path);
+        });
     }
 
     @Override
     public int open(String path, FileInfo file) {
-        return done(() -> file.setFh(disk.open(path, (file.getFlags() & TRUNCATED) != 0)));
+        return done(() -> {
+            file.setFh(disk.open(path, (file.getFlags() & TRUNCATED) != 0));
+            if (disk.addHandle(path)) PageCache.keepOnOpen(file);
+        });
     }
 
     /** Others that have it open open it again. */

@@ -52,6 +52,8 @@ final class Entry {
     long dirtySinceNanos;
     /** The failure of a write of mapped pages that no fsync has reported yet, or null. */
     Refused writeBackError;
+    /** The number of open handles, counted since the cache was last dropped. */
+    int handles;
 
     /** For {@link Ext4Journal}: the pages that have a block. */
     final Set<Long> blocks = new HashSet<>();

@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
+import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
@@ -81,6 +82,27 @@ class MountedDiskTest {
 
             changeMapped(file, () -> disk.failNext("write"));
             c.check("failed-write.is-reported-once", List.of(syncs(file), syncs(file)), is(List.of(false, true)));
+        });
+    }
+
+    /** A page that is dropped during a write can come back stale, which SQLite reports as a corrupt database. */
+    @Test
+    void theKernelKeepsThePagesOfAFileInUse() {
+        run(c -> {
+            int size = 1 << 20;
+            Path file = Files.write(mount(c).folder().resolve("shared"), new byte[size]);
+            try (var arena = Arena.ofConfined();
+                    var channel = FileChannel.open(file, READ, WRITE)) {
+                var firstPage = channel.map(FileChannel.MapMode.READ_ONLY, 0, Entry.PAGE, arena);
+                firstPage.load();
+                channel.write(ByteBuffer.allocate(1), size - 1);
+                channel.read(ByteBuffer.allocate(1), size - 1);
+                c.check("write.keeps-pages", firstPage.isLoaded(), is(true));
+
+                firstPage.load();
+                FileChannel.open(file).close();
+                c.check("open.keeps-pages", firstPage.isLoaded(), is(true));
+            }
         });
     }
 
