@@ -9,7 +9,7 @@ products:
   postgres: {case: 535, target: postgres, subset: true}
   sqlite: {case: 802, target: sqlite}
   rocksdb: {case: 802, target: rocksdb}
-  zookeeper: {case: 248, target: zookeeper}
+  zookeeper: {case: 248, target: zookeeper-kv}
   nats: {case: 144, driver: drivers/NatsStreams.java, program: nats-server}
   kafka: {case: 144, target: kafka}
 

@@ -88,7 +88,6 @@ final class CaseRun {
         this.repository = repository;
         this.header = header;
         this.options = options;
-        options.belongTo(header);
         seed = options.seed().orElseGet(() -> new SplittableRandom().nextLong(1L << 32));
         random = new SplittableRandom(seed);
         options.secrets().forEach(Secrets::keep);

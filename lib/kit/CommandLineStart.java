@@ -84,7 +84,6 @@ final class CommandLineStart {
     }
 
     private static CommandLine commandLine(Options options, Header header) {
-        options.belongTo(header);
         CommandSpec line = CommandSpec.forAnnotatedObject(options);
         TestedSystems.of(header).ifPresent(system -> options.takeOwnOf(system, line));
         return new CommandLine(line);

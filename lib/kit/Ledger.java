@@ -100,8 +100,7 @@ public record Ledger(String target, Map<String, Row> rows) {
      */
     public static Path file(Repository repository, Options options, String target) {
         Path shared = shared(repository, target);
-        return options.driverOfLedger(target).filter(driver -> !Files.exists(shared))
-            .map(driver -> DriverFiles.ledger(driver, target))
+        return options.driver().filter(driver -> !Files.exists(shared)).map(driver -> DriverFiles.ledger(driver, target))
             .orElse(repository.isElsewhere() ? repository.folder().resolve("expected").resolve(target + ".yaml") : shared);
     }
 

@@ -117,7 +117,6 @@ public final class Options {
     private Map<String, String> environment = System.getenv();
     /** The driver file of each target name, kept because a look for systems reads the kit's jar. */
     private final Map<String, Optional<Path>> drivers = new ConcurrentHashMap<>();
-    private String systemOfCase = "";
     private GivenFlags given = GivenFlags.NONE;
     private final Map<String, Object> own = new TreeMap<>();
     /** Whose program {@link #binary} is, where cases of several systems run; else null. */
@@ -187,22 +186,10 @@ public final class Options {
     /** The name in {@code --target NAME@VERSION}, as it was typed. */
     public Optional<String> targetName() { return Optional.ofNullable(target).map(t -> t.replaceFirst("@.*", "")); }
 
-    /** Tells which system's case has these options. Two systems may know one target, each with its own driver. */
-    void belongTo(Header header) { systemOfCase = header.system(); }
-
     private Optional<Path> driverOfTarget() {
-        return targetName().filter(_ -> driver == null).flatMap(name ->
-            drivers.computeIfAbsent(systemOfCase + "/" + name, _ -> TestedSystems.driverOf(name, systemOfCase)));
-    }
-
-    private Optional<Path> driverOfTarget(TestedSystem system) {
-        return targetName().filter(_ -> driver == null).flatMap(system::driverOf);
-    }
-
-    /** The driver beside which the ledger of this name lies. */
-    Optional<Path> driverOfLedger(String name) {
-        return driver().or(() -> targetName().flatMap(_ -> TestedSystems.all().stream()
-            .flatMap(system -> driverOfTarget(system).stream()).filter(file -> nameOf(file).equals(name)).findFirst()));
+        if (target == null || driver != null) return Optional.empty();
+        return drivers.computeIfAbsent(targetName().orElseThrow(), name -> TestedSystems.all().stream()
+            .flatMap(system -> system.driverOf(name).stream()).findFirst());
     }
 
     private static String nameOf(Path driver) { return driver.getFileName().toString().replaceFirst("\\.java$", ""); }
@@ -251,10 +238,7 @@ public final class Options {
     public String target() { return targetGiven().orElseGet(() -> binary == null || binary.toString().endsWith(".java") ? TestedSystem.REFERENCE : profile); }
 
     /** The same for a case, whose system may have targets of its own: Kafka for a replicated log, unless another is named. */
-    public String target(Header header) {
-        return TestedSystems.of(header).map(system -> driverOfTarget(system).filter(_ -> driver().isEmpty())
-            .map(Options::nameOf).orElseGet(() -> system.target(this))).orElseGet(this::target);
-    }
+    public String target(Header header) { return TestedSystems.of(header).map(system -> system.target(this)).orElseGet(this::target); }
 
     /** @throws UsageError when a case cannot judge what {@code --target} or {@code --binary} names: it would judge something else, and say nothing of it */
     void requireJudgedBy(Header header, Repository repository) { TestedSystems.of(header).ifPresent(system -> new TargetValidator(this, repository).require(system)); }

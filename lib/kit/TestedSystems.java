@@ -66,19 +66,6 @@ public final class TestedSystems {
                                 .toList()));
     }
 
-    /** The bundled driver of a target. If several systems know the name, only the one of the case can tell. */
-    static Optional<Path> driverOf(String target, String systemOfCase) {
-        List<TestedSystem> all = all();
-        Optional<Path> first =
-                all.stream().flatMap(system -> system.driverOf(target).stream()).findFirst();
-        if (first.isEmpty()) return first;
-        Repository repository = Repository.find();
-        long systems = all.stream()
-                .filter(system -> system.targets(repository).contains(target))
-                .count();
-        return systems > 1 ? named(systemOfCase).flatMap(system -> system.driverOf(target)) : first;
-    }
-
     /** The kit, and what stands before it on the class path: a script's own classes, and those that a watch has compiled anew. Libraries behind it have no systems, and looking into each takes time. */
     private static List<Path> places() {
         List<Path> all = ClassPath.paths(ClassPath.OWN).stream()

@@ -25,7 +25,7 @@ public final class ThisSystem implements TestedSystem {
     private static final String FERRIUM = "ferrium";
     private static final String ETCD = "etcd";
     private static final String MONGODB = "mongodb";
-    private static final String ZOOKEEPER = "zookeeper";
+    private static final String ZOOKEEPER = "zookeeper-kv";
     private static final String JGROUPS_RAFT = "jgroups-raft";
     private static final Map<String, String> DRIVERS =
             Map.of(MONGODB, "MongoReplicaSet", ZOOKEEPER, "ApacheZooKeeper", JGROUPS_RAFT, "JGroupsRaft");

@@ -59,26 +59,20 @@ class TargetReleaseTest {
     @Test
     void theLibraryAndTheRepeatCommandHaveTheRelease() {
         List<String> seen = new ArrayList<>();
-        TestCase.runOn("ferrium", folder, List.of("--target", "zookeeper@3.9.4", "--timeout", "600"), c -> {
+        TestCase.runOn("ferrium", folder, List.of("--target", "zookeeper-kv@3.9.4", "--timeout", "600"), c -> {
             seen.add(OwnServer.of(c, c.options().driver().orElseThrow(), KeyValueServer.class)
                     .libraries());
         });
         assertThat(seen, contains(containsString("zookeeper-3.9.4.jar")));
         assertThat(
-                Options.parse(header("248"), "--target", "zookeeper@3.9.4").flagsGiven(), hasItem("zookeeper@3.9.4"));
+                Options.parse(header("248"), "--target", "zookeeper-kv@3.9.4").flagsGiven(), hasItem("zookeeper-kv@3.9.4"));
     }
 
     @Test
-    void twoSystemsShareANameAndEachKeepsItsDriverAndLedger() {
-        String[] words = {"--target", "zookeeper@3.9.4"};
-        assertThat(systemsOf("zookeeper@3.9.4"), hasItems("ferrium", "coordination"));
-        assertThat(Options.parse(header("759"), words).driver(), is(Optional.empty()));
-        Options runner = ofRunner(words);
-        assertThat(runner.target(header("759")), is("Curator"));
-        assertThat(runner.target(header("248")), is("ApacheZooKeeper"));
-        assertThat(
-                Ledger.file(repository, runner, "Curator"), is(repository.root().resolve("expected/Curator.yaml")));
-        assertThat(Ledger.of(repository, runner, "ApacheZooKeeper").rows(), hasKey("222/big-value.acked"));
+    void theReleasedNameOfZooKeeperStillSelectsOnlyCoordination() {
+        assertThat(systemsOf("zookeeper@3.9.4"), contains("coordination"));
+        assertThat(systemsOf("zookeeper-kv@3.9.4"), contains("ferrium"));
+        assertThat(ledgerOf("zookeeper-kv@3.9.4").rows(), hasKey("222/big-value.acked"));
     }
 
     @Test
@@ -100,11 +94,11 @@ class TargetReleaseTest {
 
     @Test
     void aReleaseThatCannotBeUsedIsRefusedBeforeAnyCase() {
-        assertThat(refusal("--target", "zookeeper@"), containsString("a release is a version"));
-        assertThat(refusal("--target", "zookeeper@3.9 x,3.9.4"), containsString("a release is a version"));
+        assertThat(refusal("--target", "zookeeper-kv@"), containsString("a release is a version"));
+        assertThat(refusal("--target", "zookeeper-kv@3.9 x,3.9.4"), containsString("a release is a version"));
         assertThat(refusal("--target", "jgroups-raft@0.0.0"), containsString("@0.0.0: this release does not exist"));
         assertThat(refusal("--target", "mongodb@7.0"), containsString("no version of mongodb can be chosen"));
         String own = repository.root().resolve("docs/examples/MyStore.java").toString();
-        assertThat(refusal("--target", "zookeeper@3.9.4", "--driver", own), containsString("names the release"));
+        assertThat(refusal("--target", "zookeeper-kv@3.9.4", "--driver", own), containsString("names the release"));
     }
 }
