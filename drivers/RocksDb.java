@@ -4,9 +4,6 @@
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import driver.Engine;
-import java.io.IOException;
-import java.nio.channels.FileChannel;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,8 +25,6 @@ import org.rocksdb.WriteOptions;
 
 /** RocksDB with tiny memtables, files and levels. Its claims are in docs/engine-targets.md. */
 public class RocksDb implements Engine {
-    private static final boolean SYNCS_OLD_WALS = !"unsynced".equals(System.getenv("ROCKSDB_OLD_WALS"));
-
     private final List<ColumnFamilyHandle> families = new ArrayList<>();
     private DBOptions databaseOptions;
     private ColumnFamilyOptions familyOptions;
@@ -38,7 +33,7 @@ public class RocksDb implements Engine {
     private boolean scansBackward;
 
     @Override
-    public void open(Path folder, Settings settings) throws IOException, RocksDBException {
+    public void open(Path folder, Settings settings) throws RocksDBException {
         RocksDB.loadLibrary();
         deletesRanges = settings.choose("delete", "key", "range").equals("range");
         scansBackward = settings.choose("scan", "forward", "backward").equals("backward");
@@ -48,22 +43,7 @@ public class RocksDb implements Engine {
                 .limit(settings.choose("column-families", 1, 2))
                 .map(name -> new ColumnFamilyDescriptor(bytes(name), familyOptions))
                 .toList();
-        if (SYNCS_OLD_WALS && databaseOptions.avoidFlushDuringRecovery()) syncWals(folder);
         db = RocksDB.open(databaseOptions, folder.toString(), descriptors, families);
-    }
-
-    /** Works around a bug: RocksDB never syncs the WALs that a recovery keeps (docs/engine-targets.md). */
-    private static void syncWals(Path folder) throws IOException {
-        try (var files = Files.list(folder)) {
-            // oldest first, or a crash between two of them would leave a hole
-            for (Path wal : files.filter(file -> file.toString().endsWith(".log"))
-                    .sorted()
-                    .toList()) {
-                try (FileChannel channel = FileChannel.open(wal)) {
-                    channel.force(true);
-                }
-            }
-        }
     }
 
     private static DBOptions drawDatabaseOptions(Settings settings) {

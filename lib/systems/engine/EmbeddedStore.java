@@ -150,9 +150,9 @@ public final class EmbeddedStore implements Deployed {
             runLoad(load, story);
             workload.checkContents();
         } catch (Violation e) {
-            return check(e.clause(), List.of(e.getMessage()));
+            return fail(e.clause(), e.getMessage());
         } catch (RequestFailed e) {
-            return check(e.clause, List.of(e.getMessage()));
+            return fail(e.clause, e.getMessage());
         }
         if (requests.writes() == writesBefore) throw new Inconclusive("no write was acknowledged");
         return Stream.of(Clause.values()).filter(this::isTested).allMatch(clause -> check(clause, List.of()));
@@ -201,6 +201,11 @@ public final class EmbeddedStore implements Deployed {
             case INTEGRITY -> process.features().has("verify");
             case OPENS, READS, VALUES, REOPEN, REQUESTS -> true;
         };
+    }
+
+    /** With the settings, a ledger row can be limited to the stores that have its bug. */
+    private boolean fail(Clause clause, String counterexample) {
+        return check(clause, List.of(counterexample + "\n  settings: " + deployment.choices().chosen()));
     }
 
     private boolean check(Clause clause, List<String> counterexamples) {
