@@ -62,6 +62,11 @@ final class Coverage {
         leftOut.keySet().removeAll(faults.keySet());
     }
 
+    /** All stores of a library have the same machine and size. A server's next cluster may allow more. */
+    synchronized boolean cannotHaveFaults() {
+        return embedded && faults.isEmpty();
+    }
+
     /** The time since the first cluster served. */
     synchronized long huntedMs() {
         return clusters == 0 ? 0 : requests.elapsedMs() - firstServedMs;

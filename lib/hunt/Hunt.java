@@ -129,6 +129,7 @@ public final class Hunt {
     }
 
     private boolean goesOn() {
+        if (coverage.cannotHaveFaults()) return false;
         if (!c.options().hunt().keepGoing() && !findings.unknown().isEmpty()) return false;
         return coverage.huntedMs() < limitMs || !overdueFaults().isEmpty();
     }

@@ -125,6 +125,7 @@ final class Injector {
         fault.undo.run();
         fault.origin.end(!missed.get());
         if (!missed.get()) coverage.faultHit(fault.kind.name(), fault.sinceMs);
+        else fault.kind.fallback().ifPresent(name -> coverage.faultHit(name, fault.sinceMs));
     }
 
     /** The nodes that cannot take part in the cluster now. */

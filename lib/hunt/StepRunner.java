@@ -36,6 +36,8 @@ final class StepRunner implements AutoCloseable {
     private static final Duration FIRST_REQUEST = Duration.ofSeconds(3);
     private static final Duration SLOW_START = Duration.ofMillis(700);
 
+    /** The time that a crash point needs to be reached and to end its process. */
+    private static final int CRASH_POINT_MS = 70;
     /** In failover times. */
     private static final int LONGEST_AWAIT = 3;
 
@@ -107,7 +109,8 @@ final class StepRunner implements AutoCloseable {
                 else if (step.arguments().contains("writes"))
                     awaitWrites(Integer.parseInt(step.arguments().getFirst()));
                 else if (step.arguments().contains("actions")) await(longestAwaitMs(), this::actionsAreDone);
-                else if (step.arguments().contains("crash")) await(failoverMs() * 3L / 2, this::anyNodeIsDown);
+                else if (step.arguments().contains("crash"))
+                    await(coverage.pace.measuredMs() * 3 / 2 + CRASH_POINT_MS, this::anyNodeIsDown);
                 else await(longestAwaitMs(), this::hasLeader);
             }
             case "idle" -> idle = true;

@@ -5,6 +5,7 @@ import fault.BreakableNode;
 import fault.CrashPoint;
 import fault.Injected;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import kit.Case;
 import search.Dice;
@@ -48,6 +49,11 @@ record CrashPointKind(boolean torn) implements DiskKind {
             armed.undo();
             node.launch();
         };
+    }
+
+    @Override
+    public Optional<String> fallback() {
+        return Optional.of("power-loss");
     }
 
     @Override

@@ -67,6 +67,11 @@ public interface FaultKind {
         return endsProcessAtOnce();
     }
 
+    /** The kind of fault that the node gets instead if this one misses. */
+    default Optional<String> fallback() {
+        return Optional.empty();
+    }
+
     /** Whether it acts on a lossy disk. */
     default boolean needsLossyDisk() {
         return false;

@@ -205,7 +205,9 @@ public final class EmbeddedStore implements Deployed {
 
     /** With the settings, a ledger row can be limited to the stores that have its bug. */
     private boolean fail(Clause clause, String counterexample) {
-        return check(clause, List.of(counterexample + "\n  settings: " + deployment.choices().chosen()));
+        return check(
+                clause,
+                List.of(counterexample + "\n  settings: " + deployment.choices().chosen()));
     }
 
     private boolean check(Clause clause, List<String> counterexamples) {

@@ -27,7 +27,7 @@ record FirstOpening(String driver, EngineProcess process) {
         } catch (SetupError e) {
             if (!e.isTimeout()) throw e;
             SetupError error = error(e.messageWithoutLog() + "; nodes/" + process.node + ".stacks.txt has its threads");
-            Stacks.saveBeforeEnd(List.of(process.node));
+            Stacks.saveBeforeEnd(List.of(process.node.judged()));
             throw error;
         }
     }
@@ -54,7 +54,8 @@ record FirstOpening(String driver, EngineProcess process) {
         process.close();
         List<Path> created =
                 Leftovers.tree(folder).filter(file -> !prepared.contains(file)).toList();
-        if (created.stream().noneMatch(Files::isRegularFile)) throw outside("a synced write left no file there");
+        if (created.stream().noneMatch(Files::isRegularFile))
+            throw outside("a synced write left no file there, so the store is elsewhere or in memory");
         created.forEach(Leftovers::deleteTree);
         start();
         if (value.equals(process.get(EngineWorkload.MARKER))) throw outside("a value outlived the files there");
@@ -70,12 +71,13 @@ record FirstOpening(String driver, EngineProcess process) {
     }
 
     private SetupError outside(String evidence) {
-        return new SetupError(driver + " keeps its data outside {data}, the folder that open gets: " + evidence
+        return new SetupError(driver + " keeps its data outside the folder that open gets ({data}): " + evidence
                 + ". Disk faults act only on that folder");
     }
 
     private SetupError error(String cause) {
+        String log = process.node.logTail();
         return new SetupError(
-                driver + " cannot create a store: " + cause + "\nits last log lines:\n" + process.node.logTail());
+                driver + " cannot create a store: " + cause + (log.isBlank() ? "" : "\nits last log lines:\n" + log));
     }
 }

@@ -4,6 +4,7 @@ import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.is;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import runner.UserFolder;
 
 /** The bundled drivers run, each with the release that is named. */
 @Tag("long")
@@ -37,14 +39,19 @@ class BundledEnginesTest {
         });
     }
 
+    /** It takes the runner, whose workers pass the path of that library on to their children. */
     @Test
-    void anotherSqliteDoesNotLoadTheNativeLibraryOfTheKit() {
-        passes("sqlite@3.51.2.0", c -> {
-            long pid = EmbeddedStore.start(c).node(1).process().pid();
-            c.check(
-                    "library.is-its-own",
-                    Files.readString(Path.of("/proc/" + pid + "/maps")),
-                    containsString("sqlite-3.51.2.0"));
-        });
+    void anotherSqliteDoesNotLoadTheNativeLibraryOfTheKit() throws IOException {
+        Files.writeString(folder.resolve("Older.java"), """
+            //DEPS org.xerial:sqlite-jdbc:3.51.2.0
+            public class Older extends driver.JdbcEngine {
+                public String url() { return "jdbc:sqlite:{data}/db"; }
+
+                protected void configure(java.sql.Connection db, Settings settings) throws java.sql.SQLException {
+                    throw new java.sql.SQLException("runs " + db.getMetaData().getDatabaseProductVersion());
+                }
+            }
+            """);
+        assertThat(new UserFolder(folder).run("801 --driver Older.java", 3), containsString("runs 3.51.2"));
     }
 }

@@ -2,11 +2,13 @@ package systems.engine;
 
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.containsString;
+import static org.hamcrest.Matchers.hasItem;
 import static org.hamcrest.Matchers.is;
 import static org.hamcrest.Matchers.not;
 
 import hunt.Hunt;
 import hunt.Replay;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -96,6 +98,16 @@ class EngineHuntTest {
         Result result = run("FlawedEngine", "--faults kill --choose flaw=" + flaw, EngineHuntTest::hunt);
         assertThat(result.reason(), result.verdict(), is(Verdict.ERROR));
         assertThat(result.reason(), containsString(message));
+        assertThat(
+                Files.exists(folder.resolve("999_test/nodes/n1.stacks.txt")),
+                is(result.reason().contains("stacks.txt")));
+    }
+
+    @Test
+    void aHuntWithoutAnyPossibleFaultEndsAtOnce() {
+        Result result = run("LogEngine", "--faults cut", EngineHuntTest::hunt);
+        assertThat(result.reason(), containsString("no cut: it needs peers"));
+        assertThat(result.notes(), hasItem(containsString(" 1 round, ")));
     }
 
     @Test

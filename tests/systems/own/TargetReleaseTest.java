@@ -9,7 +9,6 @@ import driver.KeyValueServer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import kit.Header;
 import kit.Ledger;
 import kit.Options;
@@ -65,7 +64,8 @@ class TargetReleaseTest {
         });
         assertThat(seen, contains(containsString("zookeeper-3.9.4.jar")));
         assertThat(
-                Options.parse(header("248"), "--target", "zookeeper-kv@3.9.4").flagsGiven(), hasItem("zookeeper-kv@3.9.4"));
+                Options.parse(header("248"), "--target", "zookeeper-kv@3.9.4").flagsGiven(),
+                hasItem("zookeeper-kv@3.9.4"));
     }
 
     @Test
