@@ -14,6 +14,8 @@ final class CrashLoop {
     private static final int MIN_RESTART_MS = 40;
     private static final int MAX_RESTART_MS = 1500;
     private static final int MIN_CRASHES = 3;
+    /** The longest uptime, relative to a restart. Most rounds crash often, and some let background work finish. */
+    private static final List<Integer> UPTIME_PERCENT = List.of(50, 50, 50, 100, 300, 2500);
 
     private final Dice dice;
     private final Deployment deployment;
@@ -31,8 +33,7 @@ final class CrashLoop {
 
     List<ScheduleStep> draw() {
         if (kinds.isEmpty()) return steps;
-        // most rounds crash as often as they can, and some let background work run to its end
-        int maxUptimeMs = dice.oneOf(List.of(restartMs, restartMs, restartMs, 3 * restartMs, ROUND_MS));
+        int maxUptimeMs = Math.min(ROUND_MS, restartMs * dice.oneOf(UPTIME_PERCENT) / 100);
         for (int crashes = 0; crashes < MIN_CRASHES || plannedMs < ROUND_MS; crashes++) {
             pause(maxUptimeMs);
             add("await write"); // a crash must not hide that the writers hang

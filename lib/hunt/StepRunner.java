@@ -30,6 +30,7 @@ import search.ScheduleStep;
 /** Takes the steps of a hunt's rounds on one cluster. It waits for recovery only where a step says so, and at the end. */
 final class StepRunner implements AutoCloseable {
     private static final Duration POLL = Duration.ofMillis(4);
+    private static final Duration EMBEDDED_POLL = Duration.ofMillis(1);
     private static final Duration LONGEST_STOP = Duration.ofSeconds(1);
     private static final Duration START_AFTER_DAMAGE = Duration.ofSeconds(10);
     private static final Duration LONGEST_ACTION = Duration.ofSeconds(10);
@@ -315,7 +316,7 @@ final class StepRunner implements AutoCloseable {
     private boolean await(long limitMs, BooleanSupplier condition) {
         for (long end = System.nanoTime() + limitMs * 1_000_000; !condition.getAsBoolean(); requireAlive()) {
             if (System.nanoTime() >= end || skipping.getAsBoolean()) return false;
-            Unchecked.run(() -> Thread.sleep(POLL));
+            Unchecked.run(() -> Thread.sleep(target.isEmbedded() ? EMBEDDED_POLL : POLL));
         }
         return true;
     }
