@@ -100,7 +100,6 @@ bugs:
     also: ">=3.5.0 <3.5.5"
     control: 3.5.33
     report: https://github.com/etcd-io/etcd/issues/14370
-    needs: clusters of one node
     symptom:
       check: 'history\..*'
       text: 'lost acknowledged write|acknowledged then gone|lost append'

@@ -139,8 +139,8 @@ final class Clusters {
     }
 
     /**
-     * Repeats the script of a run that lacks evidence, and returns the last run. That settles the others if it is decided,
-     * and each kind of fault of the undecided round has hit again.
+     * Repeats the script of a run that lacks evidence, and returns the last run. That settles the others if it is
+     * decided, and each kind of fault of the undecided round has hit again.
      */
     ClusterRun repeatIfUndecided(ClusterRun first, Script script) {
         if (!first.isWorthRepeating()) return first;
