@@ -1,3 +1,4 @@
+import cluster.Wait;
 import java.time.Duration;
 import java.util.List;
 import jupiter.CasebookTest;
@@ -14,7 +15,11 @@ class OrdersTest {
         var sent = SentValues.of(c);
         shop.clients(
                 2, (node, i) -> sent.send(node, order -> node.post("/", order).status() == 201));
-        shop.pass(Duration.ofSeconds(1));
+        Wait.until(
+                "ten orders are stored",
+                Duration.ofSeconds(30),
+                shop.node(1).process(),
+                () -> Wait.Seen.when(shop.node(1).get("/").text().lines().count() >= 10, "fewer"));
         shop.node(1).kill();
         shop.node(1).start();
         shop.pass(Duration.ofSeconds(1));

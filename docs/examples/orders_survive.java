@@ -6,6 +6,7 @@
 //DEPS casebook:casebook:1.2.0
 //SYSTEM service
 
+import cluster.Wait;
 import java.time.Duration;
 import java.util.List;
 import kit.Case;
@@ -13,13 +14,25 @@ import systems.service.SentValues;
 import systems.service.Service;
 
 class OrdersSurvive {
-    static void main(String[] args) { Case.run(args, OrdersSurvive::check); }
+    static void main(String[] args) {
+        Case.run(args, OrdersSurvive::check);
+    }
 
     static void check(Case c) {
-        var shop = Service.of(c).command(n -> List.of("python3", "orders.py", "" + n.port())).start();
+        var shop = Service.of(c)
+                .command(n -> List.of("python3", "orders.py", "" + n.port()))
+                .start();
         var sent = SentValues.of(c);
-        shop.clients(2, (node, i) -> sent.send(node, order -> node.post("/", order).status() == 201));
-        c.step("orders come in", () -> shop.pass(Duration.ofSeconds(1)));
+        shop.clients(
+                2, (node, i) -> sent.send(node, order -> node.post("/", order).status() == 201));
+        c.step(
+                "orders come in",
+                () -> Wait.until(
+                        "ten orders are stored",
+                        Duration.ofSeconds(30),
+                        shop.node(1).process(),
+                        () -> Wait.Seen.when(
+                                shop.node(1).get("/").text().lines().count() >= 10, "fewer")));
         c.step("the server is killed and comes back", () -> {
             shop.node(1).kill();
             shop.node(1).start();
