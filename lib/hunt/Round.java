@@ -65,7 +65,7 @@ public final class Round {
         runner.run(steps, () -> skipsSteps);
     }
 
-    /** From any thread: goes on to the heal at once, since the workload has a finding or cannot continue. */
+    /** Skips to the heal, for a workload that has a finding or cannot continue. Any thread may call it. */
     public void skipRemainingSteps() {
         skipsSteps = true;
     }

@@ -72,7 +72,7 @@ final class StepGenerator {
             if (deck.isEmpty()) deck.addAll(episodes);
             deck.remove(dice.between(0, deck.size() - 1)).run();
             add("recover");
-            if (chance(70)) await("write");
+            if (dice.chance(70)) await("write");
             pause(5, 60);
         } while (plannedMs < Math.max(ROUND_MS, 2 * failoverMs));
         return steps;
@@ -81,7 +81,7 @@ final class StepGenerator {
     /** What an action leaves on the disk shows only if a fault follows before anything overwrites it. */
     private void afterAction(String action) {
         for (int i = dice.between(1, 3); i > 0; i--) {
-            if (chance(30)) add("idle");
+            if (dice.chance(30)) add("idle");
             fault(action, target.actions().get(action).takesNodeOver() ? Role.FOLLOWER : Role.ALL);
             add("await actions");
             fault(kinds.getFirst(), Role.ALL);
@@ -109,7 +109,7 @@ final class StepGenerator {
     /** The old leader comes back after its successor has taken writes. */
     private void failover() {
         fault(Role.LEADER);
-        if (chance(30)) {
+        if (dice.chance(30)) {
             add("idle"); // a new leader that has not written yet may not know what is committed
             await("leader");
             pause(20, 60);
@@ -122,7 +122,7 @@ final class StepGenerator {
     private void staleLeaderReturns() {
         fault(Role.LEADER);
         await("write");
-        if (chance(30)) pause(1, 50);
+        if (dice.chance(30)) pause(1, 50);
         else add("idle"); // the old leader's log stays the longer one
         fault(Role.LEADER);
         add("recover " + Role.PREVIOUS_LEADER);
@@ -139,7 +139,7 @@ final class StepGenerator {
     }
 
     private void allAtOnce() {
-        if (chance(25)) {
+        if (dice.chance(25)) {
             add("idle");
             pause(50, 200);
         }
@@ -149,13 +149,13 @@ final class StepGenerator {
 
     /** A node falls behind, and is hit again while it restarts or catches up. */
     private void duringRecovery() {
-        fault(chance(70) ? Role.FOLLOWER : Role.LEADER);
+        fault(dice.chance(70) ? Role.FOLLOWER : Role.LEADER);
         if (failsOver()) await(dice.between(10, 80) + " writes");
         pause(10, 50);
         for (int i = dice.between(1, 3); i > 0; i--) {
             add("recover");
             pause(1, 100);
-            fault(chance(70) ? Role.SAME : Role.LEADER);
+            fault(dice.chance(70) ? Role.SAME : Role.LEADER);
             pause(5, 80);
         }
     }
@@ -164,9 +164,9 @@ final class StepGenerator {
     private void rolling() {
         fault(dice.oneOf(ANY));
         for (int i = dice.between(1, 3); i > 0; i--) {
-            if (failsOver() && chance(60)) await("write");
+            if (failsOver() && dice.chance(60)) await("write");
             pause(15, 150);
-            fault(chance(60) ? Role.LEADER : Role.FOLLOWER);
+            fault(dice.chance(60) ? Role.LEADER : Role.FOLLOWER);
             add("recover oldest");
         }
         pause(20, 150);
@@ -187,9 +187,9 @@ final class StepGenerator {
         fault(Role.LEADER);
         for (int i = dice.between(1, 3); i > 0; i--) {
             pause(20, 120);
-            fault(chance(50) ? Role.FOLLOWER : Role.LAGGING);
+            fault(dice.chance(50) ? Role.FOLLOWER : Role.LAGGING);
             pause(1, 30);
-            add(chance(60) ? "recover newest" : "recover oldest");
+            add(dice.chance(60) ? "recover newest" : "recover oldest");
         }
     }
 
@@ -198,7 +198,7 @@ final class StepGenerator {
         fault(Role.LEADER);
         for (int i = dice.between(1, 3); i > 0; i--) {
             await("leader");
-            if (chance(50)) pause(1, 40);
+            if (dice.chance(50)) pause(1, 40);
             fault(Role.LEADER);
             add("recover " + Role.PREVIOUS_LEADER);
         }
@@ -208,10 +208,10 @@ final class StepGenerator {
     /** A mild fault or an action comes just before the episode's fault, which then lands in the middle of it. */
     private void fault(Role role) {
         String name = dice.oneOf(kinds);
-        boolean alone = Swarm.disables(name) || !Swarm.disables(kinds.getFirst()) || chance(15);
-        fault(name, alone || chance(60) ? role : dice.oneOf(ANY));
+        boolean alone = Swarm.disables(name) || !Swarm.disables(kinds.getFirst()) || dice.chance(15);
+        fault(name, alone || dice.chance(60) ? role : dice.oneOf(ANY));
         if (alone) return;
-        pause(1, chance(50) ? 15 : 100);
+        pause(1, dice.chance(50) ? 15 : 100);
         fault(kinds.getFirst(), role);
     }
 
@@ -250,10 +250,6 @@ final class StepGenerator {
         int millis = Math.max(1, (int) (failoverMs * percent / 100));
         steps.add(ScheduleStep.waiting(millis));
         plannedMs += millis;
-    }
-
-    private boolean chance(int percent) {
-        return dice.between(1, 100) <= percent;
     }
 
     private void add(String step) {

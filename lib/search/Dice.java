@@ -14,6 +14,11 @@ public record Dice(SplittableRandom random) {
         return least + (int) Long.remainderUnsigned(random.nextLong(), most - least + 1L);
     }
 
+    /** Returns true in so many of a hundred draws. */
+    public boolean chance(int percent) {
+        return between(1, 100) <= percent;
+    }
+
     public <T> T oneOf(List<T> choices) {
         return choices.get(between(0, choices.size() - 1));
     }

@@ -69,14 +69,14 @@ final class Mix {
     }
 
     List<Change> changes(Dice dice) {
-        int count = chance(dice, 50) ? 1 : dice.between(1, maxBatch);
+        int count = dice.chance(50) ? 1 : dice.between(1, maxBatch);
         return Stream.generate(() -> new Change(key(dice, 98), padding(dice)))
                 .limit(count)
                 .toList();
     }
 
     boolean syncs(Dice dice) {
-        return chance(dice, syncPercent);
+        return dice.chance(syncPercent);
     }
 
     int keyToRead(Dice dice) {
@@ -91,15 +91,11 @@ final class Mix {
     }
 
     private int key(Dice dice, int hotPercent) {
-        return chance(dice, hotPercent) ? dice.between(hot.from(), hot.to() - 1) : dice.between(0, keys - 1);
+        return dice.chance(hotPercent) ? dice.between(hot.from(), hot.to() - 1) : dice.between(0, keys - 1);
     }
 
     private OptionalInt padding(Dice dice) {
-        if (chance(dice, deletePercent)) return OptionalInt.empty();
+        if (dice.chance(deletePercent)) return OptionalInt.empty();
         return OptionalInt.of(dice.between(0, dice.between(0, maxPadding)));
-    }
-
-    private static boolean chance(Dice dice, int percent) {
-        return dice.between(1, 100) <= percent;
     }
 }

@@ -12,6 +12,7 @@ import kit.Options;
 import kit.Repository;
 import kit.SeededDefect;
 import kit.TestedSystem;
+import systems.own.BundledDriver;
 import systems.own.OwnServer;
 
 /** Replicated SQL databases: PostgreSQL with streaming replicas, Patroni, Galera, or any other by its driver. */
@@ -51,8 +52,7 @@ public final class ThisSystem implements TestedSystem {
 
     @Override
     public Optional<Path> driverOf(String target) {
-        return Optional.ofNullable(BUNDLED.get(target))
-                .map(name -> Repository.find().root().resolve("drivers/" + name + ".java"));
+        return Optional.ofNullable(BUNDLED.get(target)).map(BundledDriver::original);
     }
 
     @Override
