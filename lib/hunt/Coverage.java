@@ -163,6 +163,7 @@ final class Coverage {
                 headline() + ", " + counted(clusters, embedded ? "store" : "cluster")
                         + (embedded ? "; restart " : "; failover ") + pace.measuredMs() + " ms");
         lines.put("operations", counts(requests.served()) + "; " + requests.failed() + " requests failed");
+        lines.put("checked", counts(requests.checked()));
         lines.put("faults", counts(faults));
         lines.put("settings", String.join(" ", settings(true)));
         lines.put("never reached", String.join(", ", neverReached()));
@@ -202,7 +203,7 @@ final class Coverage {
 
     private List<String> neverReached() {
         List<String> all = new ArrayList<>();
-        for (Map<String, Long> counts : List.of(faults, requests.served()))
+        for (Map<String, Long> counts : List.of(faults, requests.served(), requests.checked()))
             counts.keySet().stream().filter(name -> counts.get(name) == 0).forEach(all::add);
         all.addAll(settings(false));
         assertions.keySet().stream()
@@ -221,6 +222,7 @@ final class Coverage {
                 .put("leaderChanges", leaderChanges.get())
                 .put("failoverMs", pace.failoverMs());
         json.set("operations", Json.MAPPER.valueToTree(requests.served()));
+        json.set("checked", Json.MAPPER.valueToTree(requests.checked()));
         json.set("faults", Json.MAPPER.valueToTree(faults));
         json.set("choices", Json.MAPPER.valueToTree(choices));
         json.set("undecided", Json.MAPPER.valueToTree(undecided));

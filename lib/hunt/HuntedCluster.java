@@ -55,6 +55,9 @@ final class HuntedCluster {
     boolean run(long seed, Choices choices, List<ScheduleStep> steps) {
         int number = run.rounds().size() + 1;
         var round = new Round(
+                c,
+                target,
+                coverage.requests,
                 number,
                 seed,
                 choices,

@@ -19,6 +19,7 @@ public final class Requests implements AutoCloseable {
 
     private final long startNanos = System.nanoTime();
     private final Map<String, Long> served = new TreeMap<>();
+    private final Map<String, Long> checked = new TreeMap<>();
     private List<Slice> slices = new ArrayList<>();
     private long sliceMs = 200;
     private long failed;
@@ -84,6 +85,14 @@ public final class Requests implements AutoCloseable {
 
     synchronized Map<String, Long> served() {
         return new TreeMap<>(served);
+    }
+
+    synchronized void checked(String what, long count) {
+        checked.merge(what, count, Long::sum);
+    }
+
+    synchronized Map<String, Long> checked() {
+        return new TreeMap<>(checked);
     }
 
     /** The number of acknowledged writes. */

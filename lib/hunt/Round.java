@@ -1,27 +1,52 @@
 package hunt;
 
+import cluster.Cluster;
+import cluster.Wait;
+import cluster.Wait.Seen;
+import fault.BreakableNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
+import kit.Case;
 import kit.SetupError;
 import nemesis.kinds.FaultKind;
 import nemesis.kinds.FaultKinds;
 import search.Choices;
 import search.ScheduleStep;
+import workload.LoadControl;
+import workload.LoadShape;
+import workload.Workload;
 
 /** One round of a hunt, as its workload sees it. */
-public final class Round {
+public final class Round implements LoadControl {
+    /** A hunt begins with a light round, which measures the failover time. */
+    private static final List<LoadShape> LOADS = List.of(
+            LoadShape.LIGHT,
+            LoadShape.LIGHT,
+            LoadShape.SATURATED,
+            LoadShape.LIGHT,
+            LoadShape.HOT_KEY,
+            LoadShape.GROWTH,
+            LoadShape.LIGHT,
+            LoadShape.SLOW_CONSUMERS,
+            LoadShape.SATURATED);
+
+    private final Case c;
+    private final Target target;
+    private final Requests requests;
     private final int number;
     private final long seed;
     private final Choices choices;
     private final StepRunner runner;
     private final List<TakenStep> steps;
     private final Map<String, HistoryWriter> histories = new ConcurrentHashMap<>();
+    private volatile LoadShape load;
     private boolean applied;
     private volatile boolean skipsSteps;
 
@@ -31,7 +56,18 @@ public final class Round {
         void write(Path file) throws IOException;
     }
 
-    Round(int number, long seed, Choices choices, StepRunner runner, List<TakenStep> steps) {
+    Round(
+            Case c,
+            Target target,
+            Requests requests,
+            int number,
+            long seed,
+            Choices choices,
+            StepRunner runner,
+            List<TakenStep> steps) {
+        this.c = c;
+        this.target = target;
+        this.requests = requests;
         this.number = number;
         this.seed = seed;
         this.choices = choices;
@@ -58,6 +94,49 @@ public final class Round {
         return steps.stream().map(TakenStep::step).map(ScheduleStep::name).collect(Collectors.toSet());
     }
 
+    /** The drawn shape of its load. */
+    @Override
+    public LoadShape load() {
+        if (load == null) load = choices.rotate("load", LOADS);
+        return load;
+    }
+
+    /** Whether it has this optional workload, as every second round does. A schedule says {@code NAME=on}. */
+    public boolean has(String workload) {
+        return choices.choose(workload, "off", "on").equals("on");
+    }
+
+    /** Runs the clients of these workloads side by side, applies the faults, and has each check the history. */
+    public void run(List<? extends Workload> workloads) throws Exception {
+        new WorkloadRound(c, this, workloads).run();
+    }
+
+    /** Waits for something that a healed cluster owes. A missed deadline or an exit of a node is a finding. */
+    public <T> T await(String condition, Callable<Seen<T>> probe) {
+        return Wait.until(condition, recoveryLimit(), servers(), probe);
+    }
+
+    Duration recoveryLimit() {
+        return Duration.ofMillis(
+                Math.round(target.longestRecovery().toMillis() * c.options().timeScale()));
+    }
+
+    Wait.Server servers() {
+        return new Cluster(
+                target.deployment().nodes().stream().map(BreakableNode::process).toList());
+    }
+
+    /** Counts a request of a client that does not use the workload runner, so that steps can await writes. */
+    @Override
+    public void count(String operation, boolean write, long callNanos, boolean success) {
+        requests.record(operation, write, callNanos, success);
+    }
+
+    /** Adds to a count in the summary's line "checked", such as "watch events". One that stays 0 was never reached. */
+    public void checked(String what, long count) {
+        requests.checked(what, count);
+    }
+
     /** Applies the round's faults. Returns when all are undone and the nodes answer again. */
     public void applyFaults() {
         if (applied) throw new SetupError("a round has one schedule: call applyFaults() once");
@@ -66,6 +145,7 @@ public final class Round {
     }
 
     /** Skips to the heal, for a workload that has a finding or cannot continue. Any thread may call it. */
+    @Override
     public void skipRemainingSteps() {
         skipsSteps = true;
     }
@@ -76,16 +156,19 @@ public final class Round {
     }
 
     /** Whether clients should hold back their writes now. Reads go on. */
+    @Override
     public boolean isIdle() {
         return runner.isIdle();
     }
 
     /** Whether the round only waits for a node to start, which needs the CPU more than the clients do. */
+    @Override
     public boolean awaitsSlowStart() {
         return runner.awaitsSlowStart();
     }
 
     /** The measured time that the cluster needs to serve again after a fault. */
+    @Override
     public Duration failoverTime() {
         return Duration.ofMillis(runner.failoverMs());
     }

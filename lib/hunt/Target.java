@@ -23,7 +23,7 @@ public interface Target extends Deployed {
         Target start(Setup setup) throws Exception;
     }
 
-    /** Starts clients, calls {@link Round#applyFaults}, stops the clients, and checks what they saw. */
+    /** Passes workloads to {@link Round#run}; or runs its own clients around {@link Round#applyFaults}, and checks. */
     void run(Round round) throws Exception;
 
     /** Whether it can run further rounds. Otherwise each round gets a new cluster. */
@@ -34,6 +34,11 @@ public interface Target extends Deployed {
     /** How long a hunt waits for the first failover, and for a write to a healed cluster. */
     default Duration longestOutage() {
         return Duration.ofSeconds(10);
+    }
+
+    /** How long a healed cluster may take to serve each workload again, before {@code --time-scale}. */
+    default Duration longestRecovery() {
+        return Duration.ofSeconds(45);
     }
 
     /** Whether it is one process that restarts quickly and has no actions. Its rounds are then series of crashes. */

@@ -327,6 +327,11 @@ public final class Options {
 
     public double timeScale() { return usage.read("--time-scale", timeScale); }
 
+    /** The timeout of a request. {@code --time-scale} only lengthens it. */
+    public Duration requestTimeout(Duration usual) {
+        return Duration.ofMillis(Math.round(usual.toMillis() * Math.max(1, timeScale())));
+    }
+
     public int maxNodes() { return usage.read("--max-nodes", maxNodes); }
 
     /** 0 for free ports. */

@@ -40,6 +40,7 @@ class ArchitectureTest {
             List.of("systems"),
             List.of("exchange"),
             List.of("hunt"),
+            List.of("workload"),
             List.of("history", "load"),
             List.of("nemesis"),
             List.of("deploy", "driver"),

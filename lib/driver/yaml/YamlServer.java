@@ -71,8 +71,7 @@ public abstract class YamlServer implements Server {
     public void attachTo(Case c) throws IOException, InterruptedException {
         if (!file.has("client")) return;
         if (c.open(ClientProgram.class).isEmpty()) {
-            var timeout = Duration.ofMillis(
-                    Math.round(TIMEOUT_MS * Math.max(1, c.options().timeScale())));
+            Duration timeout = c.options().requestTimeout(Duration.ofMillis(TIMEOUT_MS));
             c.closeAtEnd(new ClientProgram(clientCommand(), c.workspace().file("client.log"), timeout, c::abort))
                     .greet();
         }

@@ -1,12 +1,12 @@
 package hunt.keys;
 
-import cluster.Wait;
 import cluster.Wait.Seen;
+import driver.KeyValueServer.Client;
+import history.linear.Answer;
 import history.linear.Operation;
-import history.linear.Outcome;
+import hunt.Round;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -18,77 +18,82 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.IntFunction;
 import kit.Patience;
 import kit.SetupError;
-import kit.Together;
+import workload.Caller;
+import workload.ClientGroup;
+import workload.Event;
+import workload.Generator;
+import workload.LoadShape;
+import workload.OpHistory;
+import workload.WorkloadRunner;
 
-/** After the faults of a round: a write must reach every node, and then each key is read from each. */
+/** After the faults of a round: a write must reach every node, and then each key is read. */
 final class FinalReads {
     private static final int READERS = 4;
+    /** Beyond so many keys, one that no scan covers is read from a single node. */
+    private static final int MAX_COMPARED_KEYS = 3000;
+
     private static final int MAX_DIFFERENCES = 2;
     private static final int ANSWERS_OF_A_STALL = 50;
     /** For writes that were still pending when the clients stopped. */
     private static final Duration SETTLING = Duration.ofSeconds(2);
 
+    private final Round round;
+    private final WorkloadRunner runner;
     private final KeyAccess store;
-    private final KeyRecorder recorder;
+    private final Abilities abilities;
     private final boolean locally;
-    private final Wait.Server cluster;
-    private final Duration bound;
     private final List<Integer> nodes;
     private final Set<Integer> damaged;
     private final List<Integer> readable = new ArrayList<>();
-    private final List<Map<String, Operation>> scans = new ArrayList<>();
+    private final List<Map<String, Answer>> scans = new CopyOnWriteArrayList<>();
+    private final List<String> differences = new CopyOnWriteArrayList<>();
     private volatile int serving;
 
-    FinalReads(
-            KeyAccess store,
-            KeyRecorder recorder,
-            boolean locally,
-            Wait.Server cluster,
-            Duration bound,
-            List<Integer> nodes,
-            Set<Integer> damaged) {
+    FinalReads(Round round, WorkloadRunner runner, KeyAccess store, Abilities abilities, List<Integer> nodes) {
+        this.round = round;
+        this.runner = runner;
         this.store = store;
-        this.recorder = recorder;
-        this.locally = locally;
-        this.cluster = cluster;
-        this.bound = bound;
+        this.abilities = abilities;
         this.nodes = nodes;
-        this.damaged = damaged;
+        locally = abilities.readsLocally();
+        damaged = round.damagedNodes();
     }
 
-    void awaitWriteOnEveryNode(String round) {
+    void awaitWriteOnEveryNode() {
         var attempts = new AtomicInteger();
-        String key = atAnyNode(
-                        "a write is acknowledged",
-                        node -> recorder.set(node, round + "-marker-" + attempts.incrementAndGet(), "healed"))
+        Key key = atAnyNode("a write is acknowledged", node -> {
+                    var marker = new Key(Key.prefix(round) + "marker-" + attempts.incrementAndGet(), Key.Use.REGISTER);
+                    return runner.send(store.connector(), node, new KeyOp.Set(marker, "healed"));
+                })
                 .key();
         long applied = locally ? 0 : store.applied(nodes.get(serving)).orElse(0);
         for (int node : nodes) {
-            if (damaged.contains(node)) {
-                if (hasValue(
-                        Patience.lastWhile(read -> !hasValue(read), SETTLING, () -> recorder.get(node, key, locally))))
-                    readable.add(node);
-                continue;
-            }
-            awaitMarker(node, key, applied);
+            if (!damaged.contains(node)) awaitMarker(node, key, applied);
+            else if (hasValue(Patience.lastWhile(read -> !hasValue(read), SETTLING, () -> readMarker(node, key))))
+                readable.add(node);
         }
     }
 
+    private Event<KeyOp.Get, Answer> readMarker(int node, Key key) {
+        return runner.send(store.connector(), node, abilities.get(key, locally));
+    }
+
     /** A node that answers read after read is not starved, so it is stalled unless it reports progress. */
-    private void awaitMarker(int node, String key, long applied) {
+    private void awaitMarker(int node, Key key, long applied) {
         var answers = new AtomicInteger();
         var appliedEarlier = new AtomicReference<OptionalLong>();
         try {
-            Wait.until("node " + node + " has a write that was acknowledged after the faults", bound, cluster, () -> {
-                Operation read = recorder.get(node, key, locally);
+            round.await("node " + node + " has a write that was acknowledged after the faults", () -> {
+                Event<KeyOp.Get, Answer> read = readMarker(node, key);
                 if (hasValue(read)) return Seen.done(readable.add(node));
                 if (read.ok() && answers.incrementAndGet() == ANSWERS_OF_A_STALL / 2)
                     appliedEarlier.set(store.applied(node));
                 // a follower may take no reads
-                boolean caughtUp = !locally
-                        && read.outcome() == Outcome.REJECTED
-                        && store.applied(node).orElse(applied) >= applied;
-                return Seen.when(caughtUp, read.ok() ? read.text() : recorder.lastError());
+                boolean caughtUp =
+                        !locally && read.rejected() && store.applied(node).orElse(applied) >= applied;
+                return Seen.when(
+                        caughtUp,
+                        read.ok() ? operations(List.of(read)).getFirst().text() : error(read));
             });
         } catch (SetupError e) {
             boolean stalled = e.isTimeout()
@@ -98,73 +103,110 @@ final class FinalReads {
         }
     }
 
-    private static boolean hasValue(Operation read) {
-        return read.ok() && read.answer().value() != null;
+    private static boolean hasValue(Event<KeyOp.Get, Answer> read) {
+        return read.ok() && read.result().value() != null;
     }
 
-    private Operation atAnyNode(String what, IntFunction<Operation> request) {
-        return Wait.until(what, bound, cluster, () -> {
+    private static String error(Event<? extends KeyOp, Answer> failed) {
+        return failed.op().operation() + " on node " + failed.node() + ": " + failed.error();
+    }
+
+    private static List<Operation> operations(List<Event<KeyOp.Get, Answer>> reads) {
+        return new KeyOperations(List.of(), new OpHistory(List.copyOf(reads), false))
+                .history()
+                .operations();
+    }
+
+    /** Returns the operation that succeeded. */
+    private <O extends KeyOp> O atAnyNode(String what, IntFunction<Event<O, Answer>> request) {
+        return round.await(what, () -> {
             int first = serving;
+            String error = "";
             for (int i = 0; i < nodes.size(); i++) {
                 int index = (first + i) % nodes.size();
-                Operation done = request.apply(nodes.get(index));
-                if (!done.ok()) continue;
-                serving = index;
-                return Seen.done(done);
+                Event<O, Answer> done = request.apply(nodes.get(index));
+                if (done.ok()) {
+                    serving = index;
+                    return Seen.done(done.op());
+                }
+                error = error(done);
             }
-            return Seen.notYet(recorder.lastError());
+            return Seen.notYet(error);
         });
-    }
-
-    /** Spares {@link #readAll} the keys of this round on which all nodes agree. */
-    void scan(String round, Collection<String> keys) {
-        scans.addAll(Together.atOnce(readable.size(), i -> recorder.scan(readable.get(i), round + "-", keys)));
     }
 
     /** Reads the keys with these writes. Returns the first ones on which replicas differ. */
-    List<String> readAll(Map<String, List<Operation>> writesByKey) {
-        List<String> keys = List.copyOf(writesByKey.keySet());
-        List<String> differences = new CopyOnWriteArrayList<>();
-        Together.share(READERS, keys.size(), i -> {
-            if (differences.size() >= MAX_DIFFERENCES) return;
-            String key = keys.get(i);
-            List<Operation> copies = scans.stream()
-                    .map(scan -> scan.get(key))
-                    .filter(Objects::nonNull)
-                    .toList();
-            if (copies.size() < readable.size() || differ(copies))
-                copies = Patience.lastWhile(this::differ, SETTLING, () -> copiesOf(key));
-            if (differ(copies))
-                differences.add(Counterexample.of(
-                        "diverged replicas", copies, "Each of these nodes has applied a later write."));
-            if (!suffice(copies, writesByKey.get(key)))
-                atAnyNode("a read is answered", node -> recorder.get(node, key, false));
-        });
+    List<String> readAll(Map<Key, List<Operation>> writesByKey) {
+        if (abilities.scans() && locally)
+            runner.runOnce(ClientGroup.readers("scanner", store.connector(), readable, this::scan));
+        List<Key> keys = List.copyOf(writesByKey.keySet());
+        var next = new AtomicInteger();
+        Generator<Client> reader = caller -> {
+            for (int i = next.getAndIncrement(); i < keys.size(); i = next.getAndIncrement())
+                if (differences.size() < MAX_DIFFERENCES) {
+                    boolean compares = caller.dice().random().nextInt(keys.size()) < MAX_COMPARED_KEYS;
+                    read(caller, keys.get(i), writesByKey.get(keys.get(i)), compares);
+                }
+        };
+        int readers = round.load() == LoadShape.LIGHT ? READERS : store.saturatingClients() / 2;
+        runner.runOnce(ClientGroup.readers("final-reader", store.connector(), nodes, reader)
+                .count(readers));
         return differences;
     }
 
+    private void scan(Caller<Client> caller) {
+        var scan = caller.send(new KeyOp.Scan(Key.prefix(round), abilities.versions()));
+        if (scan.ok()) scans.add(scan.result());
+    }
+
+    private void read(Caller<Client> caller, Key key, List<Operation> writes, boolean compares) {
+        List<Answer> copies = scans.stream()
+                .filter(_ -> key.name().startsWith(Key.prefix(round)))
+                .map(scan -> scan.getOrDefault(key.name(), Answer.absent()))
+                .toList();
+        if (differ(copies) || (compares && copies.size() < readable.size())) copies = compareCopies(caller, key);
+        if (copies.size() > 1) round.checked("keys compared between nodes", 1);
+        if (!suffice(copies, writes)) atAnyNode("a read is answered", node -> get(caller, node, key, false));
+    }
+
+    private List<Answer> compareCopies(Caller<Client> caller, Key key) {
+        var reads = Patience.lastWhile(all -> differ(answers(all)), SETTLING, () -> copiesOf(caller, key));
+        if (differ(answers(reads)))
+            differences.add(Counterexample.of(
+                    "diverged replicas", operations(reads), "Each of these nodes has applied a later write."));
+        return answers(reads);
+    }
+
+    private static List<Answer> answers(List<Event<KeyOp.Get, Answer>> reads) {
+        return reads.stream().map(Event::result).toList();
+    }
+
     /** Ordinary reads that differ are a matter for the linearizability check. */
-    private boolean differ(List<Operation> copies) {
-        return locally && copies.stream().map(Operation::answer).distinct().count() > 1;
+    private boolean differ(List<Answer> copies) {
+        return locally && !copies.stream().allMatch(copy -> copy.equals(copies.getFirst()));
     }
 
     /** Local reads may lag, so they stand for a final read only if they show the key's only write. */
-    private boolean suffice(List<Operation> copies, List<Operation> writes) {
+    private boolean suffice(List<Answer> copies, List<Operation> writes) {
         if (copies.isEmpty()) return false;
-        String value = copies.getFirst().answer().value();
-        Operation write = writes.getFirst();
-        return !locally || (writes.size() == 1 && Objects.equals(write.action().written(), value));
+        String written = writes.getFirst().action().written();
+        return !locally
+                || (writes.size() == 1
+                        && Objects.equals(written, copies.getFirst().value()));
     }
 
-    private List<Operation> copiesOf(String key) {
+    private List<Event<KeyOp.Get, Answer>> copiesOf(Caller<Client> caller, Key key) {
         return readable.stream()
-                .map(node -> Wait.until("node " + node + " answers a read", bound, cluster, () -> {
-                    Operation read = recorder.get(node, key, locally);
-                    return read.ok() || !locally || damaged.contains(node)
-                            ? Seen.done(read)
-                            : Seen.<Operation>notYet(recorder.lastError());
+                .map(node -> round.<Event<KeyOp.Get, Answer>>await("node " + node + " answers a read", () -> {
+                    Event<KeyOp.Get, Answer> read = get(caller, node, key, locally);
+                    return read.ok() || !locally || damaged.contains(node) ? Seen.done(read) : Seen.notYet(error(read));
                 }))
-                .filter(Operation::ok)
+                .filter(Event::ok)
                 .toList();
+    }
+
+    private Event<KeyOp.Get, Answer> get(Caller<Client> caller, int node, Key key, boolean ownState) {
+        caller.moveTo(node);
+        return caller.send(abilities.get(key, ownState));
     }
 }

@@ -11,36 +11,38 @@ import java.net.ConnectException;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** A client for a store that has an object at each path: PUT, GET and DELETE. */
 public record HttpKeys(
         BiFunction<String, byte[], Reply> putter, Function<String, Reply> getter, Function<String, Reply> deleter)
         implements KeyValueServer.Client {
     /** Tells a refused connection from an unknown outcome. */
-    public <A> A send(KeyAccess.Request<A> request) throws Exception {
+    private static Reply send(Supplier<Reply> request) throws NotTaken {
         try {
-            return request.send(this);
+            return request.get();
         } catch (NoAnswer e) {
-            throw e.getCause() instanceof ConnectException ? new NotTaken(e.getMessage()) : e;
+            if (e.getCause() instanceof ConnectException) throw new NotTaken(e.getMessage());
+            throw e;
         }
     }
 
     @Override
-    public void set(String key, String value) throws IOException {
-        successful(putter.apply(key, value.getBytes(UTF_8)));
+    public void set(String key, String value) throws IOException, NotTaken {
+        successful(send(() -> putter.apply(key, value.getBytes(UTF_8))));
     }
 
     @Override
-    public Optional<String> get(String key) throws IOException {
-        Reply reply = getter.apply(key);
+    public Optional<String> get(String key) throws IOException, NotTaken {
+        Reply reply = send(() -> getter.apply(key));
         return isAbsent(reply)
                 ? Optional.empty()
                 : Optional.of(new String(successful(reply).body(), UTF_8));
     }
 
     @Override
-    public boolean delete(String key) throws IOException {
-        Reply reply = deleter.apply(key);
+    public boolean delete(String key) throws IOException, NotTaken {
+        Reply reply = send(() -> deleter.apply(key));
         if (!isAbsent(reply)) successful(reply);
         return !isAbsent(reply);
     }

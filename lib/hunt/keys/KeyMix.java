@@ -1,68 +1,75 @@
 package hunt.keys;
 
-import history.linear.Operation;
+import driver.KeyValueServer.Client;
+import history.linear.Answer;
 import history.linear.Outcome;
 import hunt.Round;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
-import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import search.Dice;
+import workload.Caller;
+import workload.Event;
+import workload.LoadShape;
 
 /** Decides what the clients of one round ask next. Every value is unique, so that each read names its write. */
 final class KeyMix {
-    static final String UNIQUE = "-unique-";
-    static final String LIST = "-list-";
     private static final int RECENT = 8;
     /** Up to this size all values are padded, so that each write spans sectors and can be torn. */
     private static final int MAX_MEAN_BYTES = 5000;
+    /** The limit for one round, beyond which values are short. */
+    private static final long MAX_PADDED_BYTES = 8_000_000;
 
     private static final int BATCH_SIZE = 3;
 
-    private final KeyRecorder recorder;
-    private final String round;
+    private final Round round;
+    private final Abilities abilities;
     private final List<KeyOperation> writes;
     private final boolean localReads;
     private final int largeBytes;
-    private final List<String> written;
+    private final boolean hot;
+    private final List<Key> written;
     private final AtomicInteger numbers = new AtomicInteger();
-    private final SharedKey register = new SharedKey("-register-");
-    private final SharedKey list = new SharedKey(LIST);
+    private final AtomicLong paddedBytes = new AtomicLong();
+    private final SharedKey register;
+    private final SharedKey list = new SharedKey(Key.Use.LIST);
     private volatile String registerValue = "none";
 
-    /** A key that all clients use. It is replaced before its history gets hard to check. */
+    /** A key that all clients use. Unless it is hot, it is replaced before its history gets hard to check. */
     private final class SharedKey {
         private static final int MAX_WRITES = 60;
         private static final int MAX_OPEN = 6;
 
-        private final String kind;
+        private final Key.Use use;
         private int generation;
         private int acknowledged;
         private int open;
         private int lastAcknowledged;
 
-        SharedKey(String kind) {
-            this.kind = kind;
+        SharedKey(Key.Use use) {
+            this.use = use;
         }
 
         /** Reads stay with the key that has data, while writes of unknown outcome pile up on later ones. */
-        synchronized String toRead() {
-            return round + kind + lastAcknowledged;
+        synchronized Key toRead() {
+            return Key.of(round, use, lastAcknowledged);
         }
 
-        Operation write(Function<String, Operation> request) {
+        Event<KeyOp, Answer> write(Caller<Client> caller, Function<Key, KeyOp> op) {
             int used = begin();
-            Operation done = request.apply(round + kind + used);
+            Event<KeyOp, Answer> done = caller.send(op.apply(Key.of(round, use, used)));
             end(used, done.outcome());
             return done;
         }
 
         private synchronized int begin() {
-            if (acknowledged >= MAX_WRITES || open >= MAX_OPEN) {
+            if (use != Key.Use.HOT && (acknowledged >= MAX_WRITES || open >= MAX_OPEN)) {
                 generation++;
                 acknowledged = 0;
                 open = 0;
@@ -80,62 +87,81 @@ final class KeyMix {
     }
 
     /** The older keys are unique ones of earlier rounds, which are read and deleted, too. */
-    KeyMix(KeyRecorder recorder, Round round, Abilities abilities, Collection<String> olderKeys) {
-        this.recorder = recorder;
-        this.round = round.name();
+    KeyMix(Round round, Abilities abilities, Collection<Key> olderKeys) {
+        this.round = round;
+        this.abilities = abilities;
         writes = new ArrayList<>(round.choices().subset("operations", abilities.operations()));
         localReads = writes.remove(KeyOperation.LOCAL_GET);
+        if (round.load() == LoadShape.GROWTH) writes.retainAll(List.of(KeyOperation.BATCH));
         largeBytes = round.choices().choose("large-values", 0, 3000, 100_000);
+        hot = round.load() == LoadShape.HOT_KEY;
+        register = new SharedKey(hot ? Key.Use.HOT : Key.Use.REGISTER);
         written = Collections.synchronizedList(new ArrayList<>(olderKeys));
     }
 
-    Operation write(int node, SplittableRandom random) {
+    void write(Caller<Client> caller) {
+        Dice dice = caller.dice();
         int number = numbers.incrementAndGet();
-        boolean large = largeBytes > 0 && random.nextInt(largeBytes) < MAX_MEAN_BYTES;
-        String value = "v" + number + (large ? "~" + largeBytes : "");
-        String unique = round + UNIQUE + number;
-        if (writes.isEmpty() || random.nextInt(5) < 2) return remember(recorder.set(node, unique, value));
-        return switch (writes.get(random.nextInt(writes.size()))) {
-            case APPEND -> list.write(key -> recorder.append(node, key, "v" + number));
+        boolean large = largeBytes > 0
+                && dice.random().nextInt(largeBytes) < MAX_MEAN_BYTES
+                && paddedBytes.get() < MAX_PADDED_BYTES;
+        Event<KeyOp, Answer> done = write(caller, number, "v" + number + (large ? "~" + largeBytes : ""));
+        if (large && done.ok()) paddedBytes.addAndGet(largeBytes);
+    }
+
+    private Event<KeyOp, Answer> write(Caller<Client> caller, int number, String value) {
+        Dice dice = caller.dice();
+        if (hot) return overwrite(caller, value, writes.contains(KeyOperation.CAS) && dice.chance(60));
+        Key unique = Key.of(round, Key.Use.UNIQUE, number);
+        if (writes.isEmpty() || dice.chance(40)) return add(caller, new KeyOp.Set(unique, value));
+        return switch (dice.oneOf(writes)) {
+            case APPEND -> list.write(caller, key -> new KeyOp.Append(key, "v" + number));
             case BATCH ->
-                remember(recorder.setAll(
-                        node,
-                        IntStream.range(0, BATCH_SIZE)
+                add(
+                        caller,
+                        new KeyOp.Batch(IntStream.range(0, BATCH_SIZE)
                                 .boxed()
                                 .collect(Collectors.toMap(i -> unique + "-" + i, i -> "v" + number + "-" + i))));
             case DELETE ->
-                written.isEmpty() || random.nextBoolean()
-                        ? register.write(key -> recorder.delete(node, key))
-                        : recorder.delete(node, anyWritten(random));
-            case CAS -> overwrite(node, value, random.nextInt(4) > 0);
-            case SET, LOCAL_GET -> overwrite(node, value, false);
+                written.isEmpty() || dice.chance(50)
+                        ? register.write(caller, KeyOp.Delete::new)
+                        : caller.send(new KeyOp.Delete(dice.oneOf(written)));
+            case CAS -> overwrite(caller, value, dice.chance(75));
+            case SET, LOCAL_GET -> overwrite(caller, value, false);
         };
     }
 
-    private Operation overwrite(int node, String value, boolean conditional) {
-        Operation done = register.write(key ->
-                conditional ? recorder.compareAndSet(node, key, registerValue, value) : recorder.set(node, key, value));
-        if (done.ok() && (!conditional || done.answer().flag())) registerValue = value;
+    private Event<KeyOp, Answer> overwrite(Caller<Client> caller, String value, boolean conditional) {
+        Event<KeyOp, Answer> done = register.write(
+                caller, key -> conditional ? new KeyOp.Cas(key, registerValue, value) : new KeyOp.Set(key, value));
+        if (done.ok() && (!conditional || done.result().flag())) registerValue = value;
         return done;
     }
 
-    private Operation remember(Operation write) {
-        if (write.ok()) written.add(write.key());
-        return write;
+    private Event<KeyOp, Answer> add(Caller<Client> caller, KeyOp write) {
+        Event<KeyOp, Answer> done = caller.send(write);
+        if (done.ok()) written.add(write.actions().keySet().iterator().next());
+        return done;
+    }
+
+    void read(Caller<Client> caller) {
+        Dice dice = caller.dice();
+        boolean locally = localReads && !hot && dice.chance(25);
+        caller.send(abilities.get(locally ? recentlySent(dice) : toRead(dice), locally));
+    }
+
+    private Key recentlySent(Dice dice) {
+        return Key.of(
+                round, Key.Use.UNIQUE, Math.max(0, numbers.get() - dice.random().nextInt(RECENT)));
     }
 
     /** Most reads ask for the latest writes, which a stale node lacks. */
-    Operation read(int node, SplittableRandom random) {
-        if (localReads && random.nextInt(4) == 0)
-            return recorder.get(node, round + UNIQUE + Math.max(0, numbers.get() - random.nextInt(RECENT)), true);
-        int choice = random.nextInt(10);
-        if (choice < 2 && writes.contains(KeyOperation.APPEND)) return recorder.get(node, list.toRead(), false);
+    private Key toRead(Dice dice) {
+        if (hot) return register.toRead();
+        int choice = dice.random().nextInt(10);
+        if (choice < 2 && writes.contains(KeyOperation.APPEND)) return list.toRead();
         boolean registerUsed = writes.contains(KeyOperation.SET) || writes.contains(KeyOperation.CAS);
-        if (written.isEmpty() || (choice < 5 && registerUsed)) return recorder.get(node, register.toRead(), false);
-        return recorder.get(node, choice == 9 ? anyWritten(random) : written.get(written.size() - 1), false);
-    }
-
-    private String anyWritten(SplittableRandom random) {
-        return written.get(random.nextInt(written.size()));
+        if (written.isEmpty() || (choice < 5 && registerUsed)) return register.toRead();
+        return choice == 9 ? dice.oneOf(written) : written.get(written.size() - 1);
     }
 }

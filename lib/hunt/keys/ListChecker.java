@@ -10,13 +10,14 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.apache.commons.lang3.StringUtils;
 
 /** Checks the history of a key to which unique elements were appended. */
 final class ListChecker {
     private ListChecker() {}
 
-    static Optional<String> counterexample(List<Operation> ofKey) {
+    static Optional<String> counterexample(List<Operation> ofKey, Predicate<Operation> mayLag) {
         Map<String, Operation> appends = new LinkedHashMap<>();
         ofKey.stream()
                 .filter(o -> !o.action().reads() && o.outcome() != Outcome.REJECTED)
@@ -24,20 +25,17 @@ final class ListChecker {
         List<Operation> reads =
                 ofKey.stream().filter(o -> o.ok() && o.action().reads()).toList();
         return reads.stream()
-                .flatMap(read -> ofRead(read, appends, reads.getLast()).stream())
+                .flatMap(read -> ofRead(read, appends, reads.getLast(), mayLag.test(read)).stream())
                 .findFirst()
-                .or(() -> amongReads(reads));
+                .or(() -> amongReads(reads, mayLag));
     }
 
     private static String text(Operation read) {
         return Objects.toString(read.answer().value(), "");
     }
 
-    private static boolean mayLag(Operation read) {
-        return read.client().equals(KeyRecorder.LOCAL);
-    }
-
-    private static Optional<String> ofRead(Operation read, Map<String, Operation> appends, Operation lastRead) {
+    private static Optional<String> ofRead(
+            Operation read, Map<String, Operation> appends, Operation lastRead, boolean mayLag) {
         Set<String> seen = new HashSet<>();
         Operation latest = null;
         for (String element : StringUtils.split(text(read), ',')) {
@@ -51,7 +49,7 @@ final class ListChecker {
             if (latest == null || append.callNanos() > latest.callNanos()) latest = append;
         }
         return appends.values().stream()
-                .filter(append -> !mayLag(read)
+                .filter(append -> !mayLag
                         && append.before(read)
                         && !seen.contains(append.action().written()))
                 .findFirst()
@@ -64,7 +62,7 @@ final class ListChecker {
                         read));
     }
 
-    private static Optional<String> amongReads(List<Operation> reads) {
+    private static Optional<String> amongReads(List<Operation> reads, Predicate<Operation> mayLag) {
         List<Operation> longestFirst = reads.stream()
                 .sorted(Comparator.comparingInt(read -> -text(read).length()))
                 .toList();
@@ -73,7 +71,7 @@ final class ListChecker {
             if (!text(longestFirst.getFirst()).startsWith(text(read)))
                 return found("forked list", "Neither is a prefix of the other.", read, longestFirst.getFirst());
             if (earliest != null
-                    && !mayLag(read)
+                    && !mayLag.test(read)
                     && earliest.before(read)
                     && !text(earliest).equals(text(read)))
                 return found("stale read", "B began after A had ended, and shows less.", earliest, read);
@@ -83,6 +81,7 @@ final class ListChecker {
     }
 
     private static Optional<String> found(String anomaly, String conclusion, Operation... operations) {
-        return Optional.of(Counterexample.of(anomaly, List.of(operations), conclusion));
+        return Optional.of(Counterexample.of(
+                anomaly, List.of(operations), conclusion, o -> o.text().replaceFirst("^set", "append")));
     }
 }

@@ -39,7 +39,7 @@ final class KvTarget implements Target {
     }
 
     @Override
-    public void run(Round round) {
+    public void run(Round round) throws Exception {
         workload.run(round);
         var leaders = new LogHistory(List.of(), List.of(), sampler.all(), Map.of(), Map.of(), Map.of(), Map.of());
         if (driver.tellsTerms() && round.damagedNodes().isEmpty())

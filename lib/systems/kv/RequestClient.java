@@ -2,10 +2,10 @@ package systems.kv;
 
 import driver.KeyValueServer;
 import driver.NotTaken;
-import hunt.keys.KeyAccess;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
+import workload.Connector;
 
 /** A client that is made of a driver's {@link Request requests}. */
 record RequestClient(Driver driver, int node) implements KeyValueServer.Client {
@@ -38,7 +38,7 @@ record RequestClient(Driver driver, int node) implements KeyValueServer.Client {
 
     /** A rejection does not prove that a write was not applied. */
     private Answer ask(Request request) throws NotTaken, IOException {
-        Answer answer = driver.ask(node, Api.HTTP, request, KeyAccess.TIMEOUT);
+        Answer answer = driver.ask(node, Api.HTTP, request, Connector.NO_LIMIT);
         if (answer.acked()) return answer;
         if (answer.kind() == Answer.Kind.NOT_SENT || (answer.kind() == Answer.Kind.REJECTED && request.isRead()))
             throw new NotTaken(answer.said());

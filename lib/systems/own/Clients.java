@@ -95,15 +95,11 @@ final class Clients<C extends AnyClient> implements AutoCloseable {
         C asked = client;
         try {
             A answer = within(threads, deadline, () -> question.ask(asked));
-            synchronized (idle) {
-                idle.push(asked);
-            }
+            giveBack(asked);
             return answer;
         } catch (ExecutionException e) {
             if (e.getCause() instanceof NotTaken refused) {
-                synchronized (idle) {
-                    idle.push(asked);
-                }
+                giveBack(asked);
                 throw refused;
             }
             drop(asked);
@@ -142,10 +138,17 @@ final class Clients<C extends AnyClient> implements AutoCloseable {
         }
     }
 
-    /** Whether a further request would have to open a client while others are being opened. */
-    boolean isBusyConnecting() {
+    /** An idle client, or a new one. Dozens of sessions that dial at once would keep a recovering node down. */
+    C borrow() throws Exception {
+        Optional<C> client = kept();
+        if (client.isPresent()) return client.get();
+        if (connecting.get() >= MAX_CONNECTING) throw new NotTaken("others are still connecting");
+        return opened();
+    }
+
+    void giveBack(C client) {
         synchronized (idle) {
-            return connecting.get() >= MAX_CONNECTING && idle.stream().noneMatch(AnyClient::isConnected);
+            idle.push(client);
         }
     }
 
@@ -176,10 +179,14 @@ final class Clients<C extends AnyClient> implements AutoCloseable {
         return client;
     }
 
-    private void drop(C client) {
+    void forget(C client) {
         synchronized (idle) {
             all.remove(client);
         }
+    }
+
+    private void drop(C client) {
+        forget(client);
         threads.submit(() -> {
             client.close();
             return true;

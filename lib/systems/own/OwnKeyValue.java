@@ -40,6 +40,7 @@ import systems.kv.Request;
 import systems.kv.Status;
 import tls.ClientTls;
 import tls.Handshake;
+import workload.Connector;
 
 /** A {@link KeyValueServer} in the cases of key-value stores: what the collection does for every server, so that nobody has to write it again. */
 public final class OwnKeyValue extends OwnNodes implements Driver {
@@ -188,9 +189,12 @@ public final class OwnKeyValue extends OwnNodes implements Driver {
         return new KeyAccess() {
             @Override
             public <A> A ask(int node, KeyAccess.Request<A> request) throws Exception {
-                // dozens of sessions that dial at once would keep a recovering node down
-                if (clients.get(node).isBusyConnecting()) throw new NotTaken("no connection yet");
-                return clients.get(node).ask(request::send, TIMEOUT);
+                return clients.get(node).ask(request::send, c.options().requestTimeout(TIMEOUT));
+            }
+
+            @Override
+            public Connector<Client> connector() {
+                return new PooledConnector<>(clients);
             }
 
             @Override

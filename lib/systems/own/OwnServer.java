@@ -33,6 +33,7 @@ import kit.cli.CommandText;
 import kit.os.ClassPath;
 import org.apache.commons.lang3.function.FailableConsumer;
 import search.Choices;
+import workload.Connector;
 
 /**
  * The class of a file that {@code --driver} names, compiled against the kit and its own {@code //DEPS}.
@@ -52,7 +53,7 @@ public record OwnServer<T extends Server>(T server, String name, String fingerpr
 
     /** What a request may take while the driver is checked, or a node is looked at; a scale below 1 is for bounds alone. */
     Duration request(Case c) {
-        return Duration.ofMillis(Math.round(5000 * Math.max(1, c.options().timeScale())));
+        return c.options().requestTimeout(Connector.DEFAULT_TIMEOUT);
     }
 
     /** @throws UsageError that names the file, the line and what to do */

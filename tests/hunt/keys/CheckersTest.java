@@ -30,7 +30,7 @@ class CheckersTest {
             Answer answer = action.reads() ? Answer.read(parts[0], parts.length > 1 ? parts[1] : null) : Answer.done();
             all.add(new Operation(
                     all.size(),
-                    sign == '~' ? KeyRecorder.LOCAL : "c",
+                    sign == '~' ? "local" : "c",
                     "n",
                     "k",
                     0,
@@ -58,7 +58,11 @@ class CheckersTest {
                 "+a ?b =a,b, =a,|stale read"
             })
     void lists(String operations, String anomaly) {
-        assertThat(ListChecker.counterexample(history(operations)).orElse("none"), startsWith(anomaly));
+        assertThat(
+                ListChecker.counterexample(
+                                history(operations), read -> read.client().equals("local"))
+                        .orElse("none"),
+                startsWith(anomaly));
     }
 
     @ParameterizedTest

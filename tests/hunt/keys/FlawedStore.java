@@ -1,7 +1,10 @@
 package hunt.keys;
 
+import com.google.common.reflect.Reflection;
 import driver.KeyValueServer.Client;
 import driver.KeyValueServer.Versioned;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,8 +20,18 @@ final class FlawedStore implements KeyAccess {
     }
 
     @Override
-    public synchronized <A> A ask(int node, KeyAccess.Request<A> request) throws Exception {
-        return request.send(new Session(node));
+    public <A> A ask(int node, KeyAccess.Request<A> request) throws Exception {
+        var session = new Session(node);
+        InvocationHandler atomically = (_, method, arguments) -> {
+            try {
+                synchronized (this) {
+                    return method.invoke(session, arguments);
+                }
+            } catch (InvocationTargetException e) {
+                throw e.getCause();
+            }
+        };
+        return request.send(Reflection.newProxy(Client.class, atomically));
     }
 
     private boolean has(String name, String key, String part) {
@@ -34,12 +47,12 @@ final class FlawedStore implements KeyAccess {
 
         @Override
         public void set(String key, String value) {
-            if (has("loses", key, KeyMix.UNIQUE)) return;
+            if (has("loses", key, "-unique-")) return;
             if (has("forgets-later", key, "r2-"))
                 replicas.forEach(replica -> replica.keySet().removeIf(old -> old.startsWith("r1-")));
             long version = getVersioned(key, false).map(Versioned::version).orElse(0L)
-                    + (has("applies-twice", key, KeyMix.UNIQUE) ? 2 : 1);
-            boolean skips = has("diverges", key, KeyMix.UNIQUE) || has("stuck", key, "r1-");
+                    + (has("applies-twice", key, "-unique-") ? 2 : 1);
+            boolean skips = has("diverges", key, "-unique-") || has("stuck", key, "r1-");
             replicas.subList(0, skips ? 2 : 3).forEach(replica -> replica.put(key, new Versioned(value, version)));
         }
 

@@ -1,111 +1,126 @@
 package systems.products.etcd;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import driver.KeyValueServer;
 import driver.KeyValueServer.Versioned;
 import driver.NotTaken;
-import http.Http;
-import http.NoAnswer;
-import http.Reply;
-import java.io.IOException;
-import java.net.ConnectException;
-import java.util.Base64;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import kit.text.Json;
+import java.util.stream.Stream;
 
 /**
- * The requests of a hunt to one node's JSON gateway.
+ * The requests of a hunt to one node, by gRPC. The field numbers are those of etcd's rpc.proto and kv.proto.
  *
- * @param versionField "version" or "mod_revision"
+ * @param countsWrites whether a key's version is the number of its writes, and not its revision
  * @param inTransactions whether single requests are wrapped in transactions, which etcd applies by other code
  */
-record EtcdClient(Http http, String versionField, boolean inTransactions) implements KeyValueServer.Client {
-    JsonNode post(String path, Object body) throws IOException, NotTaken {
-        try {
-            Reply reply = http.request("POST", "/v3/" + path)
-                    .json(Json.MAPPER.valueToTree(body))
-                    .send();
-            if (reply.status() != 200) throw new IOException(reply.status() + " " + reply.text());
-            return reply.json();
-        } catch (NoAnswer e) {
-            if (e.getCause() instanceof ConnectException) throw new NotTaken(e.getMessage());
-            throw e;
+record EtcdClient(EtcdChannel channel, boolean countsWrites, boolean inTransactions) implements KeyValueServer.Client {
+    private static final int KEY = 1;
+    private static final int PUT_VALUE = 2;
+    private static final int RANGE_END = 2;
+    private static final int RANGE_SERIALIZABLE = 7;
+    private static final int RANGE_KVS = 2;
+    private static final int DELETED = 2;
+    private static final int KV_MOD_REVISION = 3;
+    private static final int KV_VERSION = 4;
+    private static final int KV_VALUE = 5;
+    private static final int TXN_COMPARE = 1;
+    private static final int TXN_SUCCESS = 2;
+    private static final int TXN_SUCCEEDED = 2;
+    private static final int TXN_RESPONSES = 3;
+    private static final int COMPARE_TARGET = 2;
+    private static final int COMPARE_KEY = 3;
+    private static final int COMPARE_VALUE = 7;
+    private static final int TARGET_VALUE = 3;
+
+    /** A method, and its field in the operations of a transaction. */
+    private enum Kind {
+        RANGE("KV/Range", 1),
+        PUT("KV/Put", 2),
+        DELETE("KV/DeleteRange", 3);
+
+        final String method;
+        final int field;
+
+        Kind(String method, int field) {
+            this.method = method;
+            this.field = field;
         }
     }
 
-    private JsonNode single(String kind, ObjectNode request) throws IOException, NotTaken {
-        if (!inTransactions) return post("kv/" + kind.replace("_", ""), request);
-        return post("kv/txn", Map.of("success", List.of(Map.of("request_" + kind, request))))
-                .requiredAt("/responses/0/response_" + kind);
+    private Proto single(Kind kind, Proto.Builder request) throws NotTaken {
+        if (!inTransactions) return channel.call(kind.method, request);
+        return channel.call("KV/Txn", onSuccess(Proto.with(), kind, request))
+                .messages(TXN_RESPONSES)
+                .getFirst()
+                .message(kind.field);
+    }
+
+    private static Proto.Builder onSuccess(Proto.Builder transaction, Kind kind, Proto.Builder request) {
+        return transaction.message(TXN_SUCCESS, Proto.with().message(kind.field, request));
+    }
+
+    private static Proto.Builder key(String key) {
+        return Proto.with().text(KEY, key);
     }
 
     @Override
-    public void set(String key, String value) throws Exception {
-        single("put", EtcdDriver.pair(key, value));
+    public void set(String key, String value) throws NotTaken {
+        single(Kind.PUT, key(key).text(PUT_VALUE, value));
     }
 
     @Override
-    public boolean delete(String key) throws Exception {
-        return single("delete_range", EtcdDriver.key(key)).has("deleted");
+    public boolean delete(String key) throws NotTaken {
+        return single(Kind.DELETE, key(key)).flag(DELETED);
     }
 
     @Override
-    public Optional<String> get(String key) throws Exception {
+    public Optional<String> get(String key) throws NotTaken {
         return getVersioned(key, false).map(Versioned::value);
     }
 
     @Override
-    public Optional<String> getLocally(String key) throws Exception {
+    public Optional<String> getLocally(String key) throws NotTaken {
         return getVersioned(key, true).map(Versioned::value);
     }
 
     @Override
-    public Optional<Versioned> getVersioned(String key, boolean locally) throws Exception {
-        JsonNode found = single("range", EtcdDriver.key(key).put("serializable", locally))
-                .at("/kvs/0");
-        return found.isMissingNode() ? Optional.empty() : Optional.of(versioned(found));
+    public Optional<Versioned> getVersioned(String key, boolean locally) throws NotTaken {
+        return range(key(key), locally).findFirst().map(this::versioned);
     }
 
     @Override
-    public Map<String, Versioned> scanLocally(String prefix) throws Exception {
-        ObjectNode range = EtcdDriver.key(prefix)
-                .put("range_end", (prefix + Character.MAX_VALUE).getBytes(UTF_8))
-                .put("serializable", true);
-        return Json.values(single("range", range).path("kvs"))
-                .collect(Collectors.toMap(pair -> decoded(pair.path("key")), this::versioned));
+    public Map<String, Versioned> scanLocally(String prefix) throws NotTaken {
+        return range(key(prefix).text(RANGE_END, prefix + Character.MAX_VALUE), true)
+                .collect(Collectors.toMap(pair -> pair.text(KEY), this::versioned));
     }
 
-    private Versioned versioned(JsonNode pair) {
-        return new Versioned(
-                decoded(pair.path("value")), pair.path(versionField).asLong());
+    private Stream<Proto> range(Proto.Builder request, boolean locally) throws NotTaken {
+        return single(Kind.RANGE, request.flag(RANGE_SERIALIZABLE, locally)).messages(RANGE_KVS).stream();
     }
 
-    private static String decoded(JsonNode bytes) {
-        return new String(Base64.getDecoder().decode(bytes.asText()), UTF_8);
+    private Versioned versioned(Proto pair) {
+        return new Versioned(pair.text(KV_VALUE), pair.number(countsWrites ? KV_VERSION : KV_MOD_REVISION));
     }
 
     @Override
-    public void setAll(Map<String, String> pairs) throws Exception {
-        post("kv/txn", Map.of("success", puts(pairs)));
+    public void setAll(Map<String, String> pairs) throws NotTaken {
+        channel.call("KV/Txn", puts(pairs));
     }
 
     @Override
-    public boolean compareAndSet(String key, String expected, String value) throws Exception {
-        var comparison = List.of(EtcdDriver.pair(key, expected).put("target", "VALUE"));
-        return post("kv/txn", Map.of("compare", comparison, "success", puts(Map.of(key, value))))
-                .path("succeeded")
-                .asBoolean();
+    public boolean compareAndSet(String key, String expected, String value) throws NotTaken {
+        var equal = Proto.with()
+                .number(COMPARE_TARGET, TARGET_VALUE)
+                .text(COMPARE_KEY, key)
+                .text(COMPARE_VALUE, expected);
+        return channel.call("KV/Txn", puts(Map.of(key, value)).message(TXN_COMPARE, equal))
+                .flag(TXN_SUCCEEDED);
     }
 
-    private static List<?> puts(Map<String, String> pairs) {
-        return pairs.entrySet().stream()
-                .map(pair -> Map.of("request_put", EtcdDriver.pair(pair.getKey(), pair.getValue())))
-                .toList();
+    private static Proto.Builder puts(Map<String, String> pairs) {
+        Proto.Builder transaction = Proto.with();
+        pairs.forEach((key, value) -> onSuccess(transaction, Kind.PUT, key(key).text(PUT_VALUE, value)));
+        return transaction;
     }
 }

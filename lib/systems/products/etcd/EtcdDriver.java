@@ -26,7 +26,6 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import kit.Case;
 import kit.Options;
@@ -45,8 +44,6 @@ import systems.published.Program;
 
 /** Real etcd by its JSON gateway (docs/contracts/key-value.md#how-etcd-is-asked). Its nodes form a cluster by themselves, and pass requests on to their leader. */
 public final class EtcdDriver extends EtcdProcesses {
-    private final Map<Integer, EtcdClient> huntClients = new ConcurrentHashMap<>();
-
     /** @param program else the one that the command line names, or the one on the PATH */
     public EtcdDriver(Case c, Deployment deployment, KvConfig config, Optional<Path> program) { super(c, deployment, config, program); }
 
@@ -217,18 +214,15 @@ public final class EtcdDriver extends EtcdProcesses {
 
     @Override public RawWrite rawWrite() { return new RawWrite("/v3/kv/put", EtcdDriver::pair, tree -> tree); }
 
-    EtcdClient client(int id) {
-        return huntClients.computeIfAbsent(id, _ -> new EtcdClient(look(id).within(KeyAccess.TIMEOUT),
-            deployment.choices().choose("versions", "mod_revision", "version"),
-            deployment.choices().choose("requests", "plain", "plain", "txn").equals("txn")));
+    /** A request of an operator. */
+    JsonNode operate(int id, String path, Object body) throws IOException {
+        Reply reply = post(look(id).within(c.options().requestTimeout(KeyAccess.TIMEOUT)), path, body);
+        if (reply.status() != 200) throw new IOException(reply.status() + " " + reply.text());
+        return reply.json();
     }
 
     @Override public KeyAccess keyAccess() {
-        return new KeyAccess() {
-            @Override public <A> A ask(int node, KeyAccess.Request<A> request) throws Exception {
-                return request.send(client(node));
-            }
-        };
+        return new EtcdAccess(c, deployment.choices(), config.all(), id -> address(id, Api.HTTP));
     }
 
     @Override public Map<String, AdminAction> actions() { return new EtcdOperator(this, config.ids()).actions(); }

@@ -1,6 +1,5 @@
 package systems.products.etcd;
 
-import driver.NotTaken;
 import hunt.AdminAction;
 import hunt.UnavailableAction;
 import java.io.IOException;
@@ -16,27 +15,30 @@ import systems.kv.Reconfiguration;
 record EtcdOperator(EtcdDriver driver, List<Integer> ids) implements Reconfiguration {
     Map<String, AdminAction> actions() {
         return Map.of(
-                "compact", (node, _) -> compact(driver.client(node)),
-                "defragment", (node, _) -> driver.client(node).post("maintenance/defragment", Map.of()),
+                "compact", (node, _) -> compact(node),
+                "defragment", (node, _) -> driver.operate(node, "maintenance/defragment", Map.of()),
                 "transfer-leader", UnavailableAction.below(2, ids.size(), AdminAction.transfer(ids, this::transfer)));
     }
 
     private void transfer(int to, int leader) throws Exception {
-        driver.client(leader)
-                .post(
-                        "maintenance/transfer-leadership",
-                        Map.of("targetID", memberId(leader, to).orElseThrow()));
+        driver.operate(
+                leader,
+                "maintenance/transfer-leadership",
+                Map.of("targetID", memberId(leader, to).orElseThrow()));
     }
 
-    private static void compact(EtcdClient client) throws IOException, NotTaken {
-        client.post(
+    private void compact(int node) throws IOException {
+        driver.operate(
+                node,
                 "kv/compaction",
-                Map.of("revision", client.post("maintenance/status", Map.of()).at("/header/revision")));
+                Map.of(
+                        "revision",
+                        driver.operate(node, "maintenance/status", Map.of()).at("/header/revision")));
     }
 
     /** The read makes the list current: before 3.5 a node lists what it has applied. */
     private Optional<String> memberId(int via, int node) throws Exception {
-        driver.client(via).get("barrier");
+        driver.operate(via, "kv/range", EtcdDriver.key("barrier"));
         return Json.values(driver.memberList(via))
                 .filter(member -> member.at("/peerURLs/0").asText().equals(driver.peerUrl(node)))
                 .map(member -> member.path("ID").asText())
@@ -46,7 +48,7 @@ record EtcdOperator(EtcdDriver driver, List<Integer> ids) implements Reconfigura
     @Override
     public void remove(int via, int node) throws Exception {
         Optional<String> id = memberId(via, node);
-        if (id.isPresent()) driver.client(via).post("cluster/member/remove", Map.of("ID", id.get()));
+        if (id.isPresent()) driver.operate(via, "cluster/member/remove", Map.of("ID", id.get()));
     }
 
     /** A new member has a new id, and starts without data. */
@@ -55,7 +57,7 @@ record EtcdOperator(EtcdDriver driver, List<Integer> ids) implements Reconfigura
         boolean listed = Json.values(driver.memberList(via))
                 .anyMatch(member ->
                         !member.has("name") && member.at("/peerURLs/0").asText().equals(driver.peerUrl(node)));
-        if (!listed) driver.client(via).post("cluster/member/add", Map.of("peerURLs", List.of(driver.peerUrl(node))));
+        if (!listed) driver.operate(via, "cluster/member/add", Map.of("peerURLs", List.of(driver.peerUrl(node))));
         driver.memberList(via);
         Leftovers.deleteTree(driver.dataFolder(node));
         List<String> line = new ArrayList<>(driver.process(node).command());

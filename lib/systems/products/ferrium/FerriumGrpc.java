@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.DynamicMessage;
+import http.GrpcChannels;
 import http.Listener;
 import http.Reply;
 import io.grpc.CallOptions;
@@ -11,7 +12,6 @@ import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.netty.shaded.io.grpc.netty.GrpcSslContexts;
-import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContext;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContextBuilder;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslProvider;
@@ -25,8 +25,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
-import java.util.logging.Level;
-import java.util.logging.Logger;
 import javax.net.ssl.SSLException;
 import kit.Processors;
 import kit.Unchecked;
@@ -44,17 +42,10 @@ import tls.Refusal;
 record FerriumGrpc(String name, ManagedChannel channel, Listener listener, String scheme) implements AutoCloseable {
     private static final Duration CLOSE_LIMIT = Duration.ofSeconds(2);
     private static final int MOST_BYTES = 16 << 20;
-    /** What the gRPC library logs on the console of a case; kept, lest the setting is collected with it. */
-    private static final Logger LIBRARY = Logger.getLogger("io.grpc");
-
-    static {
-        LIBRARY.setLevel(Level.WARNING);
-        System.setProperty("io.grpc.netty.shaded.io.netty.noUnsafe", "true"); // else newer JDKs warn there, too
-    }
 
     /** A client of the node at this address. */
     static FerriumGrpc of(String name, String address, ClientTls tls, Listener listener, String scheme) {
-        var builder = NettyChannelBuilder.forTarget("dns:///" + address).maxInboundMessageSize(MOST_BYTES);
+        var builder = GrpcChannels.to(address).maxInboundMessageSize(MOST_BYTES);
         var channel = tls.on() ? builder.sslContext(context(tls)) : builder.usePlaintext();
         return new FerriumGrpc(name, channel.build(), listener, scheme);
     }

@@ -1,0 +1,100 @@
+package hunt.keys;
+
+import static history.linear.Linearizable.linearizable;
+
+import history.linear.Answer;
+import history.linear.Budget;
+import history.linear.History;
+import history.linear.Linearizability;
+import history.linear.Operation;
+import hunt.Counterexamples;
+import hunt.Round;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import kit.Case;
+import workload.LoadShape;
+
+/** Checks each key of a round by the means that suit its use. */
+record KeyChecks(Case c, Round round, KeyAccess store, Abilities abilities, KeyOperations operations) {
+    private static final Budget BUDGET = new Budget(Duration.ofSeconds(10), 256L << 20);
+
+    void run() {
+        List<String> ofLists = new ArrayList<>();
+        List<String> ofVersions = new ArrayList<>();
+        List<String> lostUpdates = new ArrayList<>();
+        List<Operation> registers = new ArrayList<>();
+        operations.byKey().forEach((key, ofKey) -> {
+            VersionChecker.counterexample(ofKey, abilities.firstVersion()).ifPresent(ofVersions::add);
+            switch (key.use()) {
+                case LIST ->
+                    ListChecker.counterexample(ofKey, operations::isLocal).ifPresent(ofLists::add);
+                case UNIQUE, REGISTER -> registers.addAll(forLinearizability(key, ofKey));
+                case HOT -> {
+                    HotKeyChecker.counterexample(ofKey).ifPresent(lostUpdates::add);
+                    registers.addAll(HotKeyChecker.withoutConditions(forLinearizability(key, ofKey)));
+                }
+            }
+            round.checked(method(key.use()), ofKey.size());
+        });
+        if (abilities.operations().contains(KeyOperation.APPEND))
+            c.check(
+                    "history.appends-apply-once",
+                    ofLists,
+                    Counterexamples.noneAgainst("each acknowledged append once, in one order"));
+        if (abilities.versions())
+            c.check(
+                    "history.versions-match-writes",
+                    ofVersions,
+                    Counterexamples.noneAgainst("one version for each write"));
+        if (round.load() == LoadShape.HOT_KEY && abilities.operations().contains(KeyOperation.CAS))
+            c.check(
+                    "history.loses-no-update",
+                    lostUpdates,
+                    Counterexamples.noneAgainst("each value replaced at most once"));
+        checkLinearizability(new History(registers));
+    }
+
+    private static String method(Key.Use use) {
+        return switch (use) {
+            case UNIQUE, REGISTER -> "key accesses for linearizability";
+            case HOT -> "hot-key accesses by unique values";
+            case LIST -> "list accesses for their order";
+        };
+    }
+
+    private void checkLinearizability(History history) {
+        if (c.check("history.is-linearizable", Linearizability.judge(store.relax(history), BUDGET), linearizable()))
+            return;
+        Path file = c.workspace().file("history.jsonl");
+        if (!c.unexpected().isEmpty() && !Files.exists(file)) history.write(file);
+    }
+
+    /** A local read may show any earlier state, as if it had begun with its key. Versions are checked apart. */
+    private List<Operation> forLinearizability(Key key, List<Operation> ofKey) {
+        List<Operation> all = new ArrayList<>();
+        for (Operation o : ofKey) {
+            if (!o.action().reads()) all.add(o);
+            else if (!operations.isLocal(o)) all.add(plainRead(o, o.callNanos()));
+            else if (key.use() == Key.Use.UNIQUE)
+                all.add(plainRead(o, Math.min(o.callNanos(), ofKey.getFirst().callNanos()) - 1));
+        }
+        return all;
+    }
+
+    private static Operation plainRead(Operation o, long callNanos) {
+        return new Operation(
+                o.number(),
+                o.client(),
+                o.node(),
+                o.key(),
+                o.batch(),
+                o.action(),
+                o.outcome(),
+                Answer.read(o.answer().value()),
+                callNanos,
+                o.returnNanos());
+    }
+}

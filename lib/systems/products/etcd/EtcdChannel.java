@@ -1,0 +1,63 @@
+package systems.products.etcd;
+
+import com.google.protobuf.UnknownFieldSet;
+import driver.NotTaken;
+import http.GrpcChannels;
+import io.grpc.CallOptions;
+import io.grpc.ManagedChannel;
+import io.grpc.MethodDescriptor;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import io.grpc.stub.ClientCalls;
+import java.io.ByteArrayInputStream;
+import java.io.InputStream;
+import java.net.ConnectException;
+import kit.Unchecked;
+
+/** One gRPC connection to a node, which all clients of a hunt share. It never retries a call. */
+record EtcdChannel(ManagedChannel channel) implements AutoCloseable {
+    private static final MethodDescriptor.Marshaller<Proto> MARSHALLER = new MethodDescriptor.Marshaller<>() {
+        @Override
+        public InputStream stream(Proto message) {
+            return new ByteArrayInputStream(message.fields().toByteArray());
+        }
+
+        @Override
+        public Proto parse(InputStream in) {
+            return new Proto(Unchecked.get(() -> UnknownFieldSet.parseFrom(in)));
+        }
+    };
+
+    static EtcdChannel to(String address) {
+        return new EtcdChannel(GrpcChannels.to(address)
+                .usePlaintext()
+                .disableRetry()
+                .maxInboundMessageSize(Integer.MAX_VALUE)
+                .build());
+    }
+
+    /** The name is that of rpc.proto, such as {@code KV/Put}. */
+    static MethodDescriptor<Proto, Proto> method(String name, MethodDescriptor.MethodType type) {
+        return MethodDescriptor.newBuilder(MARSHALLER, MARSHALLER)
+                .setFullMethodName("etcdserverpb." + name)
+                .setType(type)
+                .build();
+    }
+
+    /** An interrupt cancels the call. */
+    Proto call(String name, Proto.Builder request) throws NotTaken {
+        try {
+            return ClientCalls.blockingUnaryCall(
+                    channel, method(name, MethodDescriptor.MethodType.UNARY), CallOptions.DEFAULT, request.build());
+        } catch (StatusRuntimeException e) {
+            if (e.getStatus().getCode() == Status.Code.UNAVAILABLE) channel.resetConnectBackoff();
+            if (e.getCause() instanceof ConnectException refused) throw new NotTaken(refused.getMessage());
+            throw e;
+        }
+    }
+
+    @Override
+    public void close() {
+        channel.shutdownNow();
+    }
+}
