@@ -160,7 +160,9 @@ public final class Hunt {
         int leastRounds = Math.max(1, coverage.rounds()) + MIN_ROUNDS; // the calibration does not count
         while (true) {
             runRound(cluster, repertoire);
-            boolean old = coverage.rounds() >= leastRounds && c.elapsedMs() >= servedMs + lifeMs(startMs);
+            boolean old = coverage.rounds() >= leastRounds
+                    && !cluster.hasJustGrown()
+                    && c.elapsedMs() >= servedMs + lifeMs(startMs);
             if (old || !cluster.isUsable() || repertoire.names().isEmpty() || !goesOn()) return;
         }
     }

@@ -12,10 +12,12 @@ import kit.Observation;
 import kit.SetupError;
 import search.Choices;
 import search.ScheduleStep;
+import workload.LoadShape;
 
 /** A running cluster of a hunt, on which rounds run and are checked. */
 final class HuntedCluster {
     static final String FSYNC_MS = "fsync-ms";
+    private static final int ROUNDS_AFTER_GROWTH = 2;
 
     private final Case c;
     private final Target target;
@@ -26,6 +28,8 @@ final class HuntedCluster {
     private final StepRunner runner;
     private final ServerSignals signals = new ServerSignals();
     private boolean usable = true;
+    private int leastRounds;
+    private boolean grew;
     private volatile boolean inRound;
 
     HuntedCluster(Case c, Target target, ClusterRun run, AssertionFiles assertions) {
@@ -45,6 +49,18 @@ final class HuntedCluster {
     /** Whether a further round can run on it. */
     boolean isUsable() {
         return usable;
+    }
+
+    /** Whether a recent round has built up data that further rounds should meet. */
+    boolean hasJustGrown() {
+        return run.rounds().size() < leastRounds;
+    }
+
+    /** Unlike {@link Round#load}, it draws none for a workload that has no load shapes. */
+    private static boolean hasLoad(Choices choices, LoadShape shape) {
+        return choices.chosen()
+                .getOrDefault("load", Choices.word(LoadShape.LIGHT))
+                .equals(Choices.word(shape));
     }
 
     private List<Node> processes() {
@@ -69,9 +85,14 @@ final class HuntedCluster {
                         + run.settings().chosen());
         var _ = c.trail().takeUnloggedExchanges();
         slowDisksDown(choices);
+        coverage.pace.roundBegins(() -> hasLoad(choices, LoadShape.LIGHT));
         inRound = true;
         Observation seen = c.observe(() -> watchdog.watch("the start of the round", () -> target.run(round)));
         inRound = false;
+        boolean grows = hasLoad(choices, LoadShape.GROWTH);
+        // only the first of a series counts, or a cluster under --choose load=growth would grow without end
+        if (grows && !grew) leastRounds = number + ROUNDS_AFTER_GROWTH;
+        grew = grows;
         boolean passed = judge(round, seen);
         coverage.roundEnded(round, !run.isUndecided(), run.settings());
         usable = passed && runner.damaged().isEmpty() && target.isReusable();

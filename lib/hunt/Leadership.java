@@ -10,6 +10,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 
 /** The last known leader and progress of each node. Without a leader, the nodes' order stands in for it. */
 final class Leadership implements AutoCloseable {
@@ -35,13 +36,13 @@ final class Leadership implements AutoCloseable {
     }
 
     /** Polls each node in a thread of its own, since a paused one does not answer. */
-    void follow(Target target) {
+    void follow(Target target, BooleanSupplier silent) {
         for (int id : ids) {
             ask(target, id);
             Thread.ofPlatform().daemon().name("status-" + id).start(() -> {
                 while (!closed) {
                     long from = System.nanoTime();
-                    ask(target, id);
+                    if (!silent.getAsBoolean()) ask(target, id);
                     LockSupport.parkNanos(Math.clamp(
                             PAUSE_PER_ANSWER * (System.nanoTime() - from), POLL.toNanos(), 4 * POLL.toNanos()));
                 }

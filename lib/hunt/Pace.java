@@ -2,6 +2,7 @@ package hunt;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.function.BooleanSupplier;
 
 /** The measured failover time, from which the waits of a hunt are drawn. */
 final class Pace {
@@ -12,10 +13,22 @@ final class Pace {
     private static final int MAX_SPEEDUP = 50;
 
     private final Deque<Long> samples = new ArrayDeque<>();
+    private BooleanSupplier lightLoad = () -> true;
+    private boolean measuredUnderLightLoad;
+
+    /** Takes a supplier, since a workload draws its load only after the round has begun. */
+    synchronized void roundBegins(BooleanSupplier hasLightLoad) {
+        lightLoad = hasLightLoad;
+    }
 
     /** A far shorter outage than usual was no failover: the fault hit a node that no longer led. */
     synchronized void add(long millis) {
         if (isMeasured() && millis < measuredMs() / MAX_SPEEDUP) return;
+        // requests queue up under a heavy load, so its times count only while there are no others
+        boolean light = lightLoad.getAsBoolean();
+        if (measuredUnderLightLoad && !light) return;
+        if (light && !measuredUnderLightLoad) samples.clear();
+        measuredUnderLightLoad = light;
         samples.addLast(millis);
         if (samples.size() > KEPT) samples.removeFirst();
     }

@@ -12,6 +12,8 @@ import search.ScheduleStep;
 final class StepGenerator {
     private static final int MAX_PACE_WITHOUT_ELECTIONS_MS = 1500;
     private static final int ROUND_MS = 2500;
+    private static final int SILENT_ROUNDS_PERCENT = 15;
+    private static final int MAX_SILENCE_MS = 10_000;
     private static final List<Role> ANY = List.of(
             Role.LEADER,
             Role.LEADER,
@@ -67,6 +69,7 @@ final class StepGenerator {
         if (kinds.size() > 1 && target.actions().containsKey(kinds.getLast())) afterAction(kinds.getLast());
         if (failsOver() && kinds.contains("pause"))
             Stream.of("blackhole", "cut").filter(kinds::contains).findFirst().ifPresent(this::wakesIsolated);
+        if (dice.chance(SILENT_ROUNDS_PERCENT)) silence();
         List<Runnable> deck = new ArrayList<>();
         do {
             if (deck.isEmpty()) deck.addAll(episodes);
@@ -99,6 +102,18 @@ final class StepGenerator {
         add("recover oldest");
         pause(20, 60);
         add("recover");
+    }
+
+    /** Any request may renew a lease, flush a buffer or repair a replica, and so hide a timer that fails to. */
+    private void silence() {
+        Role role = dice.oneOf(List.of(Role.LEADER, Role.LEADER, Role.FOLLOWER, Role.ALL));
+        List<Runnable> phases = new ArrayList<>(List.of(() -> single(role), () -> add("recover")));
+        phases.add(dice.between(0, phases.size()), () -> {
+            add("silence");
+            waitMs(Math.min(MAX_SILENCE_MS, failoverMs * dice.between(2, 5)));
+        });
+        phases.forEach(Runnable::run);
+        await("write");
     }
 
     private void single(Role role) {
@@ -247,7 +262,10 @@ final class StepGenerator {
     private void pause(int leastPercent, int mostPercent) {
         double percent = leastPercent
                 + (mostPercent - leastPercent) * Math.pow(dice.random().nextDouble(), 3);
-        int millis = Math.max(1, (int) (failoverMs * percent / 100));
+        waitMs(Math.max(1, (int) (failoverMs * percent / 100)));
+    }
+
+    private void waitMs(int millis) {
         steps.add(ScheduleStep.waiting(millis));
         plannedMs += millis;
     }

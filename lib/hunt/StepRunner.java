@@ -55,6 +55,7 @@ final class StepRunner implements AutoCloseable {
     private final Map<String, Future<?>> actions = new HashMap<>();
     private List<Integer> lastAimed = List.of();
     private volatile boolean idle;
+    private volatile boolean silent;
     private volatile OptionalLong healedNanos = OptionalLong.empty();
     private BooleanSupplier skipping = () -> false;
     private boolean servedJustNow;
@@ -70,7 +71,7 @@ final class StepRunner implements AutoCloseable {
         injector = new Injector(c, deployment, coverage);
         downLimit = new DownLimit(deployment, c.options().timeScale());
         leadership = new Leadership(deployment.ids(), coverage.leaderChanges);
-        if (target.hasLeader()) leadership.follow(target);
+        if (target.hasLeader()) leadership.follow(target, this::isSilent);
         deployment.nodes().forEach(node -> node.limitStopsTo(LONGEST_STOP));
     }
 
@@ -83,6 +84,7 @@ final class StepRunner implements AutoCloseable {
             skipping = () -> false;
             watchdog.enter("the heal", Duration.ZERO);
             injector.undoAll();
+            silent = false;
             awaitActions();
             healedNanos = OptionalLong.of(System.nanoTime());
             deployment.ids().forEach(this::awaitReady);
@@ -92,7 +94,7 @@ final class StepRunner implements AutoCloseable {
             requireAlive(); // a fault cannot be injected into a node that has crashed
             throw e;
         } finally {
-            idle = false;
+            releaseClients();
             healedNanos = OptionalLong.empty();
         }
     }
@@ -115,6 +117,7 @@ final class StepRunner implements AutoCloseable {
                 else await(longestAwaitMs(), this::hasLeader);
             }
             case "idle" -> idle = true;
+            case "silence" -> silent = true;
             case "recover" -> recover(String.join(" ", step.arguments()));
             default -> FaultKinds.find(step.name()).ifPresentOrElse(kind -> inject(kind, taken), () -> perform(taken));
         }
@@ -262,7 +265,7 @@ final class StepRunner implements AutoCloseable {
     }
 
     private void awaitWrite() {
-        idle = false;
+        releaseClients();
         long from = System.nanoTime();
         boolean patient = injector.isHealed() || (outageBegan && !coverage.pace.isMeasured());
         long limitMs = patient ? target.longestOutage().toMillis() : longestAwaitMs();
@@ -287,7 +290,7 @@ final class StepRunner implements AutoCloseable {
     }
 
     private void awaitWrites(int count) {
-        idle = false;
+        releaseClients();
         long wanted = coverage.requests.writes() + count;
         await(longestAwaitMs(), () -> coverage.requests.writes() >= wanted);
     }
@@ -325,8 +328,18 @@ final class StepRunner implements AutoCloseable {
         deployment.nodes().forEach(node -> node.process().requireAlive());
     }
 
+    private void releaseClients() {
+        idle = false;
+        silent = false;
+    }
+
+    /** Whether nothing may be sent to the cluster, not even a read or a status poll. */
+    boolean isSilent() {
+        return silent;
+    }
+
     boolean isIdle() {
-        return idle || awaitsSlowStart();
+        return idle || silent || awaitsSlowStart();
     }
 
     boolean awaitsSlowStart() {

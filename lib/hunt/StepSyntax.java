@@ -19,7 +19,7 @@ record StepSyntax(Target target) {
 
     /** Whether it is a fault or an action, and so can hit or miss. */
     static boolean isFault(ScheduleStep step) {
-        return !Set.of("wait", "await", "idle", "recover").contains(step.name());
+        return !Set.of("wait", "await", "idle", "silence", "recover").contains(step.name());
     }
 
     void require(ScheduleStep written) {
@@ -32,7 +32,7 @@ record StepSyntax(Target target) {
                         step,
                         rest.matches("write|leader|actions|crash|\\d{1,8} writes"),
                         "await write|leader|actions|crash|N writes");
-            case "idle" -> require(step, rest.isEmpty(), "idle");
+            case "idle", "silence" -> require(step, rest.isEmpty(), step.name());
             case "recover" ->
                 require(step, rest.matches("|oldest|newest") || namesNodes(rest), "recover [oldest|newest|NODE]");
             default -> {
