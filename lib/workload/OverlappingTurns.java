@@ -24,6 +24,7 @@ final class OverlappingTurns<C> {
     private final long waitMs;
     private final Semaphore permits = new Semaphore(MAX_PENDING);
     private volatile long failureMs;
+    private long lastWriteNanos;
 
     private enum Reply {
         SERVED,
@@ -50,7 +51,8 @@ final class OverlappingTurns<C> {
     }
 
     private int write(Rhythm rhythm, int restMs) throws InterruptedException {
-        if (rhythm == Rhythm.SPARSE && pending() > 0) return BACKOFF_MS;
+        if (rhythm == Rhythm.SPARSE && pending() > 0 && !isOverdue()) return BACKOFF_MS;
+        lastWriteNanos = System.nanoTime();
         int node = group.nodeOf(number);
         int turns = switch (rhythm) {
             case STEADY -> Math.ceilDiv(IN_FLIGHT, servingNodes());
@@ -71,6 +73,13 @@ final class OverlappingTurns<C> {
         if (!writable.remove(node) || reply != Reply.LATE || rhythm == Rhythm.SPARSE) return backoffMs();
         begin(BURST); // a leader that has just been cut off piles up entries that it cannot commit
         return 0;
+    }
+
+    /** Writes that were forwarded to a dead leader must not hide its successor until they time out. */
+    private boolean isOverdue() {
+        return writable.isEmpty()
+                && System.nanoTime() - lastWriteNanos
+                        > group.runner.control.failoverTime().toNanos();
     }
 
     private int pending() {

@@ -86,6 +86,9 @@ public interface Driver extends Processes {
     /** Writes a backup of the cluster to a new file, by way of this node. */
     default void backup(int id, Path file) throws Exception { throw no("backup"); }
 
+    /** Whether it has backups, and this machine has the tools to restore one. */
+    default boolean canRestore() { return capabilities().contains(Capability.BACKUP); }
+
     /** Gives a node that was never started the data of a backup. */
     default void restore(int id, Path file) throws Exception { throw no("backup"); }
 

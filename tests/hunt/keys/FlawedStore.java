@@ -23,6 +23,7 @@ final class FlawedStore implements KeyAccess {
     public <A> A ask(int node, KeyAccess.Request<A> request) throws Exception {
         var session = new Session(node);
         InvocationHandler atomically = (_, method, arguments) -> {
+            Thread.sleep(1); // so that requests overlap
             try {
                 synchronized (this) {
                     return method.invoke(session, arguments);

@@ -14,6 +14,8 @@ import history.linear.Linearizability;
 import hunt.Hunt;
 import hunt.Idle;
 import hunt.SimpleTarget;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import kit.Result;
@@ -23,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import systems.service.ServiceCluster;
 
 class KeyWorkloadTest {
@@ -76,6 +79,30 @@ class KeyWorkloadTest {
                         .map(Result.CheckResult::id)
                         .toList(),
                 contains("999/" + check));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"saturated", "hot-key"})
+    void aCorrectStorePassesAtFullSpeed(String load) {
+        Result result = run("none", "set,delete,cas,append,local-get load=" + load);
+        assertThat(result.reason(), result.verdict(), is(Verdict.PASS));
+    }
+
+    @Test
+    void anIgnoredConditionOnAHotKeyIsALostUpdate() {
+        assertThat(
+                run("ignores-condition", "cas load=hot-key")
+                        .checksWith(Verdict.FAIL)
+                        .toString(),
+                containsString("history.loses-no-update"));
+    }
+
+    @Test
+    void aFindingOnAListSavesTheRawOperations() throws IOException {
+        run("appends-twice", "append");
+        assertThat(
+                Files.readString(folder.resolve("999_test/c1-r1-operations.jsonl")),
+                containsString("\"f\":\"append\",\"value\":{\"key\":\"r1-list-0\""));
     }
 
     @Test
