@@ -161,6 +161,12 @@ public final class Round implements LoadControl {
         return runner.isIdle();
     }
 
+    /** Whether clients should send nothing now. */
+    @Override
+    public boolean isSilent() {
+        return runner.isSilent();
+    }
+
     /** Whether the round only waits for a node to start, which needs the CPU more than the clients do. */
     @Override
     public boolean awaitsSlowStart() {

@@ -3,6 +3,7 @@ package hunt;
 import java.time.Duration;
 import java.util.List;
 import kit.Case;
+import kit.CheckFailed;
 import kit.Inconclusive;
 import kit.SetupError;
 import workload.LoadShape;
@@ -21,7 +22,7 @@ record WorkloadRound(Case c, Round round, List<? extends Workload> workloads) {
             for (Workload workload : workloads) workload.prepare(runner);
             try {
                 exercise(runner);
-            } catch (SetupError | Inconclusive e) {
+            } catch (SetupError | Inconclusive | CheckFailed e) {
                 // wrong data says more than the crash or the outage that followed it
                 if (!Thread.currentThread().isInterrupted()) check(runner, false);
                 throw e;
@@ -33,7 +34,11 @@ record WorkloadRound(Case c, Round round, List<? extends Workload> workloads) {
     private void exercise(WorkloadRunner runner) throws Exception {
         for (Workload workload : workloads) workload.clients().forEach(runner::start);
         if (round.load() == LoadShape.GROWTH) Thread.sleep(GROWTH_TIME);
+        for (Workload workload : workloads) workload.beforeFaults();
         round.applyFaults();
+        runner.lightenLoad();
+        runner.requireWorking();
+        for (Workload workload : workloads) workload.afterFaults();
         runner.awaitRecovery(round.recoveryLimit(), round.servers());
         runner.stop();
         for (Workload workload : workloads) workload.finish(runner);

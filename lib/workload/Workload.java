@@ -10,6 +10,12 @@ public interface Workload {
 
     List<ClientGroup<?>> clients();
 
+    /** Waits until its running clients have done enough for the first fault to matter. */
+    default void beforeFaults() throws Exception {}
+
+    /** Waits for progress that a mere answer does not show. The faults are undone, and the load is light. */
+    default void afterFaults() throws Exception {}
+
     /** Makes the final reads, once the faults are undone and all clients have stopped. */
     default void finish(WorkloadRunner runner) throws Exception {}
 

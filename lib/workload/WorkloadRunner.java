@@ -110,9 +110,14 @@ public final class WorkloadRunner implements AutoCloseable {
         return event.get();
     }
 
+    /** Ends the load shape: further clients leave, the others rest again, and consumers catch up. */
+    public void lightenLoad() {
+        recovering = true;
+    }
+
     /** Lightens the load, and waits until each group has a new successful operation; for writers, a write. */
     public void awaitRecovery(Duration limit, Wait.Server server) {
-        recovering = true;
+        lightenLoad();
         long since = System.nanoTime();
         for (RunningGroup<?> group : groups) {
             String success =
@@ -137,6 +142,13 @@ public final class WorkloadRunner implements AutoCloseable {
         stopped.countDown();
         long since = System.nanoTime();
         awaited.forEach((thread, limit) -> join(thread, limit.minusNanos(System.nanoTime() - since)));
+        requireWorking();
+    }
+
+    /** As {@link #stop()}, with this limit for the turn of each client. */
+    public void stop(Duration limitPerClient) {
+        stopped.countDown();
+        awaited.keySet().forEach(thread -> join(thread, limitPerClient));
         requireWorking();
     }
 
