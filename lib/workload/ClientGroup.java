@@ -2,6 +2,7 @@ package workload;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import kit.UsageError;
 
 /** Describes clients with the same generator. They are spread over the nodes, one at each by default. */
@@ -24,6 +25,7 @@ public final class ClientGroup<C> {
     int saturatedCount;
     int restMs = DEFAULT_REST_MS;
     boolean roams;
+    BooleanSupplier hasEnough = () -> false;
     Optional<Rhythm> rhythm = Optional.empty();
 
     private ClientGroup(Role role, String name, Connector<C> connector, List<Integer> nodes, Generator<C> generator) {
@@ -74,6 +76,12 @@ public final class ClientGroup<C> {
     /** The mean time between two turns of a client under a light load. */
     public ClientGroup<C> restingMs(int meanMs) {
         restMs = meanMs;
+        return this;
+    }
+
+    /** Once the condition holds, they run as under a light load. It bounds what their checker has to take. */
+    public ClientGroup<C> lightWhen(BooleanSupplier condition) {
+        hasEnough = condition;
         return this;
     }
 

@@ -37,12 +37,16 @@ final class ClientLoop<C> {
     void run() throws Exception {
         group.withCaller(number, dice, caller -> {
             if (spec.role == ClientGroup.Role.BACKGROUND) rest(spec.restMs);
-            while (!runner.isStopped() && !(isExtra() && runner.load() == LoadShape.LIGHT)) {
+            while (!runner.isStopped() && !(isExtra() && load() == LoadShape.LIGHT)) {
                 if (isHeld()) runner.sleep(isExtra() ? HELD_POLL.multipliedBy(10) : HELD_POLL);
                 else if (overlapping.isPresent()) rest(overlapping.get().take(restMs()));
                 else rest(take(caller));
             }
         });
+    }
+
+    private LoadShape load() {
+        return spec.hasEnough.getAsBoolean() ? LoadShape.LIGHT : runner.load();
     }
 
     private boolean isHeld() {
@@ -67,7 +71,7 @@ final class ClientLoop<C> {
     }
 
     private int restMs() {
-        LoadShape load = runner.load();
+        LoadShape load = load();
         if (runner.control.awaitsSlowStart()) return Math.max(spec.restMs, SLOW_START_REST_MS);
         return switch (spec.role) {
             case WRITER -> load == LoadShape.LIGHT ? spec.restMs : 0;
