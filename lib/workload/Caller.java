@@ -143,11 +143,12 @@ public final class Caller<C> {
         disconnect();
     }
 
+    synchronized void dropClosedConnection() {
+        if (connection != null && !connector.isOpen(connection)) disconnect();
+    }
+
     /** Returns whether no operation of the turn threw. */
     boolean takeTurn() throws Exception {
-        synchronized (this) {
-            if (connection != null && !connector.isOpen(connection)) disconnect();
-        }
         failed = false;
         group.spec.generator.next(this);
         return !failed;

@@ -38,6 +38,7 @@ final class ClientLoop<C> {
         group.withCaller(number, dice, caller -> {
             if (spec.role == ClientGroup.Role.BACKGROUND) rest(spec.restMs);
             while (!runner.isStopped() && !(isExtra() && load() == LoadShape.LIGHT)) {
+                caller.dropClosedConnection();
                 if (isHeld()) runner.sleep(isExtra() ? HELD_POLL.multipliedBy(10) : HELD_POLL);
                 else if (overlapping.isPresent()) rest(overlapping.get().take(restMs()));
                 else rest(take(caller));
