@@ -10,14 +10,9 @@
 //TIMEOUT 420
 //MEMORY_MIB 700
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.hamcrest.Matchers.empty;
 import static org.hamcrest.Matchers.is;
 
-import java.io.DataInputStream;
-import java.io.IOException;
-import java.net.Socket;
-import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,7 +21,6 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import kit.Case;
@@ -46,7 +40,7 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import systems.ReplicatedLog;
 import systems.log.Capability;
-import wire.Wire;
+import systems.log.LateRequests;
 
 /** A worker writes the number of each input to two partitions, and commits its offset with them. Source: KIP-98. */
 class ExactlyOnce {
@@ -56,7 +50,7 @@ class ExactlyOnce {
 
     private static final Duration POLL = Duration.ofMillis(100);
     private static final int LATE_OF = 8;
-    private static final long LATEST_NANOS = 120_000_000;
+    private static final Duration MAX_DELAY = Duration.ofMillis(120);
     private static final long READ_NANOS = Duration.ofSeconds(30).toNanos();
     private final Case c;
     private final String broker;
@@ -83,8 +77,8 @@ class ExactlyOnce {
                     "workers are replaced within transactions, and come back",
                     () -> new ExactlyOnce(c, broker, "zombies").copy(broker, 20, 4));
             var late = new ExactlyOnce(c, broker, "late");
-            String line = c.closeAtEnd(new Wire("slow-line", "127.0.0.1:0", late::carry))
-                    .address();
+            String line = c.closeAtEnd(new LateRequests(List.of(broker), LATE_OF, MAX_DELAY, c.seed()))
+                    .bootstrap();
             c.step("requests arrive after their client has sent them again", () -> late.copy(line, 100, 0));
         }
     }
@@ -190,39 +184,5 @@ class ExactlyOnce {
                 .filter(i -> !places.get(i).stream().sorted().toList().equals(List.of(0, 1)))
                 .mapToObj(i -> "input " + i + " is in the partitions " + places.get(i))
                 .toList();
-    }
-
-    /** Carries requests and answers in turn. Now and then it hangs up, and delivers the request some time later. */
-    private Socket carry(Socket client) throws IOException {
-        try (Socket server = Wire.to(broker).serverOf(client)) {
-            server.setTcpNoDelay(true);
-            client.setTcpNoDelay(true);
-            while (true) {
-                byte[] request = frame(client);
-                if (random.nextInt(LATE_OF) == 0) {
-                    client.close();
-                    LockSupport.parkNanos(random.nextLong(LATEST_NANOS));
-                }
-                server.getOutputStream().write(request);
-                String answer = new String(frame(server), ISO_8859_1);
-                answer = answer.replace(told(server.getPort()), told(client.getLocalPort()));
-                client.getOutputStream().write(answer.getBytes(ISO_8859_1));
-            }
-        }
-    }
-
-    private static byte[] frame(Socket from) throws IOException {
-        var in = new DataInputStream(from.getInputStream());
-        int size = in.readInt();
-        return ByteBuffer.allocate(Integer.BYTES + size)
-                .putInt(size)
-                .put(in.readNBytes(size))
-                .array();
-    }
-
-    /** An address as answers have it, so that clients are led to the slow line and not past it. */
-    private static String told(int port) {
-        return "127.0.0.1"
-                + new String(ByteBuffer.allocate(Integer.BYTES).putInt(port).array(), ISO_8859_1);
     }
 }

@@ -6,7 +6,8 @@
 //DEPS ../lib/Casebook.java
 //SYSTEM log
 //TAGS hunt faults random
-//CLAUSES 9 10 11 12 13 27 cluster.acks-in-time
+//CLAUSES 9 10 11 12 13 25 group.* 27 cluster.acks-in-time 34 committed.* rolled-back.* 35 seen.* 36 settled.*
+//CLAUSES 37 workers.* 38 zombie.* 43 offsets.*
 //TIMEOUT 900
 //LONG it hunts for a minute, or for --minutes
 //MEMORY_MIB 1400

@@ -38,3 +38,43 @@ rows:
     link: https://github.com/apache/kafka/pull/22680
     reproduce: ./jbang cases/531_kafka_hanging_commit.java
     sometimes: true
+  - check: 144/rolled-back.are-not
+    clause: R34
+    seen: "After a lost abort marker, the producer's next commit exposes the aborted records."
+    got: "aborted read of {text}"
+    since: 4.3.1
+    releases: ">4.2.0 <=4.3.1"
+    kind: bug
+    link: https://github.com/apache/kafka/pull/22680
+    reproduce: ./jbang run_all.java 144 --faults kill --choose transactions=on
+    sometimes: true
+  - check: 144/committed.are-read
+    clause: R34
+    seen: "After a lost commit marker, the producer's next abort discards the committed records."
+    got: "lost commit of {text}"
+    since: 4.3.1
+    releases: ">4.2.0 <=4.3.1"
+    kind: bug
+    link: https://github.com/apache/kafka/pull/22680
+    reproduce: ./jbang run_all.java 144 --faults kill --choose transactions=on
+    sometimes: true
+  - check: 144/seen.whole-and-once
+    clause: R35
+    seen: "A marker is lost in only some partitions of a transaction."
+    got: "partial read of {text}"
+    since: 4.3.1
+    releases: ">4.2.0 <=4.3.1"
+    kind: bug
+    link: https://github.com/apache/kafka/pull/22680
+    reproduce: ./jbang run_all.java 144 --faults kill --choose transactions=on
+    sometimes: true
+  - check: 144/settled.none-is-open
+    clause: R36
+    seen: "A transaction whose marker is lost stays open."
+    got: "{text}a transaction is open at {text}"
+    since: 4.3.1
+    releases: ">4.2.0 <=4.3.1"
+    kind: bug
+    link: https://github.com/apache/kafka/pull/22680
+    reproduce: ./jbang run_all.java 144 --faults kill --choose transactions=on
+    sometimes: true

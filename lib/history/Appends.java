@@ -2,6 +2,8 @@ package history;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /** What the clients of one cluster sent, from any thread, and what its readers saw meanwhile. */
 public final class Appends {
@@ -17,6 +19,16 @@ public final class Appends {
     }
 
     public synchronized void saw(Sight sight) { sights.add(sight); }
+
+    /** Keeps only the last sight of each partition. A whole read that was checked stands for all before it. */
+    public synchronized void keepLastSights() {
+        Map<String, Sight> last = new TreeMap<>();
+        sights.forEach(sight -> last.put(sight.partition(), sight));
+        sights.clear();
+        sights.addAll(last.values());
+    }
+
+    public synchronized int count() { return appends.size(); }
 
     public synchronized List<Append> all() { return List.copyOf(appends); }
 

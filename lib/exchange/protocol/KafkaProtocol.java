@@ -14,8 +14,6 @@ final class KafkaProtocol implements Protocol {
     private static final int HEADER_BYTES = 14;
     private static final int CLIENT_ID_OFFSET = 12;
     private static final int MAX_VERSION = 40;
-    private static final Set<ApiKeys> NAMING_BROKERS =
-            Set.of(ApiKeys.METADATA, ApiKeys.FIND_COORDINATOR, ApiKeys.DESCRIBE_CLUSTER);
 
     private final KafkaRedirect redirect;
     /** The correlation ids of the answers to rewrite. */
@@ -47,7 +45,7 @@ final class KafkaProtocol implements Protocol {
         ByteBuffer request = Protocol.take(bytes, bytes.getInt());
         ApiKeys api = ApiKeys.forId(request.getShort());
         var _ = request.getShort(); // the version
-        if (NAMING_BROKERS.contains(api)) namingBrokers.add(request.getInt());
+        if (KafkaRedirect.concerns(api)) namingBrokers.add(request.getInt());
         return api.name;
     }
 

@@ -7,10 +7,12 @@ import java.io.ByteArrayOutputStream;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
+import org.apache.kafka.common.protocol.ApiKeys;
 
 /** Replaces a broker's address in an answer by the proxy's. In every version, the port follows the host directly. */
-record KafkaRedirect(InetSocketAddress broker, int proxyPort) {
+public record KafkaRedirect(InetSocketAddress broker, int proxyPort) {
     private static final String PROXY_HOST = "127.0.0.1";
     private static final Pattern HOST = Pattern.compile("[\\w.:-]+");
     /** The frame's length and the correlation id. */
@@ -18,8 +20,16 @@ record KafkaRedirect(InetSocketAddress broker, int proxyPort) {
     /** A longer name would need a second byte for its length. */
     private static final int MAX_HOST_BYTES = 126;
 
+    private static final Set<ApiKeys> NAMING_BROKERS =
+            Set.of(ApiKeys.METADATA, ApiKeys.FIND_COORDINATOR, ApiKeys.DESCRIBE_CLUSTER);
+
+    /** Whether the answers of this API name brokers. */
+    public static boolean concerns(ApiKeys api) {
+        return NAMING_BROKERS.contains(api);
+    }
+
     /** Takes and returns a whole frame. */
-    byte[] applyTo(byte[] answer) {
+    public byte[] applyTo(byte[] answer) {
         var result = new ByteArrayOutputStream();
         ByteBuffer numbers = ByteBuffer.wrap(answer);
         int copied = 0;

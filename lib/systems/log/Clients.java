@@ -27,7 +27,7 @@ final class Clients {
 
     private String everywhere() { return driver.clientBootstrap(config.ids()); }
 
-    private synchronized <T extends AutoCloseable> T closedAtEnd(T client) {
+    synchronized <T extends AutoCloseable> T closedAtEnd(T client) {
         open.add(client);
         return client;
     }
@@ -53,8 +53,12 @@ final class Clients {
     /** One client reads what is new in the first partition, twice a second, whatever happens to the cluster. */
     void follow(Topic topic) {
         var turns = closedAtEnd(Executors.newSingleThreadScheduledExecutor(Thread.ofPlatform().daemon().factory()));
-        var follower = closedAtEnd(new LogReader(driver, everywhere(), appends)); // after its last turn
-        turns.scheduleWithFixedDelay(() -> follower.readOn(topic), 0, 500, TimeUnit.MILLISECONDS);
+        var follower = follower(topic); // closed after its last turn
+        turns.scheduleWithFixedDelay(follower::readOn, 0, 500, TimeUnit.MILLISECONDS);
+    }
+
+    LogReader follower(Topic topic) {
+        return closedAtEnd(new LogReader(driver, everywhere(), appends)).following(topic);
     }
 
     synchronized List<Entry> read(Topic topic) {

@@ -95,6 +95,9 @@ public interface Driver extends Processes {
     /** The batches in which the node itself stores them, each by its place, term and checksum, such as "0-2 term 1 crc 5f03a2c1". */
     List<String> replicaBatches(int id, String topic, int partition);
 
+    /** The size of a log that a hunt can afford to read from every replica after each round. */
+    default int longLogRecords() { return 100_000; }
+
     /** What a hunt may do as an operator, by name. */
     default Map<String, AdminAction> actions() { return Map.of(); }
 }

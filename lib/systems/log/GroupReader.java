@@ -20,10 +20,15 @@ public final class GroupReader implements AutoCloseable {
     private volatile boolean stopped;
 
     GroupReader(Driver driver, String bootstrap, Topic topic) {
-        client = driver.consumer(Map.of("bootstrap.servers", bootstrap, "group.id", "g-" + topic, "auto.offset.reset", "earliest", "enable.auto.commit", false,
-            "session.timeout.ms", 6000, "request.timeout.ms", 1500, "default.api.timeout.ms", 5000, "fetch.max.wait.ms", 100));
+        client = driver.consumer(settings(bootstrap, "g-" + topic));
         client.subscribe(List.of(topic.name()));
         thread = Thread.ofPlatform().daemon().name("group-of-" + topic).start(this::run);
+    }
+
+    static Map<String, Object> settings(String bootstrap, String group) {
+        return Map.of("bootstrap.servers", bootstrap, "group.id", group, "auto.offset.reset", "earliest",
+            "enable.auto.commit", false, "session.timeout.ms", 6000, "request.timeout.ms", 1500,
+            "default.api.timeout.ms", 5000, "fetch.max.wait.ms", 100);
     }
 
     private void run() {

@@ -265,7 +265,7 @@ public class LogCluster extends ElectingCluster<LogNode> {
     }
 
     /** This cluster with the workload of a hunt. */
-    public Target huntTarget() { return new LogTarget(this, driver, clients, appends); }
+    public Target huntTarget() { return new LogTarget(this, driver, topics, clients, appends); }
 
     /** What a rule of this cluster's judge finds in a history, such as its own at the end. */
     public List<String> violations(LogRule rule, LogHistory history) { return rule.violations(history); }

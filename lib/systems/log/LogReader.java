@@ -25,6 +25,8 @@ final class LogReader implements AutoCloseable {
     private final String name = "r" + COUNT.incrementAndGet();
     private final Appends history;
     private final Consumer<byte[], byte[]> client;
+    private TopicPartition followed;
+    private long lastEnd;
 
     LogReader(Driver driver, String bootstrap, Appends history) {
         this.history = history;
@@ -34,7 +36,7 @@ final class LogReader implements AutoCloseable {
 
     /** By partition, everything up to the end at the time of the call; what did not come within the limit is missing. */
     Map<String, List<Entry>> readAll(Collection<Topic> topics, Duration limit) {
-        List<TopicPartition> partitions = topics.stream().flatMap(t -> t.numbers().stream().map(p -> new TopicPartition(t.name(), p))).toList();
+        List<TopicPartition> partitions = topics.stream().flatMap(t -> t.topicPartitions().stream()).toList();
         Map<String, List<Entry>> found = new TreeMap<>();
         if (partitions.isEmpty()) return found;
         var patience = Patience.of(limit);
@@ -48,21 +50,36 @@ final class LogReader implements AutoCloseable {
         return found;
     }
 
-    /** What is new in the first partition since the last call, as far as it comes at once; a cluster that does not answer then has nothing new. */
-    void readOn(Topic topic) {
-        var p = new TopicPartition(topic.name(), topic.first());
-        if (client.assignment().isEmpty()) {
-            client.assign(List.of(p));
-            client.seekToBeginning(List.of(p));
-        }
+    /** Places it at the beginning of the first partition. */
+    LogReader following(Topic topic) {
+        followed = new TopicPartition(topic.name(), topic.first());
+        client.assign(List.of(followed));
+        client.seekToBeginning(List.of(followed));
+        return this;
+    }
+
+    /** Reads the new records of the followed partition. A cluster that does not answer has none. */
+    void readOn() {
         try {
-            List<Entry> fresh = new ArrayList<>();
-            long end = client.endOffsets(List.of(p), READ_ON_LIMIT).get(p);
-            for (ConsumerRecord<byte[], byte[]> r : client.poll(POLL)) fresh.add(entry(r));
-            history.saw(new Appends.Sight(name, p.toString(), end, fresh));
+            endOffset();
+            fetch();
         } catch (TimeoutException e) {
             // no leader, or none that answers
         }
+    }
+
+    synchronized long endOffset() {
+        long end = client.endOffsets(List.of(followed), READ_ON_LIMIT).get(followed);
+        if (end != lastEnd) history.saw(new Appends.Sight(name, followed.toString(), end, List.of()));
+        lastEnd = end;
+        return end;
+    }
+
+    /** Returns the number of new records. */
+    synchronized int fetch() {
+        List<Entry> fresh = client.poll(POLL).records(followed).stream().map(LogReader::entry).toList();
+        if (!fresh.isEmpty()) history.saw(new Appends.Sight(name, followed.toString(), lastEnd, fresh));
+        return fresh.size();
     }
 
     private Map<TopicPartition, Long> ends(List<TopicPartition> partitions, Patience patience) {
@@ -77,5 +94,5 @@ final class LogReader implements AutoCloseable {
 
     static Entry entry(ConsumerRecord<byte[], byte[]> r) { return Payload.entry(r.offset(), r.key(), r.value(), r.headers(), r.leaderEpoch().orElse(-1)); }
 
-    @Override public void close() { client.close(CloseOptions.timeout(Duration.ofSeconds(1))); }
+    @Override public synchronized void close() { client.close(CloseOptions.timeout(Duration.ofSeconds(1))); }
 }

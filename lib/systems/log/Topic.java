@@ -3,6 +3,7 @@ package systems.log;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.apache.kafka.common.TopicPartition;
 
 /**
  * A topic of one cluster.
@@ -25,6 +26,10 @@ public record Topic(String name, int partitions, List<Integer> numbers, Set<Inte
 
     /** As histories name it: {@code name-0}. */
     public String partition(int number) { return name + "-" + number; }
+
+    List<TopicPartition> topicPartitions() {
+        return numbers.stream().map(number -> new TopicPartition(name, number)).toList();
+    }
 
     @Override public String toString() { return name; }
 }

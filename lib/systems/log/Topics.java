@@ -47,6 +47,14 @@ final class Topics {
         return create(partitions, config.ids(), name -> new NewTopic(name, partitions, replicas).configs(with(settings, minInsyncReplicas)));
     }
 
+    /** A topic that the final checks leave out, since its workload checks it. Most replicas must acknowledge. */
+    Topic createUnchecked(int partitions, int replicas) {
+        Topic topic = create(partitions, config.ids(),
+            name -> new NewTopic(name, partitions, (short) replicas).configs(with(Map.of(), replicas / 2 + 1)));
+        topics.remove(topic);
+        return topic;
+    }
+
     /** With one partition, which this node leads. */
     Topic createLedBy(int leader) {
         if (!driver.capabilities().contains(Capability.REPLICA_PLACEMENT)) return createWide(leader);

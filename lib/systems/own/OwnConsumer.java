@@ -70,7 +70,7 @@ final class OwnConsumer extends MockConsumer<byte[], byte[]> {
             long from = positions.get(p);
             List<byte[]> more = Unchecked.orElse(
                     List.of(), // where no node answers now, the next poll goes on
-                    () -> driver.askAny(nodes, client -> client.read(p.toString(), from), LIMIT));
+                    () -> driver.read(nodes, p.toString(), from));
             List<ConsumerRecord<byte[], byte[]>> records = new ArrayList<>();
             for (byte[] bytes : more) records.add(record(p, from + records.size(), Packed.of(bytes)));
             if (!records.isEmpty()) found.put(p, records);

@@ -20,6 +20,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.stream.IntStream;
 import kit.Case;
@@ -37,11 +38,17 @@ import systems.log.LogListing;
 /** A {@link LogServer} in the cases of replicated logs: what the collection does for every server. A partition of a topic is a log of its own. */
 public final class OwnLog extends OwnNodes implements Driver {
     private static final Duration LIMIT = Duration.ofSeconds(5);
+    private static final Duration READ_TIME_PER_RECORD = Duration.ofMillis(2);
+    /** A driver may need a request for each record, and an end offset is found by reading. */
+    private static final int LONG_LOG_RECORDS = 16_000;
+
     private final LogServer server;
     private final Map<Integer, Clients<Client>> clients = new TreeMap<>();
     private final boolean cuttable;
     /** How many partitions they have. */
     private final Map<String, Integer> topics = new ConcurrentSkipListMap<>();
+    /** The number of acknowledged records of each log. */
+    private final Map<String, Long> lengths = new ConcurrentHashMap<>();
 
     /** By the file of {@code --driver}, once it has been checked. */
     public static OwnLog of(Case c, Deployment deployment, ClusterConfig config) {
@@ -79,8 +86,20 @@ public final class OwnLog extends OwnNodes implements Driver {
 
     /** Returns its place. */
     long append(int id, String log, byte[] record, Duration limit) throws NotTaken, IOException {
-        return clients.get(id)
+        long place = clients.get(id)
                 .ask("append of " + record.length + " bytes to " + log, client -> client.append(log, record), limit);
+        lengths.merge(log, 1L, Long::sum);
+        return place;
+    }
+
+    /** The time that a read from this place to the end gets on top of the limit of a request. */
+    private Duration readTime(String log, long from) {
+        return READ_TIME_PER_RECORD.multipliedBy(Math.max(0, lengths.getOrDefault(log, 0L) - from));
+    }
+
+    @Override
+    public int longLogRecords() {
+        return LONG_LOG_RECORDS;
     }
 
     /** Where a record stands that was acknowledged without its place; -1 where no node shows it now. @param from where it may stand at first */
@@ -95,18 +114,31 @@ public final class OwnLog extends OwnNodes implements Driver {
 
     /** Of the first of these nodes that answers. @throws IOException when none does in time */
     <A> A askAny(List<Integer> ids, Clients.Question<Client, A> question, Duration limit) throws IOException {
+        return askAny(ids, question, limit, Duration.ZERO);
+    }
+
+    private <A> A askAny(List<Integer> ids, Clients.Question<Client, A> question, Duration limit, Duration readTime)
+            throws IOException {
         long deadline = System.nanoTime() + Processors.stretched(limit).toNanos();
         String last = "no node was asked";
         for (int id : ids) {
             Duration left = Duration.ofNanos(deadline - System.nanoTime());
             if (!left.isPositive()) break;
             try {
-                return ask(id, question, Collections.min(List.of(left, limit, LIMIT)));
+                return ask(
+                        id,
+                        question,
+                        Collections.min(List.of(left, limit, LIMIT)).plus(readTime));
             } catch (NotTaken | IOException e) {
                 last = "node " + id + ": " + e.getMessage();
             }
         }
         throw new IOException(last);
+    }
+
+    /** The next records from this place on; a driver may return all at once. */
+    List<byte[]> read(List<Integer> ids, String log, long from) throws IOException {
+        return askAny(ids, client -> client.read(log, from), LIMIT, readTime(log, from));
     }
 
     /** All records from this place on. */
@@ -128,7 +160,8 @@ public final class OwnLog extends OwnNodes implements Driver {
                     long from = known > 0 && client.read(log, known - 1).isEmpty() ? 0 : known;
                     return from + rest(client, log, from, false).size();
                 },
-                limit);
+                limit,
+                readTime(log, known));
     }
 
     void made(String topic, int partitions) {
@@ -207,9 +240,13 @@ public final class OwnLog extends OwnNodes implements Driver {
     @Override
     public List<Entry> replicaContent(int id, String topic, int partition) {
         boolean locally = server.features().contains(Feature.LOCAL_READS);
+        String log = topic + "-" + partition;
         List<byte[]> held = Unchecked.orElse(
                 List.of(),
-                () -> ask(id, client -> rest(client, topic + "-" + partition, 0, locally), LIMIT.multipliedBy(2)));
+                () -> ask(
+                        id,
+                        client -> rest(client, log, 0, locally),
+                        LIMIT.multipliedBy(2).plus(readTime(log, 0))));
         return IntStream.range(0, held.size())
                 .mapToObj(place -> Packed.of(held.get(place)).at(place))
                 .toList();
