@@ -6,8 +6,6 @@ import static org.hamcrest.Matchers.is;
 import deploy.Deployment;
 import driver.Told;
 import java.nio.file.Path;
-import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import kit.Case;
 import kit.Result;
@@ -23,12 +21,7 @@ class AwaitFailoverTest {
 
         @Override
         public void run(Round round) {
-            Requests requests = Requests.of(c).orElseThrow();
-            try (var writer = Executors.newSingleThreadScheduledExecutor()) {
-                var _ = writer.scheduleAtFixedRate(
-                        () -> requests.record("write", true, System.nanoTime(), true), 0, 5, TimeUnit.MILLISECONDS);
-                round.applyFaults();
-            }
+            FakeHunt.applyFaultsUnderWrites(round);
             c.check("leader.has-changed", status(2), is(Told.leader(2).inTerm(2)));
         }
 

@@ -30,20 +30,21 @@ record FakeHunt(Path folder) {
     static Case.Body of(Function<Case, ServiceCluster> start, Map<String, AdminAction> actions, Checks checks) {
         return c -> Hunt.run(c, _ -> {
             ServiceCluster cluster = start.apply(c);
-            Requests requests = Requests.of(c).orElseThrow();
-            var _ = c.closeAtEnd(Executors.newSingleThreadScheduledExecutor())
-                    .scheduleAtFixedRate(
-                            () -> requests.record("write", true, System.nanoTime(), true),
-                            0,
-                            10,
-                            TimeUnit.MILLISECONDS);
             return new SimpleTarget(cluster.deployment(), actions, true, round -> {
-                round.applyFaults();
+                applyFaultsUnderWrites(round);
                 c.trail().exchange("the last request");
                 c.check("it.holds", 1, is(1));
                 checks.run(c, cluster, round);
             });
         });
+    }
+
+    static void applyFaultsUnderWrites(Round round) {
+        try (var writer = Executors.newSingleThreadScheduledExecutor()) {
+            var _ = writer.scheduleAtFixedRate(
+                    () -> round.count("write", true, System.nanoTime(), true), 0, 10, TimeUnit.MILLISECONDS);
+            round.applyFaults();
+        }
     }
 
     Result run(String flags, Case.Body body) {

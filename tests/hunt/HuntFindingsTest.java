@@ -144,7 +144,7 @@ class HuntFindingsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"ext4, ext4 allows this", "strict, ext4 may prevent this"})
+    @CsvSource({"ext4, this can happen on ext4", "strict, ext4 may prevent this"})
     void aFindingAfterAPowerLossSaysWhetherExt4AllowsIt(String mode, String note) {
         assumeTrue(LossyDisks.unavailableOnMachine().isEmpty(), "needs FUSE");
         Case.Body body = FakeHunt.of(

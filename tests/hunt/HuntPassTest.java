@@ -74,6 +74,21 @@ class HuntPassTest {
         assertThat(result.reason(), result.verdict(), is(verdict));
     }
 
+    @ParameterizedTest
+    @CsvSource({"optional compact 2, INCONCLUSIVE", "optional compact 1, PASS", "optional wait 1, PASS"})
+    void oneOfOnlyOptionalFaultsMustHit(String step, Verdict verdict) {
+        Result result = hunt.run("", Idle.replaying(WITH_ACTIONS, step));
+        assertThat(result.reason(), result.verdict(), is(verdict));
+    }
+
+    @Test
+    void aHuntThatEndsEarlyHasNotIgnoredItsOptions() {
+        Result result = hunt.run("--shrink-minutes 1 --keep-going", c -> Hunt.run(c, _ -> {
+            throw new UsageError("no server");
+        }));
+        assertThat(result.conditions().usedOptions(), allOf(hasItem("--shrink-minutes"), hasItem("--keep-going")));
+    }
+
     @Test
     void oneUndecidedRoundAmongManyIsNoPass() {
         Case.Body body = FakeHunt.checking((c, _, round) -> {

@@ -6,15 +6,19 @@ import static org.hamcrest.Matchers.containsInAnyOrder;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.empty;
 import static org.hamcrest.Matchers.is;
+import static org.hamcrest.Matchers.lessThanOrEqualTo;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import deploy.Deployment;
+import driver.FaultModel;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import kit.Case;
 import kit.Result;
@@ -137,6 +141,35 @@ class NemesisTest {
     }
 
     @Test
+    void noFurtherNodeGoesDownUntilCopiesAreRestored() throws IOException {
+        Set<Integer> faultsAtRestores = new TreeSet<>();
+        List<String> flags = List.of("--schedule", schedule(3, "kill 1", "kill 2", "restart 2", "restart 1", "kill 3"));
+        Result result = TestCase.run(folder, flags, c -> Nemesis.of(c).each(run -> {
+            ServiceCluster cluster = idle(c, 3);
+            FaultModel.RestoreCheck atSecondCall = _ -> !faultsAtRestores.add(c.faults().size());
+            cluster.deployment().tolerates(FaultModel.STANDARD.atMostDown(1).restoredWhen(atSecondCall));
+            run.applyTo(cluster);
+            c.check("faults.are-limited", c.faults().size(), is(2));
+        }));
+        EveryFault.assertPasses(result);
+        assertThat(faultsAtRestores, contains(1, 2));
+    }
+
+    @Test
+    void drawnFaultsDoNotOverlapBeyondTheFaultModel() {
+        EveryFault.assertPasses(TestCase.run(folder, c -> {
+            Deployment deployment = idle(c, 3).deployment();
+            deployment.tolerates(FaultModel.STANDARD.atMostDown(1));
+            var generator = new ScheduleGenerator(deployment, deployment.ids());
+            var state = new ActiveFaults(deployment.ids());
+            for (ScheduleStep step : generator.draw(1, List.of(FaultKinds.named("kill")), 50).steps()) {
+                state.take(step);
+                c.check("one.is-down", state.undoSteps().size(), lessThanOrEqualTo(1));
+            }
+        }));
+    }
+
+    @Test
     void faultsAimAtARole() {
         Result result = TestCase.run(
                 folder, c -> Nemesis.of(c).faults("kill").targeting("leader").each(run -> run.applyTo(idle(c, 4))));
@@ -178,9 +211,9 @@ class NemesisTest {
                 .start();
     }
 
-    private String schedule(int nodes, String step) throws IOException {
+    private String schedule(int nodes, String... steps) throws IOException {
         return Files.writeString(
-                        folder.resolve("given.json"), Json.line(Map.of("nodes", nodes, "steps", List.of(step))))
+                        folder.resolve("given.json"), Json.line(Map.of("nodes", nodes, "steps", List.of(steps))))
                 .toString();
     }
 }

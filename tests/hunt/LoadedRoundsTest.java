@@ -1,0 +1,47 @@
+package hunt;
+
+import static org.hamcrest.MatcherAssert.assertThat;
+import static org.hamcrest.Matchers.contains;
+import static org.hamcrest.Matchers.is;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import search.Choices;
+
+class LoadedRoundsTest {
+    @Test
+    void failoversUnderHeavyLoadCountOnlyWhileThereAreNoOthers() {
+        var pace = new Pace();
+        List<Integer> measured = new ArrayList<>();
+        for (boolean light : List.of(false, false, true, false, false)) {
+            pace.roundBegins(() -> light);
+            pace.add(light ? 300 : 4000);
+            measured.add(pace.failoverMs());
+        }
+        assertThat(measured, contains(4000, 4000, 300, 300, 300));
+    }
+
+    @Test
+    void aClusterIsKeptForTwoRoundsAfterGrowth(@TempDir Path folder) {
+        List<Boolean> kept = new ArrayList<>();
+        new FakeHunt(folder).run("", c -> {
+            Target.Factory factory = _ -> SimpleTarget.of(Idle.cluster(c, 1), round -> {
+                var _ = round.load();
+                FakeHunt.applyFaultsUnderWrites(round);
+                c.check("it.holds", 1, is(1));
+            });
+            var clusters = new Clusters(c, factory, new Findings(c, () -> 0L, _ -> {}));
+            clusters.use(Map.of(), Choices::fixed, new Coverage(new Pace()), cluster -> {
+                for (String load : List.of("light", "growth", "light", "light")) {
+                    cluster.run(1, Choices.fixed(Map.of("load", load)), List.of());
+                    kept.add(cluster.hasJustGrown());
+                }
+            });
+        });
+        assertThat(kept, contains(false, true, true, false));
+    }
+}

@@ -1,0 +1,29 @@
+package nemesis;
+
+import static org.hamcrest.MatcherAssert.assertThat;
+import static org.hamcrest.Matchers.is;
+
+import driver.FaultModel;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import nemesis.kinds.FaultKind;
+import nemesis.kinds.FaultKinds;
+import org.junit.jupiter.api.Test;
+
+/** A fault model is in a layer below the kinds, and can only spell their names. */
+class FaultModelKindsTest {
+    private static Set<String> names(Predicate<FaultKind> selected) {
+        return FaultKinds.ALL.stream().filter(selected).map(FaultKind::name).collect(Collectors.toSet());
+    }
+
+    @Test
+    void withoutPowerLossRemovesEachKindOfIt() {
+        assertThat(FaultModel.STANDARD.withoutPowerLoss().removed(), is(names(kind -> kind.label().equals("power loss"))));
+    }
+
+    @Test
+    void withoutNetworkFaultsRemovesEachKindOfThem() {
+        assertThat(FaultModel.STANDARD.withoutNetworkFaults().removed(), is(names(kind -> kind.scope() == FaultKind.Scope.NETWORK)));
+    }
+}
