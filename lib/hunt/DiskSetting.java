@@ -59,7 +59,7 @@ final class DiskSetting {
     /** For a finding after a power loss. */
     static String ext4Verdict(Script script) {
         return isExt4(script)
-                ? "ext4 allows this: the disks lost only what ext4 may lose"
+                ? "this can happen on ext4: the disks lost only what a real power loss may take"
                 : "ext4 may prevent this: the disks had " + NAME + "="
                         + script.settings().get(NAME) + "; --choose " + NAME + "=" + EXT4 + " tests that";
     }

@@ -54,6 +54,7 @@ public final class Hunt {
     private final AtomicBoolean summarized = new AtomicBoolean();
     private final Map<String, Integer> overtime = new HashMap<>();
     private ObjectNode figures;
+    private boolean keepGoing;
 
     private Hunt(Case c, Target.Factory factory) {
         this.c = c;
@@ -90,6 +91,9 @@ public final class Hunt {
     }
 
     private void search() {
+        // read at once, so that a hunt that ends early does not report them as ignored
+        Duration shrinkTime = c.options().log().shrinkTime().orElse(DEFAULT_SHRINK_TIME);
+        keepGoing = c.options().hunt().keepGoing();
         // the seed alone would not repeat them, since the draws follow the servers' timing
         for (Path attempt : c.options().hunt().earlierAttempts())
             for (Path schedule : ClusterFiles.schedulesIn(attempt)) {
@@ -103,7 +107,7 @@ public final class Hunt {
             summarize();
             gap().ifPresent(c::untested);
         }
-        shrink();
+        shrink(shrinkTime);
     }
 
     private void drawRounds() {
@@ -130,7 +134,7 @@ public final class Hunt {
 
     private boolean goesOn() {
         if (coverage.cannotHaveFaults()) return false;
-        if (!c.options().hunt().keepGoing() && !findings.unknown().isEmpty()) return false;
+        if (!keepGoing && !findings.unknown().isEmpty()) return false;
         return coverage.huntedMs() < limitMs || !overdueFaults().isEmpty();
     }
 
@@ -230,15 +234,14 @@ public final class Hunt {
                 c.workspace().file("hunt.json"), Secrets.mask(json.toString()).getBytes(UTF_8));
     }
 
-    private void shrink() {
+    private void shrink(Duration allowed) {
         List<Findings.Group> groups = findings.replayable();
         Duration left = c.options()
                 .limit(c.header())
                 .minusMillis(c.elapsedMs())
                 .multipliedBy(2)
                 .dividedBy(3);
-        Duration budget =
-                Collections.min(List.of(left, c.options().log().shrinkTime().orElse(DEFAULT_SHRINK_TIME)));
+        Duration budget = Collections.min(List.of(left, allowed));
         for (Findings.Group group : groups) {
             FoundCase found = foundCase(group);
             if (budget.isPositive())

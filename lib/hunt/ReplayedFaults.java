@@ -9,7 +9,8 @@ import search.ScheduleStep;
 
 /**
  * The faults that a replay must hit with, in any of its attempts: each kind, and each step that was applied. A step
- * that is always left out, because its node has a fault already, is covered by its kind.
+ * that is always left out, because its node has a fault already, is covered by its kind. If all faults are
+ * optional, one of them must hit.
  */
 final class ReplayedFaults {
     private final List<ScheduleStep> steps;
@@ -44,6 +45,7 @@ final class ReplayedFaults {
                 .filter(ReplayedFaults::isRequired)
                 .map(ScheduleStep::name)
                 .toList());
+        if (steps.stream().map(OptionalSteps::unwrap).anyMatch(StepSyntax::isFault)) rule.requireAnyFault();
         applied.forEach(index -> rule.requireFault(name(index)));
         hit.forEach(index -> rule.faultHit(name(index)));
         return rule.gap();

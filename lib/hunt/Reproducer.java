@@ -57,7 +57,7 @@ record Reproducer(Case c, Clusters clusters, Findings findings, Pace pace, Found
                 .anyMatch(_ -> reproduce(DiskSetting.onExt4(script)).isPresent());
         c.announce(
                 allowed
-                        ? "ext4 allows this: it came again on disks that behave like ext4"
+                        ? "this can happen on ext4: it came again on disks that behave like ext4"
                         : "it did not come again in " + FIRST_ATTEMPTS + " replays on disks that behave like ext4");
     }
 

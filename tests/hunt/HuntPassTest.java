@@ -83,9 +83,11 @@ class HuntPassTest {
 
     @Test
     void aHuntThatEndsEarlyHasNotIgnoredItsOptions() {
-        Result result = hunt.run("--shrink-minutes 1 --keep-going", c -> Hunt.run(c, _ -> {
-            throw new UsageError("no server");
-        }));
+        Result result = hunt.run(
+                "--shrink-minutes 1 --keep-going",
+                c -> Hunt.run(c, _ -> {
+                    throw new UsageError("no server");
+                }));
         assertThat(result.conditions().usedOptions(), allOf(hasItem("--shrink-minutes"), hasItem("--keep-going")));
     }
 

@@ -19,11 +19,15 @@ class FaultModelKindsTest {
 
     @Test
     void withoutPowerLossRemovesEachKindOfIt() {
-        assertThat(FaultModel.STANDARD.withoutPowerLoss().removed(), is(names(kind -> kind.label().equals("power loss"))));
+        assertThat(
+                FaultModel.STANDARD.withoutPowerLoss().removed(),
+                is(names(kind -> kind.label().equals("power loss"))));
     }
 
     @Test
     void withoutNetworkFaultsRemovesEachKindOfThem() {
-        assertThat(FaultModel.STANDARD.withoutNetworkFaults().removed(), is(names(kind -> kind.scope() == FaultKind.Scope.NETWORK)));
+        assertThat(
+                FaultModel.STANDARD.withoutNetworkFaults().removed(),
+                is(names(kind -> kind.scope() == FaultKind.Scope.NETWORK)));
     }
 }

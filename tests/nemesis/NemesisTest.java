@@ -144,13 +144,18 @@ class NemesisTest {
     void noFurtherNodeGoesDownUntilCopiesAreRestored() throws IOException {
         Set<Integer> faultsAtRestores = new TreeSet<>();
         List<String> flags = List.of("--schedule", schedule(3, "kill 1", "kill 2", "restart 2", "restart 1", "kill 3"));
-        Result result = TestCase.run(folder, flags, c -> Nemesis.of(c).each(run -> {
-            ServiceCluster cluster = idle(c, 3);
-            FaultModel.RestoreCheck atSecondCall = _ -> !faultsAtRestores.add(c.faults().size());
-            cluster.deployment().tolerates(FaultModel.STANDARD.atMostDown(1).restoredWhen(atSecondCall));
-            run.applyTo(cluster);
-            c.check("faults.are-limited", c.faults().size(), is(2));
-        }));
+        Result result = TestCase.run(
+                folder,
+                flags,
+                c -> Nemesis.of(c).each(run -> {
+                    ServiceCluster cluster = idle(c, 3);
+                    FaultModel.RestoreCheck atSecondCall =
+                            _ -> !faultsAtRestores.add(c.faults().size());
+                    cluster.deployment()
+                            .tolerates(FaultModel.STANDARD.atMostDown(1).restoredWhen(atSecondCall));
+                    run.applyTo(cluster);
+                    c.check("faults.are-limited", c.faults().size(), is(2));
+                }));
         EveryFault.assertPasses(result);
         assertThat(faultsAtRestores, contains(1, 2));
     }
@@ -162,7 +167,8 @@ class NemesisTest {
             deployment.tolerates(FaultModel.STANDARD.atMostDown(1));
             var generator = new ScheduleGenerator(deployment, deployment.ids());
             var state = new ActiveFaults(deployment.ids());
-            for (ScheduleStep step : generator.draw(1, List.of(FaultKinds.named("kill")), 50).steps()) {
+            for (ScheduleStep step :
+                    generator.draw(1, List.of(FaultKinds.named("kill")), 50).steps()) {
                 state.take(step);
                 c.check("one.is-down", state.undoSteps().size(), lessThanOrEqualTo(1));
             }

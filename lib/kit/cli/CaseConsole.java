@@ -82,7 +82,8 @@ public final class CaseConsole {
         }
         String again = FailureText.again(CommandText.aCase(header.file(), header.isOwn()), result.seed(), options.flagsGiven());
         FailureText.of(result, again, ink).forEach(System.out::println);
-        options.unusedFlagsWarning(result.conditions().usedOptions()).ifPresent(System.out::println);
+        if (result.verdict() != Verdict.ERROR)
+            options.unusedFlagsWarning(result.conditions().usedOptions()).ifPresent(System.out::println);
         String why = result.reason() == null || result.verdict() == Verdict.PASS ? "" : " " + result.reason();
         System.out.printf("[%s] %s%s  %s  %s%n", header.id(), ink.verdict(result.verdict()), why, result.effort(),
             CommandText.path(workspace.caseFolder()));
