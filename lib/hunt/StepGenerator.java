@@ -4,6 +4,7 @@ import deploy.Deployment;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import nemesis.kinds.FaultKind;
 import nemesis.kinds.FaultKinds;
 import search.Dice;
 import search.ScheduleStep;
@@ -238,7 +239,7 @@ final class StepGenerator {
                             dice, deployment, List.of(deployment.ids().getFirst()))
                     .getFirst()
                     .arguments();
-            if (StepSyntax.nodeArguments(kind) == 1) arguments.addAll(drawn.subList(1, drawn.size()));
+            if (kind.aim() != FaultKind.Aim.PAIR) arguments.addAll(drawn.subList(1, drawn.size()));
             else
                 arguments.add(aim(
                         role == Role.LEADER || role == Role.MINORITY

@@ -168,7 +168,7 @@ final class StepRunner implements AutoCloseable {
 
     private void inject(FaultKind kind, TakenStep taken) {
         List<String> words = taken.step().arguments();
-        boolean group = kind.syntax().endsWith("...");
+        boolean group = kind.aim() == FaultKind.Aim.GROUP;
         List<Integer> aimed = words.stream()
                 .limit(group ? words.size() : 1)
                 .flatMap(word -> resolve(word).stream())
@@ -180,7 +180,7 @@ final class StepRunner implements AutoCloseable {
         if (group && nodes.size() < deployment.ids().size()) {
             steps.add(new ScheduleStep(
                     kind.name(), nodes.stream().map(String::valueOf).toList()));
-        } else if (StepSyntax.nodeArguments(kind) == 2) {
+        } else if (kind.aim() == FaultKind.Aim.PAIR) {
             for (int from : nodes)
                 for (int to : resolve(words.getLast())) steps.add(ScheduleStep.of(kind.name(), from, to));
         } else {

@@ -12,11 +12,6 @@ import search.ScheduleStep;
 
 /** Rejects handwritten steps that make no sense, before anything is broken. */
 record StepSyntax(Target target) {
-    /** How many of a fault's first arguments name nodes. */
-    static int nodeArguments(FaultKind kind) {
-        return kind.syntax().endsWith("FROM TO") ? 2 : 1;
-    }
-
     /** Whether it is a fault or an action, and so can hit or miss. */
     static boolean isFault(ScheduleStep step) {
         return !Set.of("wait", "await", "idle", "silence", "recover").contains(step.name());
@@ -34,30 +29,34 @@ record StepSyntax(Target target) {
                         "await write|leader|actions|crash|N writes");
             case "idle", "silence" -> require(step, rest.isEmpty(), step.name());
             case "recover" ->
-                require(step, rest.matches("|oldest|newest") || namesNodes(rest), "recover [oldest|newest|NODE]");
+                requireWithNodes(
+                        step, rest.matches("|oldest|newest") || namesNodes(rest), "recover [oldest|newest|NODE]");
             default -> {
-                if (target.actions().containsKey(step.name())) require(step, namesNodes(rest), step.name() + " NODE");
+                if (target.actions().containsKey(step.name()))
+                    requireWithNodes(step, namesNodes(rest), step.name() + " NODE");
                 else requireFault(step, FaultKinds.named(step.name()));
             }
         }
     }
 
-    private void require(ScheduleStep step, boolean holds, String syntax) {
-        if (holds) return;
-        String nodes = "; a node is one of " + target.deployment().ids() + " or " + List.of(Role.values());
-        throw new UsageError("'" + step + "' is no step of a hunt: write " + syntax
-                + (syntax.matches(".*(NODE|FROM).*") ? nodes : ""));
+    private static void require(ScheduleStep step, boolean holds, String syntax) {
+        if (!holds) throw new UsageError("'" + step + "' is no step of a hunt: write " + syntax);
+    }
+
+    private void requireWithNodes(ScheduleStep step, boolean holds, String syntax) {
+        String nodes = target.deployment().ids() + " or " + List.of(Role.values());
+        require(step, holds, syntax + "; a node is one of " + nodes);
     }
 
     private void requireFault(ScheduleStep step, FaultKind kind) {
         List<Integer> numbers = new ArrayList<>();
         for (String word : step.arguments()) {
             boolean isNode =
-                    numbers.size() < nodeArguments(kind) || kind.syntax().endsWith("...");
-            require(step, isNode ? namesNodes(word) : word.matches("-?\\d{1,9}"), kind.syntax());
+                    numbers.size() < kind.aim().nodeCount(step.arguments().size());
+            requireWithNodes(step, isNode ? namesNodes(word) : word.matches("-?\\d{1,9}"), kind.syntax());
             numbers.add(isNode ? 1 : Integer.parseInt(word));
         }
-        require(step, kind.accepts(numbers), kind.syntax());
+        requireWithNodes(step, kind.accepts(numbers), kind.syntax());
         new ScheduleGenerator(target.deployment(), target.deployment().ids())
                 .unavailable(kind)
                 .ifPresent(reason -> {

@@ -13,8 +13,13 @@ import search.ScheduleStep;
 final class BridgeKind implements NetworkKind {
 
     @Override
-    public String syntax() {
-        return "cut-between FROM TO";
+    public String name() {
+        return "cut-between";
+    }
+
+    @Override
+    public Aim aim() {
+        return Aim.PAIR;
     }
 
     @Override
@@ -30,11 +35,6 @@ final class BridgeKind implements NetworkKind {
     @Override
     public List<ScheduleStep> draw(Dice dice, Deployment deployment, List<Integer> targets) {
         return List.of(ScheduleStep.of(name(), dice.oneOf(targets), dice.oneOf(deployment.ids())));
-    }
-
-    @Override
-    public List<Integer> nodes(ScheduleStep step) {
-        return step.numbers();
     }
 
     @Override

@@ -14,8 +14,13 @@ final class ClockSkewKind implements FaultKind {
     private static final List<Integer> SECONDS = List.of(-3600, -60, -2, 2, 60, 3600);
 
     @Override
-    public String syntax() {
-        return "clock-skew NODE SECONDS";
+    public String name() {
+        return "clock-skew";
+    }
+
+    @Override
+    public List<String> parameters() {
+        return List.of("SECONDS");
     }
 
     @Override

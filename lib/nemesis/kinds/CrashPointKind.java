@@ -16,8 +16,13 @@ record CrashPointKind(boolean torn) implements DiskKind {
     private static final int MAX_POINT = 14;
 
     @Override
-    public String syntax() {
-        return torn ? "torn-write NODE PERCENT" : "power-loss-at NODE POINT";
+    public String name() {
+        return torn ? "torn-write" : "power-loss-at";
+    }
+
+    @Override
+    public List<String> parameters() {
+        return List.of(torn ? "PERCENT" : "POINT");
     }
 
     @Override

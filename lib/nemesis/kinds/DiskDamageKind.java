@@ -13,12 +13,17 @@ import search.ScheduleStep;
 record DiskDamageKind(DiskDamage.Type type) implements DiskKind {
 
     @Override
-    public String syntax() {
+    public String name() {
         return switch (type) {
-            case FLIP_BIT -> "flip-bit NODE SEED";
-            case TRUNCATE_FILE -> "truncate-file NODE SEED";
-            case WIPE_DISK -> "wipe-disk NODE";
+            case FLIP_BIT -> "flip-bit";
+            case TRUNCATE_FILE -> "truncate-file";
+            case WIPE_DISK -> "wipe-disk";
         };
+    }
+
+    @Override
+    public List<String> parameters() {
+        return type == DiskDamage.Type.WIPE_DISK ? List.of() : List.of("SEED");
     }
 
     @Override

@@ -15,8 +15,8 @@ record DiskErrorKind(String call) implements DiskKind {
     private static final Duration TIME_ON_CACHE = Duration.ofSeconds(1);
 
     @Override
-    public String syntax() {
-        return "fail-" + call + " NODE";
+    public String name() {
+        return "fail-" + call;
     }
 
     @Override

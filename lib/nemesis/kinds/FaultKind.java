@@ -16,11 +16,44 @@ public interface FaultKind {
         NODE
     }
 
-    /** How its step is written: its name and its arguments, such as {@code latency NODE MS}. */
-    String syntax();
+    /** The nodes that the first arguments of a step name. */
+    enum Aim {
+        NODE("NODE"),
+        PAIR("FROM TO"),
+        GROUP("NODE...");
 
-    default String name() {
-        return syntax().split(" ")[0];
+        private final String usage;
+
+        Aim(String usage) {
+            this.usage = usage;
+        }
+
+        /** The number of nodes in a step with so many arguments. */
+        public int nodeCount(int arguments) {
+            return switch (this) {
+                case NODE -> 1;
+                case PAIR -> 2;
+                case GROUP -> Math.max(1, arguments);
+            };
+        }
+    }
+
+    /** The name of its step. */
+    String name();
+
+    default Aim aim() {
+        return Aim.NODE;
+    }
+
+    /** The names of the numbers that follow the nodes in its step. */
+    default List<String> parameters() {
+        return List.of();
+    }
+
+    /** Its usage for messages and the manual, such as {@code latency NODE MS}. */
+    default String syntax() {
+        return String.join(" ", name(), aim().usage, String.join(" ", parameters()))
+                .strip();
     }
 
     /** What the summary of a run calls it. Several kinds may share that. */
@@ -84,13 +117,16 @@ public interface FaultKind {
 
     /** Whether the arguments fit the syntax. */
     default boolean accepts(List<Integer> arguments) {
-        return arguments.size() == syntax().split(" ").length - 1
+        return arguments.size()
+                        == aim().nodeCount(arguments.size()) + parameters().size()
                 && arguments.stream().allMatch(it -> it > 0);
     }
 
     /** The nodes that a step names. */
     default List<Integer> nodes(ScheduleStep step) {
-        return List.of(step.number(0));
+        return step.numbers().stream()
+                .limit(aim().nodeCount(step.arguments().size()))
+                .toList();
     }
 
     /** The reason for which this deployment cannot have the step, with the remedy. */

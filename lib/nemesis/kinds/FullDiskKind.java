@@ -10,8 +10,8 @@ import search.ScheduleStep;
 final class FullDiskKind implements DiskKind {
 
     @Override
-    public String syntax() {
-        return "full-disk NODE";
+    public String name() {
+        return "full-disk";
     }
 
     /** Few servers promise to recover from it without an operator. */

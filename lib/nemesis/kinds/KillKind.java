@@ -9,8 +9,8 @@ import search.ScheduleStep;
 final class KillKind implements FaultKind {
 
     @Override
-    public String syntax() {
-        return "kill NODE";
+    public String name() {
+        return "kill";
     }
 
     @Override

@@ -14,8 +14,13 @@ final class LatencyKind implements NetworkKind {
     private static final int MAX_MS = 200;
 
     @Override
-    public String syntax() {
-        return "latency NODE MS";
+    public String name() {
+        return "latency";
+    }
+
+    @Override
+    public List<String> parameters() {
+        return List.of("MS");
     }
 
     @Override

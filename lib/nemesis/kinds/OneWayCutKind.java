@@ -13,8 +13,13 @@ import search.ScheduleStep;
 final class OneWayCutKind implements NetworkKind {
 
     @Override
-    public String syntax() {
-        return "cut-one-way FROM TO";
+    public String name() {
+        return "cut-one-way";
+    }
+
+    @Override
+    public Aim aim() {
+        return Aim.PAIR;
     }
 
     @Override
@@ -25,11 +30,6 @@ final class OneWayCutKind implements NetworkKind {
     @Override
     public Set<String> faultNames() {
         return Set.of("one-way cut");
-    }
-
-    @Override
-    public List<Integer> nodes(ScheduleStep step) {
-        return step.numbers();
     }
 
     @Override

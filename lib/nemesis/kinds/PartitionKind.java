@@ -13,8 +13,13 @@ import search.ScheduleStep;
 record PartitionKind(CutMode mode) implements NetworkKind {
 
     @Override
-    public String syntax() {
-        return (mode == CutMode.REFUSE ? "cut" : "blackhole") + " NODE...";
+    public String name() {
+        return mode == CutMode.REFUSE ? "cut" : "blackhole";
+    }
+
+    @Override
+    public Aim aim() {
+        return Aim.GROUP;
     }
 
     @Override
@@ -25,16 +30,6 @@ record PartitionKind(CutMode mode) implements NetworkKind {
     @Override
     public Set<String> faultNames() {
         return Set.of("cut", "flapping", "reset");
-    }
-
-    @Override
-    public boolean accepts(List<Integer> arguments) {
-        return !arguments.isEmpty();
-    }
-
-    @Override
-    public List<Integer> nodes(ScheduleStep step) {
-        return step.numbers();
     }
 
     @Override

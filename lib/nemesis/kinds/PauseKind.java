@@ -9,8 +9,8 @@ import search.ScheduleStep;
 final class PauseKind implements FaultKind {
 
     @Override
-    public String syntax() {
-        return "pause NODE";
+    public String name() {
+        return "pause";
     }
 
     @Override

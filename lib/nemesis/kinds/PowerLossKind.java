@@ -12,8 +12,8 @@ import search.ScheduleStep;
 final class PowerLossKind implements DiskKind {
 
     @Override
-    public String syntax() {
-        return "power-loss NODE";
+    public String name() {
+        return "power-loss";
     }
 
     static void requireOwnDisk(Deployment deployment, ScheduleStep step) {

@@ -13,8 +13,13 @@ final class SlowDiskKind implements DiskKind {
     private static final int MAX_MS = 300;
 
     @Override
-    public String syntax() {
-        return "slow-disk NODE MS";
+    public String name() {
+        return "slow-disk";
+    }
+
+    @Override
+    public List<String> parameters() {
+        return List.of("MS");
     }
 
     @Override

@@ -10,8 +10,8 @@ import search.ScheduleStep;
 final class StalledDiskKind implements DiskKind {
 
     @Override
-    public String syntax() {
-        return "stall-disk NODE";
+    public String name() {
+        return "stall-disk";
     }
 
     @Override

@@ -10,8 +10,8 @@ import search.ScheduleStep;
 final class StopKind implements FaultKind {
 
     @Override
-    public String syntax() {
-        return "stop NODE";
+    public String name() {
+        return "stop";
     }
 
     @Override

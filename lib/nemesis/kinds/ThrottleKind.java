@@ -14,8 +14,13 @@ final class ThrottleKind implements NetworkKind {
     private static final List<Integer> RATES_KBPS = List.of(1, 5, 50);
 
     @Override
-    public String syntax() {
-        return "throttle NODE KBPS";
+    public String name() {
+        return "throttle";
+    }
+
+    @Override
+    public List<String> parameters() {
+        return List.of("KBPS");
     }
 
     @Override

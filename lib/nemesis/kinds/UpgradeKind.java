@@ -11,8 +11,8 @@ import search.ScheduleStep;
 final class UpgradeKind implements FaultKind {
 
     @Override
-    public String syntax() {
-        return "upgrade NODE";
+    public String name() {
+        return "upgrade";
     }
 
     @Override
