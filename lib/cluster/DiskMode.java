@@ -12,22 +12,17 @@ public enum DiskMode {
     /** What ext4 keeps with its default options. */
     EXT4;
 
-    private record Selection(DiskMode mode) implements AutoCloseable {
-        @Override
-        public void close() {}
-    }
-
     /** Disks that the case mounts from now on have this mode, until the current {@link Case#scoped} block ends. */
     public void select(Case c) {
-        c.closeAtEnd(new Selection(this));
+        c.context().bind(DiskMode.class, this);
     }
 
     /** The mode for new disks. That of a crash-point search takes precedence. */
     static DiskMode selected(Case c) {
-        return c.open(PowerCut.class).stream()
-                .findFirst()
+        return c.context()
+                .find(PowerCut.class)
                 .map(cut -> cut.ext4() ? EXT4 : STRICT)
-                .or(() -> c.open(Selection.class).stream().findFirst().map(Selection::mode))
+                .or(() -> c.context().find(DiskMode.class))
                 .orElse(DEFAULT);
     }
 

@@ -139,7 +139,7 @@ public final class LossyDisks implements AutoCloseable {
 
     /** What servers wrote at their start is kept from now on, as it would be after half a minute. Nothing happens in a case without such disks, or with a {@link PowerCut}. */
     public static void settle(Case c) {
-        if (c.open(PowerCut.class).isEmpty())
+        if (c.context().find(PowerCut.class).isEmpty())
             mounted(c).forEach(all -> all.disks.values().forEach(LossyDisk::settle));
     }
 

@@ -1,17 +1,18 @@
 package cluster;
 
+import kit.CaseContext;
 import kit.UsageError;
 
 /**
  * The moment at which the power of a node goes by itself: {@code 1:after:rename:/data/#.log:2} is once its second
- * rename to such a name is on its disk. While one is open in a case, all disks forget whatever was not fsynced, from
+ * rename to such a name is on its disk. While one is bound in a case, all disks forget whatever was not fsynced, from
  * the first write of a server on, and names whose folder was not.
  *
  * @param node its place among the disks of the cluster, from 1
  * @param ext4 whether the disks keep what ext4 keeps
  * @param moment as {@code servers/lossydisk.java} takes it, or {@link #END}
  */
-public record PowerCut(int node, boolean ext4, String moment) implements AutoCloseable {
+public record PowerCut(int node, boolean ext4, String moment) implements CaseContext.SelfBinding {
     /** Once the clients have done all their work. */
     public static final String END = "end";
 
@@ -28,11 +29,6 @@ public record PowerCut(int node, boolean ext4, String moment) implements AutoClo
     /** The same moment on a disk that behaves as ext4. */
     public PowerCut onExt4() {
         return new PowerCut(node, true, moment);
-    }
-
-    @Override
-    public void close() {
-        /* it ends with its case or rehearsal */
     }
 
     @Override

@@ -9,10 +9,10 @@ import kit.Case;
 import kit.Unchecked;
 
 /**
- * While a case has it open, each start of a local node gets a new file for the assertions of the Antithesis SDK. The SDK
- * truncates its file, so a shared one would lose what came before a restart.
+ * In a case's context, it gives each start of a local node a new file for the assertions of the Antithesis SDK. The
+ * SDK truncates its file, so a shared one would lose what came before a restart.
  */
-public final class AssertionFiles implements AutoCloseable {
+public final class AssertionFiles {
     private static final String VARIABLE = "ANTITHESIS_SDK_LOCAL_OUTPUT";
 
     private final Path folder;
@@ -34,10 +34,5 @@ public final class AssertionFiles implements AutoCloseable {
     /** The name of the node for each file so far. */
     public synchronized Map<Path, String> nodesByFile() {
         return new LinkedHashMap<>(nodesByFile);
-    }
-
-    @Override
-    public void close() {
-        // the files go with the data of the case
     }
 }

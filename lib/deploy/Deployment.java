@@ -63,7 +63,7 @@ public final class Deployment implements Deployed, AutoCloseable {
         this.c = c;
         this.site = site;
         folders = new NodeFolders(c);
-        Optional<Choices> drawn = c.open(Choices.class).stream().findFirst();
+        Optional<Choices> drawn = c.context().find(Choices.class);
         choices = Suppliers.memoize(() -> drawn.orElseGet(() -> Choices.of(c)));
         caseLinks = CaseLinks.of(c);
         useNetwork(new Network(c, this::sharedLinks, id -> node(id).process().id()));
@@ -92,7 +92,7 @@ public final class Deployment implements Deployed, AutoCloseable {
      * {@code --network private}, or once it turns out to need one. To be called before nodes are added.
      */
     public Deployment allowPrivateNetwork() {
-        movable = site.isLocal() && c.open(LoopbackOnly.class).isEmpty();
+        movable = site.isLocal() && c.context().find(LoopbackOnly.class).isEmpty();
         if (!movable) return this;
         boolean asked = c.options().network() == NetworkChoice.PRIVATE;
         return asked || Namespaces.isInside() ? requirePrivateNetwork("--network private was given") : this;

@@ -90,8 +90,8 @@ public final class LocalSite implements Site {
             node.worksIn(own.path());
             node.afterClose(own::removeBorrowed);
         });
-        c.open(AssertionFiles.class).stream()
-                .findFirst()
+        c.context()
+                .find(AssertionFiles.class)
                 .ifPresent(files -> node.setsAtEachStart(() -> files.forNextStart(node.id())));
         context.servesAt(node.address());
         return new Placed(context, node);

@@ -17,6 +17,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import kit.Case;
+import kit.CaseContext;
 import search.Choices;
 import wire.Wire;
 
@@ -29,7 +30,7 @@ import wire.Wire;
  * try (var _ = exchanges.inject(ExchangeFault.ANSWER_LOST, "COMMIT", 1)) { shop.node(1).post("/orders", "1"); }
  * </pre>
  */
-public final class Exchanges implements AutoCloseable {
+public final class Exchanges implements CaseContext.SelfBinding {
     private static final int MAX_RECORDED = 100_000;
 
     private final Case c;
@@ -47,12 +48,13 @@ public final class Exchanges implements AutoCloseable {
     }
 
     public static Exchanges of(Case c) {
-        return find(c).orElseGet(() -> c.closeAtEnd(new Exchanges(c)));
+        if (find(c).isEmpty()) c.context().bind(Exchanges.class, new Exchanges(c));
+        return find(c).orElseThrow();
     }
 
     /** Present if the case has asked for them. */
     public static Optional<Exchanges> find(Case c) {
-        return c.open(Exchanges.class).stream().findFirst();
+        return c.context().find(Exchanges.class);
     }
 
     /** Sets the longest time for which an answer is held back, 2 s by default. It should exceed the callers' time-outs. */
@@ -163,10 +165,5 @@ public final class Exchanges implements AutoCloseable {
                 .distinct()
                 .filter(BreakableNode::runs)
                 .toList();
-    }
-
-    @Override
-    public void close() {
-        // each proxy ends with the scope in which its caller was started
     }
 }

@@ -67,7 +67,8 @@ public final class BadMoments {
 
     /** It is a step of the case, so its checks and gaps count at once. */
     private Attempt<String> replayOnce(PowerCut cut, Steps steps) {
-        var trial = new Trial(++tries == 1 ? "asked" : "asked" + tries, c.closeAtEnd(cut));
+        c.context().bind(PowerCut.class, cut);
+        var trial = new Trial(++tries == 1 ? "asked" : "asked" + tries, cut);
         c.step("the power goes at " + cut, () -> AssertionCheck.asCheck(c, () -> steps.take(trial)));
         if (!c.unexpected().isEmpty()) return new Attempt.Failed<>(String.join(", ", c.unexpected()), true);
         boolean hit = trial.reached || (trial.over && cut.moment().equals(PowerCut.END));
@@ -121,7 +122,7 @@ public final class BadMoments {
         c.trail().note(trial.name + ": " + cut);
         var broken = new AtomicReference<RuntimeException>();
         List<String> failed = c.rehearse(() -> {
-            c.closeAtEnd(cut);
+            c.context().bind(PowerCut.class, cut);
             try {
                 AssertionCheck.asCheck(c, () -> steps.take(trial));
             } catch (SetupError | Skipped | UsageError e) {

@@ -2,6 +2,7 @@ package fault;
 
 import java.util.function.Consumer;
 import kit.Case;
+import kit.CaseContext;
 
 /**
  * While it is open, a fault that misses the server is reported to a listener, and does not make the case inconclusive.
@@ -9,27 +10,26 @@ import kit.Case;
  */
 public final class MissedFaults implements AutoCloseable {
     private final Consumer<String> listener;
-    private volatile boolean open = true;
+    private final CaseContext.Binding binding;
 
     public MissedFaults(Case c, Consumer<String> listener) {
         this.listener = listener;
-        c.closeAtEnd(this);
+        binding = c.context().bind(MissedFaults.class, this);
     }
 
     /** Whether a miss is tolerated now. */
     public static boolean areTolerated(Case c) {
-        return c.open(MissedFaults.class).stream().anyMatch(it -> it.open);
+        return c.context().find(MissedFaults.class).isPresent();
     }
 
     static void report(Case c, String reason) {
-        c.open(MissedFaults.class).stream()
-                .filter(it -> it.open)
-                .findFirst()
+        c.context()
+                .find(MissedFaults.class)
                 .ifPresentOrElse(it -> it.listener.accept(reason), () -> c.untested(reason));
     }
 
     @Override
     public void close() {
-        open = false;
+        binding.close();
     }
 }

@@ -94,10 +94,11 @@ final class Clusters {
     }
 
     private HuntedCluster start(ClusterRun run, boolean wantsLossyDisks) throws Exception {
-        c.closeAtEnd(run.settings());
+        c.context().bind(Choices.class, run.settings());
         c.closeAtEnd(run.coverage().requests);
-        if (!links) c.closeAtEnd(new LoopbackOnly());
-        var assertions = c.closeAtEnd(new AssertionFiles(c));
+        if (!links) c.context().bind(LoopbackOnly.class, new LoopbackOnly());
+        var assertions = new AssertionFiles(c);
+        c.context().bind(AssertionFiles.class, assertions);
         Target target = launch(new Target.Setup(run.name(), links, lossyDisks && wantsLossyDisks, run.settings()));
         served = true;
         Deployment deployment = target.deployment();

@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import kit.Case;
+import kit.CaseContext;
 import kit.Skipped;
 import kit.UsageError;
 import search.FaultSchedule;
@@ -17,7 +18,7 @@ import search.ScheduleStep;
  * Case.run(args, Replay.on("etcd").attempts(10).steps("kill leader", "await write").of(KvHunt::check));
  * </pre>
  */
-public final class Replay implements AutoCloseable {
+public final class Replay implements CaseContext.SelfBinding {
     private static final int EXTRA_ATTEMPTS = 5;
 
     private final String target;
@@ -52,14 +53,14 @@ public final class Replay implements AutoCloseable {
             if (!given.equals(target))
                 throw new UsageError(
                         "these steps are for " + target + ", not for " + given + ": name it by --driver or --target");
-            c.closeAtEnd(this);
+            c.context().bind(Replay.class, this);
             hunt.run(c);
         };
     }
 
     static Optional<Replay> requested(Case c) {
         Optional<FaultSchedule> given = FaultSchedule.replayed(c);
-        if (given.isEmpty()) return c.open(Replay.class).stream().findFirst();
+        if (given.isEmpty()) return c.context().find(Replay.class);
         if (!Script.canRead(given.get().steps()))
             throw new Skipped("--schedule is not that of a hunt, which has a step 'round'");
         return Optional.of(ofSchedule(c, given.get()));
@@ -92,10 +93,5 @@ public final class Replay implements AutoCloseable {
                 Hunt.requireKnownChoices(script.settings().keySet(), coverage);
         }
         faults.gap(coverage).ifPresent(c::untested);
-    }
-
-    @Override
-    public void close() {
-        // the hunt finds it for as long as the case has it open
     }
 }

@@ -242,6 +242,9 @@ public final class Case {
     /** What it registered of a type and has not closed yet, the last one first. */
     public <C extends AutoCloseable> List<C> open(Class<C> type) { return run.resources.ofType(type); }
 
+    /** The arguments for the clusters and faults of the current scope. */
+    public CaseContext context() { return run.resources.context; }
+
     /** Whether servers outlive the block that started them: under {@code --keep-running}, until the person who reads the verdict lets them go. */
     public boolean keepsServers() { return run.keepsServers(); }
 

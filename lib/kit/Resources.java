@@ -16,6 +16,7 @@ final class Resources {
     private final List<Running> servers = new CopyOnWriteArrayList<>();
     private final Set<String> told = ConcurrentHashMap.newKeySet();
     private volatile Thread refused;
+    final CaseContext context = new CaseContext(this);
 
     /** For a body that outlives its case: nobody would close what it opens from now on. */
     void refuse(Thread body) { refused = body; }
@@ -27,6 +28,7 @@ final class Resources {
         }
         open.addFirst(resource);
         if (resource instanceof Running r) servers.add(r);
+        if (resource instanceof CaseContext.SelfBinding value) context.bindSelf(value);
         return resource;
     }
 

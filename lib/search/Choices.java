@@ -11,13 +11,14 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import kit.Case;
+import kit.CaseContext;
 import kit.UsageError;
 
 /**
  * The values of the settings that drivers and workloads declare. A name keeps its value for as long as this object is
  * used, so that all nodes of a cluster agree.
  */
-public final class Choices implements AutoCloseable {
+public final class Choices implements CaseContext.SelfBinding {
     private static final String WORD = "[^\\s=]+";
 
     private final Map<String, String> fixed;
@@ -44,14 +45,14 @@ public final class Choices implements AutoCloseable {
 
     /** Those of the cluster that a hunt is running; else the first values, or those of {@code --choose}. */
     public static Choices of(Case c) {
-        return c.open(Choices.class).stream()
-                .findFirst()
+        return c.context()
+                .find(Choices.class)
                 .orElseGet(() -> fixed(c.options().hunt().choices()));
     }
 
     /** Whether the cluster that is being started is that of a hunt. */
     public static boolean isHunt(Case c) {
-        return !c.open(Choices.class).isEmpty();
+        return c.context().find(Choices.class).isPresent();
     }
 
     /** One of the values. A value that is listed twice is twice as likely. */
@@ -128,10 +129,5 @@ public final class Choices implements AutoCloseable {
 
     public synchronized Map<String, List<String>> offered() {
         return new TreeMap<>(offered);
-    }
-
-    @Override
-    public void close() {
-        // it applies for as long as the case has it open
     }
 }
