@@ -4,6 +4,7 @@ import cluster.Node;
 import cluster.Stacks;
 import deploy.AssertionFiles;
 import fault.BreakableNode;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import kit.Case;
@@ -18,6 +19,7 @@ import workload.LoadShape;
 final class HuntedCluster {
     static final String FSYNC_MS = "fsync-ms";
     private static final int ROUNDS_AFTER_GROWTH = 2;
+    private static final Duration LONGEST_STOP = Duration.ofSeconds(1);
 
     private final Case c;
     private final Target target;
@@ -40,6 +42,7 @@ final class HuntedCluster {
         coverage = run.coverage();
         watchdog = new Watchdog(c, () -> processes().forEach(Node::requireAlive));
         runner = c.closeAtEnd(new StepRunner(c, target, coverage, watchdog));
+        target.deployment().nodes().forEach(node -> node.limitStopsTo(LONGEST_STOP));
     }
 
     Target target() {

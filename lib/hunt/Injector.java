@@ -3,6 +3,7 @@ package hunt;
 import deploy.Deployment;
 import fault.MissedFaults;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -15,8 +16,7 @@ import nemesis.kinds.FaultKind;
 import search.ScheduleStep;
 
 /** The faults that a hunt has active on one cluster. A fault that does nothing where it stands is left out. */
-final class Injector {
-
+final class Injector implements AutoCloseable {
     private final Case c;
     private final Deployment deployment;
     private final Coverage coverage;
@@ -24,6 +24,8 @@ final class Injector {
     private final Set<Integer> reserved = ConcurrentHashMap.newKeySet();
     private final Set<Integer> damaged = ConcurrentHashMap.newKeySet();
     private final ThreadLocal<Boolean> missed = ThreadLocal.withInitial(() -> false);
+    private final MissedFaults missedFaults;
+    private volatile Optional<String> lastMiss = Optional.empty();
 
     /** The faults of one step are a batch, and have the same origin. */
     private record Active(
@@ -37,8 +39,9 @@ final class Injector {
         this.c = c;
         this.deployment = deployment;
         this.coverage = coverage;
-        var _ = new MissedFaults(c, reason -> {
+        missedFaults = new MissedFaults(c, reason -> {
             missed.set(true);
+            lastMiss = Optional.of(reason);
             c.trail().note(reason);
         });
     }
@@ -61,6 +64,7 @@ final class Injector {
             origin.begin();
             active.add(new Active(kind, step, origin, sinceMs, missed.get(), undo));
         } catch (Skipped e) {
+            origin.refuse(e);
             c.trail().note("left out: " + e.getMessage());
         }
     }
@@ -101,6 +105,11 @@ final class Injector {
 
     void undoOn(List<Integer> nodes) {
         undo(it -> nodes.containsAll(it.nodes()));
+    }
+
+    /** Undoes the faults that a step such as {@code restart 1} or {@code heal} ends. */
+    void undoBy(ScheduleStep step) {
+        undo(it -> it.kind.undoOf(it.step).equals(step));
     }
 
     void undoBatch(boolean oldest) {
@@ -147,5 +156,14 @@ final class Injector {
 
     Set<Integer> damaged() {
         return Set.copyOf(damaged);
+    }
+
+    Optional<String> lastMiss() {
+        return lastMiss;
+    }
+
+    @Override
+    public void close() {
+        missedFaults.close();
     }
 }

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import nemesis.ScheduleGenerator;
+import nemesis.kinds.FaultDraws;
 import nemesis.kinds.FaultKind;
 import nemesis.kinds.FaultKinds;
 
@@ -38,7 +38,7 @@ record Repertoire(List<String> names, Map<String, String> leftOut) {
             String name = kind.name();
             boolean modelled = model.includes(name, kind.isDefault());
             Optional<String> reason = asked.contains(name) || (standard && modelled)
-                    ? new ScheduleGenerator(deployment, deployment.ids()).unavailable(kind)
+                    ? new FaultDraws(deployment).unavailable(kind)
                     : Optional.of(standard ? "outside the fault model; --faults adds them" : "not in --faults");
             reason.ifPresentOrElse(why -> repertoire.leftOut.put(name, why), () -> repertoire.names.add(name));
         }

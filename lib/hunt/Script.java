@@ -32,7 +32,7 @@ record Script(Map<String, String> settings, List<Part> rounds) {
                     if (rounds.isEmpty()) rounds.add(new Part(Map.of(), new ArrayList<>()));
                     rounds.getLast()
                             .steps()
-                            .add(undoesFault(step) ? new ScheduleStep("recover", step.arguments()) : step);
+                            .add(FaultKinds.isUndo(step) ? new ScheduleStep("recover", step.arguments()) : step);
                 }
             }
         }
@@ -40,17 +40,12 @@ record Script(Map<String, String> settings, List<Part> rounds) {
         return new Script(settings, rounds);
     }
 
-    /** A nemesis has a step of its own to undo each kind of fault. */
-    private static boolean undoesFault(ScheduleStep step) {
-        return FaultKinds.ALL.stream().anyMatch(kind -> kind.undoneBy().equals(step.name()));
-    }
-
     /** Whether the steps are those of a hunt or of a nemesis. Other searches have steps of their own. */
     static boolean canRead(List<ScheduleStep> steps) {
         return steps.stream().anyMatch(step -> step.name().equals(ROUND))
                 || steps.stream()
                         .allMatch(step -> step.isWait()
-                                || undoesFault(step)
+                                || FaultKinds.isUndo(step)
                                 || FaultKinds.find(step.name()).isPresent());
     }
 

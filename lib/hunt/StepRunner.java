@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ExecutorService;
@@ -27,11 +28,10 @@ import nemesis.kinds.FaultKind;
 import nemesis.kinds.FaultKinds;
 import search.ScheduleStep;
 
-/** Takes the steps of a hunt's rounds on one cluster. It waits for recovery only where a step says so, and at the end. */
+/** Interprets steps on one cluster. It waits for recovery only where a step says so, and at the end of a round. */
 final class StepRunner implements AutoCloseable {
     private static final Duration POLL = Duration.ofMillis(4);
     private static final Duration EMBEDDED_POLL = Duration.ofMillis(1);
-    private static final Duration LONGEST_STOP = Duration.ofSeconds(1);
     private static final Duration START_AFTER_DAMAGE = Duration.ofSeconds(10);
     private static final Duration LONGEST_ACTION = Duration.ofSeconds(10);
     private static final Duration FIRST_REQUEST = Duration.ofSeconds(3);
@@ -72,7 +72,6 @@ final class StepRunner implements AutoCloseable {
         downLimit = new DownLimit(deployment, c.options().timeScale());
         leadership = new Leadership(deployment.ids(), coverage.leaderChanges);
         if (target.hasLeader()) leadership.follow(target, this::isSilent);
-        deployment.nodes().forEach(node -> node.limitStopsTo(LONGEST_STOP));
     }
 
     void run(List<TakenStep> steps, BooleanSupplier skipsRest) {
@@ -99,10 +98,10 @@ final class StepRunner implements AutoCloseable {
         }
     }
 
-    private void take(TakenStep taken) {
+    void take(TakenStep taken) {
         ScheduleStep step = taken.step();
         watchdog.enter("the step '" + step + "'", Duration.ofMillis(step.isWait() ? step.number(0) : 0));
-        c.trail().note("hunt: " + step);
+        c.trail().note("step: " + step);
         requireAlive();
         Set<Integer> disabledBefore = injector.disabled();
         switch (step.name()) {
@@ -119,7 +118,12 @@ final class StepRunner implements AutoCloseable {
             case "idle" -> idle = true;
             case "silence" -> silent = true;
             case "recover" -> recover(String.join(" ", step.arguments()));
-            default -> FaultKinds.find(step.name()).ifPresentOrElse(kind -> inject(kind, taken), () -> perform(taken));
+            default -> {
+                Optional<FaultKind> kind = FaultKinds.find(step.name());
+                if (kind.isPresent()) inject(kind.get(), taken);
+                else if (target.actions().containsKey(step.name())) perform(taken);
+                else injector.undoBy(step);
+            }
         }
         outageBegan = beganOutage(step, disabledBefore);
     }
@@ -157,7 +161,7 @@ final class StepRunner implements AutoCloseable {
         return downLimit.admit(nodes);
     }
 
-    private void awaitCopies() {
+    void awaitCopies() {
         if (!downLimit.isDegraded() || !injector.damaged().isEmpty()) return;
         watchdog.enter(
                 "the restoring of copies", deployment.faultModel().redundancy().restoreTime());
@@ -350,12 +354,21 @@ final class StepRunner implements AutoCloseable {
         return coverage.pace.failoverMs();
     }
 
+    boolean isHealed() {
+        return injector.isHealed();
+    }
+
+    Optional<String> lastMiss() {
+        return injector.lastMiss();
+    }
+
     Set<Integer> damaged() {
         return injector.damaged();
     }
 
     @Override
     public void close() {
+        injector.close();
         leadership.close();
         background.shutdownNow();
         // an action must not start a node after the cluster's end

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Set;
 import kit.Skipped;
 import kit.UsageError;
-import nemesis.ScheduleGenerator;
+import nemesis.kinds.FaultDraws;
 import nemesis.kinds.FaultKind;
 import nemesis.kinds.FaultKinds;
 import search.ScheduleStep;
@@ -57,11 +57,9 @@ record StepSyntax(Target target) {
             numbers.add(isNode ? 1 : Integer.parseInt(word));
         }
         requireWithNodes(step, kind.accepts(numbers), kind.syntax());
-        new ScheduleGenerator(target.deployment(), target.deployment().ids())
-                .unavailable(kind)
-                .ifPresent(reason -> {
-                    throw new Skipped("'" + step + "' cannot be applied: " + reason);
-                });
+        new FaultDraws(target.deployment()).unavailable(kind).ifPresent(reason -> {
+            throw new Skipped("'" + step + "' cannot be applied: " + reason);
+        });
     }
 
     private boolean namesNodes(String word) {

@@ -1,5 +1,7 @@
 package hunt;
 
+import java.util.Optional;
+import kit.Skipped;
 import search.ScheduleStep;
 
 /** A step of a round, and whether it hit the server. A step on several nodes has hit if it hit one of them. */
@@ -8,6 +10,7 @@ final class TakenStep {
     private int begun;
     private int missed;
     private boolean hit;
+    private Optional<Skipped> refusal = Optional.empty();
 
     TakenStep(ScheduleStep written) {
         step = OptionalSteps.unwrap(written);
@@ -24,6 +27,15 @@ final class TakenStep {
     synchronized void end(boolean hitServer) {
         if (hitServer) hit = true;
         else missed++;
+    }
+
+    /** Its fault turned out to be unavailable only as it was injected. */
+    synchronized void refuse(Skipped reason) {
+        refusal = Optional.of(reason);
+    }
+
+    synchronized Optional<Skipped> refusal() {
+        return refusal;
     }
 
     /** False if it was left out, as a fault is on a node that has one already. */

@@ -10,7 +10,7 @@ import nemesis.kinds.FaultKind.Scope;
 import nemesis.kinds.FaultKinds;
 import search.ScheduleStep;
 
-/** A model of the faults that last as a schedule goes by. It decides which steps do something. */
+/** A model of the faults that last as a schedule goes by. It serves to draw, validate and shrink schedules. */
 final class ActiveFaults {
     private final Collection<Integer> nodes;
     private final List<ScheduleStep> taken = new ArrayList<>();
@@ -23,7 +23,7 @@ final class ActiveFaults {
     /** @throws UsageError for an unknown step */
     boolean allows(ScheduleStep step) {
         if (step.isWait()) return step.number(0) > 0;
-        if (isUndo(step)) return undoSteps().contains(step);
+        if (FaultKinds.isUndo(step)) return undoSteps().contains(step);
         FaultKind kind = kindOf(step);
         if (!kind.accepts(step.numbers()))
             throw new UsageError("'" + step + "' is not a schedule step: write " + kind.syntax());
@@ -31,16 +31,12 @@ final class ActiveFaults {
         return kind.scope() == Scope.NETWORK || !occupies(step.number(0));
     }
 
-    /** Takes the step unless it does nothing here. Returns the faults that it undoes, the latest first. */
-    List<ScheduleStep> take(ScheduleStep step) {
-        if (!allows(step)) return List.of();
+    /** Takes the step unless it does nothing here. */
+    void take(ScheduleStep step) {
+        if (!allows(step)) return;
         taken.add(step);
-        List<ScheduleStep> undone = active.reversed().stream()
-                .filter(fault -> kindOf(fault).undoOf(fault).equals(step))
-                .toList();
-        active.removeAll(undone);
+        active.removeIf(fault -> kindOf(fault).undoOf(fault).equals(step));
         if (isFault(step)) active.add(step);
-        return undone;
     }
 
     private boolean occupies(int node) {
@@ -62,10 +58,6 @@ final class ActiveFaults {
 
     static boolean isFault(ScheduleStep step) {
         return FaultKinds.find(step.name()).isPresent();
-    }
-
-    private static boolean isUndo(ScheduleStep step) {
-        return FaultKinds.ALL.stream().anyMatch(kind -> kind.undoneBy().equals(step.name()));
     }
 
     static FaultKind kindOf(ScheduleStep fault) {

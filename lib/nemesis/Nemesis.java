@@ -2,21 +2,23 @@ package nemesis;
 
 import deploy.Deployed;
 import deploy.Deployment;
-import fault.MissedFaults;
+import hunt.StandaloneSteps;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import kit.Case;
 import kit.SetupError;
 import kit.Skipped;
 import kit.UsageError;
 import kit.verdict.PassRule;
+import nemesis.kinds.FaultDraws;
 import nemesis.kinds.FaultKind;
 import nemesis.kinds.FaultKinds;
 import search.FaultSchedule;
@@ -41,10 +43,8 @@ public final class Nemesis {
 
     private final Case c;
     private final Set<String> notes = new HashSet<>();
-    /** For the label of each fault that was scheduled, whether one of them hit the server. */
-    private final Map<String, Boolean> hits = new TreeMap<>();
-
-    private final PassRule rule = new PassRule("runs");
+    private final Set<FaultKind> scheduled = new LinkedHashSet<>();
+    private final Set<FaultKind> hit = new HashSet<>();
     private String lastMiss = "";
     private List<FaultKind> chosen = List.of();
     private Optional<String> role = Optional.empty();
@@ -84,16 +84,15 @@ public final class Nemesis {
 
     public void each(Body body) {
         Optional<FaultSchedule> replayed = FaultSchedule.replayed(c);
-        var search = new Search(c, ScheduleRunner.RULES);
+        var search = new Search(c, PendingSteps.RULES);
         int count = c.options().log().runs().orElse(replayed.isPresent() ? 1 : runs);
         if (c.keepsServers() && (replayed.isEmpty() || count > 1))
             throw new UsageError("--keep-running keeps the cluster of one run: name its schedule by --schedule");
         for (int number = 1; number <= count; number++) {
             var trial = new Trial("run" + number, c.seed() + number - 1, replayed);
             if (!search.run("run " + number + ", seed " + trial.seed(), trial, it -> runOnce(it, body))) return;
-            rule.decided();
         }
-        requireHits(!chosen.isEmpty() || replayed.isPresent());
+        conclude(search.passRule(), replayed.isPresent());
     }
 
     private void runOnce(Trial trial, Body body) throws Exception {
@@ -103,19 +102,25 @@ public final class Nemesis {
         if (!run.applied) throw new SetupError("the nemesis injected no fault: call run.applyTo(cluster)");
     }
 
-    /** A default kind may not concern this server, such as a slow disk one that never syncs. */
-    private void requireHits(boolean ofEachKind) {
-        List<String> missed =
-                hits.keySet().stream().filter(label -> !hits.get(label)).toList();
-        if (!hits.isEmpty()) rule.requireAnyFault();
-        hits.forEach((label, hit) -> {
-            if (hit) rule.faultHit(label);
-            if (ofEachKind) rule.requireFault(label, "no " + label + " hit the server");
-        });
-        String last = "; the last miss: " + lastMiss;
-        Optional<String> gap = rule.gap();
-        if (gap.isPresent()) c.untested(gap.get() + last);
-        else if (!missed.isEmpty()) c.note("no " + String.join(", no ", missed) + " hit the server" + last);
+    /**
+     * Reports the faults to the rule. A default kind need not hit, as a slow disk cannot on a server that never syncs.
+     * A saved schedule does not say which of its faults missed, so its replay needs one hit for each label.
+     */
+    private void conclude(PassRule rule, boolean replayed) {
+        Function<FaultKind, String> name = replayed ? FaultKind::label : FaultKind::name;
+        if (!scheduled.isEmpty()) rule.requireAnyFault();
+        if (replayed || !chosen.isEmpty())
+            scheduled.stream().map(name).forEach(it -> rule.requireFault(it, "no " + it + " hit the server"));
+        hit.stream().map(name).forEach(rule::faultHit);
+        rule.gap().ifPresentOrElse(gap -> c.untested(gap + lastMiss), this::noteMisses);
+    }
+
+    private void noteMisses() {
+        List<String> missed = scheduled.stream()
+                .filter(kind -> !hit.contains(kind))
+                .map(FaultKind::name)
+                .toList();
+        if (!missed.isEmpty()) c.note("no " + String.join(", no ", missed) + " hit the server" + lastMiss);
     }
 
     private FaultSchedule draw(Deployment deployment, long seed) {
@@ -128,20 +133,19 @@ public final class Nemesis {
             throw new UsageError(
                     "no node" + role.map(it -> " of the role '" + it + "'").orElse("") + " runs");
         var generator = new ScheduleGenerator(deployment, targets);
-        List<FaultKind> kinds = available(generator);
+        List<FaultKind> kinds = available(new FaultDraws(deployment, targets));
         FaultSchedule schedule = generator.draw(seed, kinds, Math.max(MIN_FAULTS, kinds.size()));
         c.note(schedule.toString());
         return schedule;
     }
 
-    private List<FaultKind> available(ScheduleGenerator generator) {
+    private List<FaultKind> available(FaultDraws draws) {
         List<FaultKind> kinds = new ArrayList<>();
         Map<String, String> namesByReason = new LinkedHashMap<>();
         for (FaultKind kind : chosen.isEmpty()
                 ? FaultKinds.ALL.stream().filter(FaultKind::isDefault).toList()
                 : chosen)
-            generator
-                    .unavailable(kind)
+            draws.unavailable(kind)
                     .ifPresentOrElse(
                             reason -> namesByReason.merge(reason, kind.name(), (a, b) -> a + ", " + b),
                             () -> kinds.add(kind));
@@ -178,16 +182,10 @@ public final class Nemesis {
             applied = true;
             Deployment deployment = cluster.deployment();
             FaultSchedule schedule = trial.scheduleOrDraw(() -> draw(deployment, seed()));
-            int before = c.faults().size();
-            try (var _ = new MissedFaults(c, reason -> c.trail().note(lastMiss = reason))) {
-                new ScheduleRunner(c, deployment, trial).runToEnd();
-            }
-            ScheduleRunner.faultsOf(schedule)
-                    .forEach(step -> hits.putIfAbsent(ActiveFaults.kindOf(step).label(), false));
-            c.faults().stream()
-                    .skip(before)
-                    .filter(fault -> fault.witness() != null)
-                    .forEach(fault -> hits.replace(FaultKinds.labelOf(fault.name()), true));
+            StandaloneSteps.Outcome outcome = new PendingSteps(c, deployment, trial).runToEnd();
+            PendingSteps.faultsOf(schedule).map(ActiveFaults::kindOf).forEach(scheduled::add);
+            outcome.hits().stream().map(FaultKinds::named).forEach(hit::add);
+            outcome.lastMiss().ifPresent(reason -> lastMiss = "; the last miss: " + reason);
         }
     }
 }

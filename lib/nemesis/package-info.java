@@ -1,2 +1,2 @@
-/** Draws faults for any deployment from one list, and applies them. Cases may use it. */
+/** Draws fault schedules for a case's own cluster, and runs them on the hunt's interpreter. Cases may use it. */
 package nemesis;

@@ -82,6 +82,11 @@ public final class Search {
             rule.requireFault("the replayed step '" + remaining.getFirst() + "'");
     }
 
+    /** The rule for its PASS, to which the caller may add the faults that must hit and those that did. */
+    public PassRule passRule() {
+        return rule;
+    }
+
     /** Ends a search without a failure. The case is INCONCLUSIVE unless the {@link PassRule} is met. */
     public void conclude() {
         rule.gap().ifPresent(c::untested);

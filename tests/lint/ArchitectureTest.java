@@ -38,11 +38,11 @@ class ArchitectureTest {
             List.of("install", "jupiter"),
             List.of("runner", "report", "shell"),
             List.of("systems"),
-            List.of("exchange"),
+            List.of("exchange", "nemesis"),
             List.of("hunt"),
             List.of("workload"),
             List.of("history", "load"),
-            List.of("nemesis"),
+            List.of("nemesis.kinds"),
             List.of("deploy", "driver"),
             List.of("fault", "search", "netns", "links", "toxiproxy", "wire"),
             List.of("cluster", "compile"),
@@ -50,8 +50,12 @@ class ArchitectureTest {
 
     private final JavaClasses kit = Bytecode.of(TestedSystems.kit());
 
+    /** Subpackages share the layer of their parent, except for the kinds of fault. */
     private static String[] packages(List<List<String>> layers) {
-        return layers.stream().flatMap(List::stream).map(name -> name + "..").toArray(String[]::new);
+        return layers.stream()
+                .flatMap(List::stream)
+                .map(name -> name.equals("nemesis") ? name : name + "..")
+                .toArray(String[]::new);
     }
 
     @Test

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import deploy.Deployed;
 import deploy.Deployment;
-import fault.MissedFaults;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +16,7 @@ import java.util.stream.Stream;
 import kit.Case;
 import kit.Result;
 import kit.Verdict;
+import nemesis.kinds.FaultDraws;
 import nemesis.kinds.FaultKind;
 import nemesis.kinds.FaultKinds;
 import search.FaultSchedule;
@@ -37,11 +37,7 @@ final class EveryFault {
             if (!FaultMatrix.offers(c.header().system(), kind))
                 c.check(
                         kind.name() + ".is-unavailable",
-                        new ScheduleGenerator(
-                                        cluster.deployment(),
-                                        cluster.deployment().ids())
-                                .unavailable(kind)
-                                .isPresent(),
+                        new FaultDraws(cluster.deployment()).unavailable(kind).isPresent(),
                         is(true));
             else if (!List.of(excused).contains(kind.name()) && !kind.damagesNode())
                 c.step(
@@ -55,19 +51,19 @@ final class EveryFault {
             for (int id : deployment.ids()) {
                 List<Integer> targets = kind.name().equals("power-loss") ? deployment.ids() : List.of(id);
                 var generator = new ScheduleGenerator(deployment, targets);
-                generator.unavailable(kind).ifPresent(reasons::add);
+                new FaultDraws(deployment, targets).unavailable(kind).ifPresent(reasons::add);
                 FaultSchedule drawn = generator.draw(10L * round + id, List.of(kind), 1);
-                var steps = Stream.concat(ScheduleRunner.faultsOf(drawn), Stream.of(ScheduleStep.waiting(WAIT_MS)))
+                var steps = Stream.concat(PendingSteps.faultsOf(drawn), Stream.of(ScheduleStep.waiting(WAIT_MS)))
                         .toList();
                 int before = c.faults().size();
-                try (var _ = new MissedFaults(c, reasons::add)) {
-                    new ScheduleRunner(c, deployment, new Trial("run", drawn.with(steps))).runToEnd();
-                }
-                if (c.faults().stream()
-                        .skip(before)
-                        .anyMatch(it ->
-                                kind.faultNames().contains(it.name()) && it.witness() != null && it.undone() != null))
-                    return "hit";
+                var outcome = new PendingSteps(c, deployment, new Trial("run", drawn.with(steps))).runToEnd();
+                outcome.lastMiss().ifPresent(reasons::add);
+                if (outcome.hits().contains(kind.name())
+                        && c.faults().stream()
+                                .skip(before)
+                                .anyMatch(it -> kind.faultNames().contains(it.name())
+                                        && it.witness() != null
+                                        && it.undone() != null)) return "hit";
             }
         return reasons.toString();
     }

@@ -199,10 +199,10 @@ class NemesisTest {
                         new ScheduleGenerator(deployment, deployment.ids().subList(0, 1 + seed % 3));
                 FaultSchedule drawn = generator.draw(seed, kinds, kinds.size());
                 c.check("seed.decides", generator.draw(seed, kinds, kinds.size()), is(drawn));
-                c.check("steps.do-something", ScheduleRunner.RULES.withoutIdleSteps(drawn), is(drawn));
+                c.check("steps.do-something", PendingSteps.RULES.withoutIdleSteps(drawn), is(drawn));
                 c.check(
                         "kinds.take-turns",
-                        ScheduleRunner.faultsOf(drawn).map(ActiveFaults::kindOf).toList(),
+                        PendingSteps.faultsOf(drawn).map(ActiveFaults::kindOf).toList(),
                         containsInAnyOrder(kinds.toArray()));
             }
         }));

@@ -5,6 +5,7 @@ import fault.DiskDamage;
 import java.util.List;
 import java.util.Optional;
 import kit.UsageError;
+import search.ScheduleStep;
 
 /** The list of all kinds of fault. */
 public final class FaultKinds {
@@ -43,6 +44,11 @@ public final class FaultKinds {
         return find(name)
                 .orElseThrow(() -> new UsageError("unknown fault kind '" + name + "'; choose from "
                         + ALL.stream().map(FaultKind::name).toList()));
+    }
+
+    /** Whether it is a step by which a nemesis undoes some kind of fault, such as {@code restart 1}. */
+    public static boolean isUndo(ScheduleStep step) {
+        return ALL.stream().anyMatch(kind -> kind.undoneBy().equals(step.name()));
     }
 
     public static List<String> labels() {

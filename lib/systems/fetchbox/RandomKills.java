@@ -8,7 +8,7 @@ import java.util.SplittableRandom;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import kit.Case;
-import nemesis.ScheduleRunner;
+import nemesis.PendingSteps;
 import search.FaultSchedule;
 import search.ScheduleStep;
 import search.Search;
@@ -19,12 +19,14 @@ public final class RandomKills {
     private static final int LATEST_MS = 1500;
     private static final int LONGEST_MS = 1000;
 
-    private final ScheduleRunner runner;
+    private final Case c;
+    private final PendingSteps pending;
 
     private RandomKills(Case c, Pipeline box, int count, Trial trial) {
+        this.c = c;
         Deployment deployment = box.deployment();
         FaultSchedule schedule = trial.scheduleOrDraw(() -> draw(c, deployment, count));
-        runner = new ScheduleRunner(c, deployment, trial);
+        pending = new PendingSteps(c, deployment, trial);
         c.note(count() + " kills, hash " + schedule.hash());
     }
 
@@ -37,7 +39,7 @@ public final class RandomKills {
     public static void search(
             Case c, Supplier<Pipeline> start, int count, BiConsumer<Pipeline, Supplier<RandomKills>> body) {
         var first = new Trial("run", c.seed(), FaultSchedule.replayed(c));
-        var search = new Search(c, ScheduleRunner.RULES);
+        var search = new Search(c, PendingSteps.RULES);
         boolean passed = search.run("random kills, seed " + first.seed(), first, trial -> {
             try (Pipeline box = start.get()) {
                 body.accept(box, () -> new RandomKills(c, box, count, trial));
@@ -58,17 +60,17 @@ public final class RandomKills {
             steps.add(ScheduleStep.waiting(random.nextInt(LONGEST_MS)));
             steps.add(ScheduleStep.of("restart", part));
         }
-        return ScheduleRunner.RULES.withoutIdleSteps(
+        return PendingSteps.RULES.withoutIdleSteps(
                 new FaultSchedule(c.seed(), deployment.ids().size(), steps));
     }
 
     /** The kills that are left. */
     public int count() {
-        return runner.remainingFaults();
+        return pending.remainingFaults();
     }
 
     /** Kills the next part at its moment, and returns when it serves again. */
     public void next() {
-        runner.runNextFault();
+        pending.runNextFault().lastMiss().ifPresent(c::untested);
     }
 }

@@ -1,18 +1,14 @@
 package nemesis;
 
 import deploy.Deployment;
-import java.time.Duration;
+import hunt.StandaloneSteps;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Stream;
 import kit.Case;
 import kit.Skipped;
-import kit.Unchecked;
 import kit.UsageError;
 import nemesis.kinds.FaultKind;
 import search.FaultSchedule;
@@ -20,8 +16,8 @@ import search.ScheduleRules;
 import search.ScheduleStep;
 import search.Trial;
 
-/** Applies the steps of a schedule to a deployment. Whenever no fault is left, every node that had one must serve. */
-public final class ScheduleRunner {
+/** Validates the schedule of a trial, and hands it to the hunt's interpreter: all at once, or fault by fault. */
+public final class PendingSteps {
     /** The rules by which its schedules are shrunk. */
     public static final ScheduleRules RULES = schedule -> {
         var state = new ActiveFaults(faultsOf(schedule)
@@ -35,19 +31,15 @@ public final class ScheduleRunner {
     private final Deployment deployment;
     private final Trial trial;
     private final Deque<ScheduleStep> pending;
-    private final ActiveFaults state;
-    private final Map<ScheduleStep, Runnable> undoing = new HashMap<>();
-    private final Set<Integer> recovering = new TreeSet<>();
 
     /** Rejects a schedule that does not fit the deployment, before anything is broken. */
-    public ScheduleRunner(Case c, Deployment deployment, Trial trial) {
+    public PendingSteps(Case c, Deployment deployment, Trial trial) {
         this.c = c;
         this.deployment = deployment;
         this.trial = trial;
         FaultSchedule schedule = trial.schedule().orElseThrow();
         requireFit(schedule);
         pending = new ArrayDeque<>(schedule.steps());
-        state = new ActiveFaults(deployment.ids());
         if (faultsOf(schedule).anyMatch(step -> ActiveFaults.kindOf(step).scope() == FaultKind.Scope.NETWORK))
             deployment.network().requireTraffic();
     }
@@ -79,55 +71,39 @@ public final class ScheduleRunner {
     }
 
     /** Takes all remaining steps, and undoes what they leave broken. */
-    public void runToEnd() {
-        while (!pending.isEmpty()) next();
-        state.undoSteps().forEach(this::take);
+    public StandaloneSteps.Outcome runToEnd() {
+        List<ScheduleStep> steps = List.copyOf(pending);
+        pending.clear();
+        return run(steps);
     }
 
     /** Takes the steps up to the next fault, and undoes it: as the schedule says, or else before a further fault. */
-    public void runNextFault() {
-        while (!pending.isEmpty() && undoing.isEmpty()) next();
-        while (!pending.isEmpty() && !undoing.isEmpty() && !ActiveFaults.isFault(pending.peek())) next();
-        state.undoSteps().forEach(this::take);
+    public StandaloneSteps.Outcome runNextFault() {
+        List<ScheduleStep> steps = new ArrayList<>();
+        while (!pending.isEmpty() && missingUndos(steps).isEmpty()) steps.add(pending.pop());
+        while (!pending.isEmpty() && !missingUndos(steps).isEmpty() && !ActiveFaults.isFault(pending.peek()))
+            steps.add(pending.pop());
+        return run(steps);
     }
 
     public int remainingFaults() {
         return (int) pending.stream().filter(ActiveFaults::isFault).count();
     }
 
-    private void next() {
-        trial.stepBegins();
-        take(pending.pop());
+    private List<ScheduleStep> missingUndos(List<ScheduleStep> steps) {
+        var model = new ActiveFaults(deployment.ids());
+        steps.forEach(model::take);
+        return model.undoSteps();
     }
 
-    private void take(ScheduleStep step) {
-        c.trail().note("nemesis: " + step);
-        requireAlive();
-        List<ScheduleStep> undone = state.take(step);
-        if (step.isWait()) sleep(Duration.ofMillis(step.number(0)));
-        else if (ActiveFaults.isFault(step)) inject(step);
-        else undo(undone);
-    }
-
-    private void inject(ScheduleStep step) {
-        FaultKind kind = ActiveFaults.kindOf(step);
-        recovering.addAll(kind.nodes(step));
-        undoing.put(step, kind.apply(c, deployment, step));
-    }
-
-    private void undo(List<ScheduleStep> faults) {
-        faults.forEach(fault -> undoing.remove(fault).run());
-        if (!undoing.isEmpty()) return;
-        recovering.forEach(id -> deployment.node(id).awaitReady());
-        recovering.clear();
-    }
-
-    private void sleep(Duration time) {
-        Unchecked.run(() -> Thread.sleep(time));
-        requireAlive();
-    }
-
-    private void requireAlive() {
-        deployment.nodes().forEach(node -> node.process().requireAlive());
+    private StandaloneSteps.Outcome run(List<ScheduleStep> steps) {
+        try (var interpreter = new StandaloneSteps(c, deployment)) {
+            for (ScheduleStep step : steps) {
+                trial.stepBegins();
+                interpreter.take(step);
+            }
+            missingUndos(steps).forEach(interpreter::take);
+            return interpreter.finish();
+        }
     }
 }
