@@ -80,6 +80,7 @@ final class Clusters {
             running = Optional.of(cluster);
             try {
                 work.accept(cluster);
+                cluster.finish();
             } finally {
                 running = Optional.empty();
                 cluster.target().deployment().markJudged();

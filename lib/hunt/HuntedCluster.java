@@ -30,6 +30,7 @@ final class HuntedCluster {
     private final StepRunner runner;
     private final ServerSignals signals = new ServerSignals();
     private boolean usable = true;
+    private boolean passed;
     private int leastRounds;
     private boolean grew;
     private volatile boolean inRound;
@@ -89,17 +90,31 @@ final class HuntedCluster {
         var _ = c.trail().takeUnloggedExchanges();
         slowDisksDown(choices);
         coverage.pace.roundBegins(() -> hasLoad(choices, LoadShape.LIGHT));
-        inRound = true;
-        Observation seen = c.observe(() -> watchdog.watch("the start of the round", () -> target.run(round)));
-        inRound = false;
+        for (BreakableNode node : target.deployment().nodes())
+            if (node instanceof RoundListener listener) listener.roundBegins(round);
+        Observation seen = observe("the start of the round", () -> target.run(round));
         boolean grows = hasLoad(choices, LoadShape.GROWTH);
         // only the first of a series counts, or a cluster under --choose load=growth would grow without end
         if (grows && !grew) leastRounds = number + ROUNDS_AFTER_GROWTH;
         grew = grows;
-        boolean passed = judge(round, seen);
+        passed = judge(round, seen);
         coverage.roundEnded(round, !run.isUndecided(), run.settings());
         usable = passed && runner.damaged().isEmpty() && target.isReusable();
         return passed;
+    }
+
+    /** Runs the target's final check, if the last round has passed. */
+    void finish() {
+        if (!passed) return;
+        Observation seen = observe("the final check", target::finish);
+        passed = report(seen.findings(), seen);
+    }
+
+    private Observation observe(String phase, Case.Work work) {
+        inRound = true;
+        Observation seen = c.observe(() -> watchdog.watch(phase, work));
+        inRound = false;
+        return seen;
     }
 
     private boolean judge(Round round, Observation seen) {
@@ -110,6 +125,11 @@ final class HuntedCluster {
         if (findings.isEmpty() && seen.gaps().isEmpty() && !(round.wasApplied() && seen.checked()))
             throw new SetupError("a round of a hunt must call round.applyFaults(), and then check something");
         findings.addAll(c.observe(() -> checkSignals(round)).findings());
+        return report(findings, seen);
+    }
+
+    /** Returns whether there is neither a finding nor a gap. */
+    private boolean report(List<Observation.Finding> findings, Observation seen) {
         boolean isNew = run.found(findings, true);
         boolean late = seen.hasUndecidedCheck() || watchdog.hasOverrun();
         if (!seen.gaps().isEmpty() && (late || findings.isEmpty()))

@@ -26,6 +26,9 @@ public interface Target extends Deployed {
     /** Passes workloads to {@link Round#run}; or runs its own clients around {@link Round#applyFaults}, and checks. */
     void run(Round round) throws Exception;
 
+    /** Checks the data that rounds have left for later ones. Runs before the cluster ends, if its last round passed. */
+    default void finish() throws Exception {}
+
     /** Whether it can run further rounds. Otherwise each round gets a new cluster. */
     default boolean isReusable() {
         return true;

@@ -82,16 +82,6 @@ class HuntPassTest {
     }
 
     @Test
-    void aHuntThatEndsEarlyHasNotIgnoredItsOptions() {
-        Result result = hunt.run(
-                "--shrink-minutes 1 --keep-going",
-                c -> Hunt.run(c, _ -> {
-                    throw new UsageError("no server");
-                }));
-        assertThat(result.conditions().usedOptions(), allOf(hasItem("--shrink-minutes"), hasItem("--keep-going")));
-    }
-
-    @Test
     void oneUndecidedRoundAmongManyIsNoPass() {
         Case.Body body = FakeHunt.checking((c, _, round) -> {
             if (round.name().equals("r3")) c.untested("nothing was read");

@@ -1,0 +1,64 @@
+package hunt;
+
+import static org.hamcrest.MatcherAssert.assertThat;
+import static org.hamcrest.Matchers.hasItems;
+import static org.hamcrest.Matchers.is;
+
+import deploy.Deployment;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Consumer;
+import kit.Case;
+import kit.Options;
+import kit.Result;
+import kit.UsageError;
+import kit.Verdict;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
+
+class HuntEndTest {
+    private final FakeHunt hunt;
+
+    HuntEndTest(@TempDir Path folder) {
+        hunt = new FakeHunt(folder);
+    }
+
+    private record Finishing(Case c, Deployment deployment, Consumer<Case> finalCheck) implements Target {
+        @Override
+        public void run(Round round) {
+            FakeHunt.applyFaultsUnderWrites(round);
+            c.check("it.holds", 1, is(1));
+        }
+
+        @Override
+        public void finish() {
+            finalCheck.accept(c);
+        }
+    }
+
+    private Verdict verdictWith(Consumer<Case> finalCheck) {
+        Case.Body body =
+                c -> Hunt.run(c, _ -> new Finishing(c, Idle.cluster(c, 1).deployment(), finalCheck));
+        return hunt.run("", Idle.replaying(body, "round")).verdict();
+    }
+
+    @Test
+    void theFinalCheckOfAClusterCounts() {
+        assertThat(verdictWith(c -> c.check("backlog.is-whole", 1, is(1))), is(Verdict.PASS));
+        assertThat(verdictWith(c -> c.check("backlog.is-whole", 0, is(1))), is(Verdict.FAIL));
+        assertThat(verdictWith(c -> c.untested("nothing was read")), is(Verdict.INCONCLUSIVE));
+    }
+
+    @Test
+    void aHuntThatEndsEarlyHasNotIgnoredItsOptions() {
+        var given = new CommandLine(new Options()).parseArgs("--shrink-minutes", "1", "--keep-going");
+        Result result = hunt.run(String.join(" ", given.originalArgs()), c -> {
+            c.options().given(given, List.of());
+            Hunt.run(c, _ -> {
+                throw new UsageError("no server");
+            });
+        });
+        assertThat(result.conditions().usedOptions(), hasItems("--shrink-minutes", "--keep-going"));
+    }
+}
