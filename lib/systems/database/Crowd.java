@@ -2,20 +2,25 @@ package systems.database;
 
 import cluster.Wait;
 import cluster.Wait.Seen;
+import java.sql.SQLException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.SplittableRandom;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import kit.ClientThreads;
 import kit.Patience;
 import kit.SetupError;
-import kit.Together;
 import kit.Unchecked;
+import workload.Caller;
+import workload.ClientGroup;
+import workload.Connector;
+import workload.Generator;
+import workload.LoadControl;
+import workload.Op;
+import workload.WorkloadRunner;
 
 /** Clients that work at the same time, each with a session of its own, and with another one when that is lost. */
 public final class Crowd implements AutoCloseable {
@@ -26,20 +31,18 @@ public final class Crowd implements AutoCloseable {
         void take(Session session, int number, SplittableRandom random);
     }
 
-    private static final Duration AFTER_REFUSAL = Duration.ofMillis(50);
+    private static final int POLL_MS = 20;
 
     private final DatabaseCluster database;
     private final int turns;
     private final Turn turn;
-    private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
-    private final List<Future<?>> clients = new ArrayList<>();
+    private final WorkloadRunner runner;
+    private final CountDownLatch unfinished;
     private final Wait.Server working = new Wait.Server() {
         /** A client whose work failed has more to tell than the server. */
         @Override
         public void requireAlive() {
-            clients.stream()
-                    .filter(client -> client.state() == Future.State.FAILED)
-                    .forEach(Together::result);
+            runner.requireWorking();
         }
 
         @Override
@@ -47,46 +50,86 @@ public final class Crowd implements AutoCloseable {
             return database.processes().late(message);
         }
     };
-    private volatile boolean stopped;
 
-    /** @param turns of each client */
+    /** A turn has no time limit, and its exceptions are those of the case. */
+    private final class Sessions implements Connector<Session> {
+        @Override
+        public Session connect(int node) throws SQLException {
+            return database.connect();
+        }
+
+        @Override
+        public Duration timeout() {
+            return NO_LIMIT;
+        }
+
+        @Override
+        public boolean isOpen(Session session) {
+            return session.isOpen();
+        }
+
+        @Override
+        public boolean isFatal(Throwable error) {
+            return !(error instanceof SQLException);
+        }
+    }
+
+    private record TakeTurn(Turn turn, int number, SplittableRandom random) implements Op.Write<Session, Void> {
+        @Override
+        public Void send(Session session) {
+            try {
+                turn.take(session, number, random);
+                return null;
+            } catch (RuntimeException | Error e) {
+                // the case may never await its clients
+                if (ClientThreads.isFatal(e) && !Thread.currentThread().isInterrupted()) ClientThreads.report(e);
+                throw e;
+            }
+        }
+    }
+
+    private final class Client implements Generator<Session> {
+        private final SplittableRandom random;
+        private int taken;
+        /** Null while the server takes connections. */
+        private Patience outage;
+
+        Client(SplittableRandom random) {
+            this.random = random;
+        }
+
+        @Override
+        public void next(Caller<Session> caller) {
+            if (taken >= turns) {
+                caller.disconnect();
+                unfinished.countDown();
+                caller.hold(Integer.MAX_VALUE);
+            } else if (caller.send(new TakeTurn(turn, taken, random)).ok()) {
+                taken++;
+                outage = null;
+            } else {
+                database.processes().requireAlive();
+                if (outage == null) outage = Patience.of(database.bounds().ready());
+                if (outage.isOver()) database.session().close(); // throws the reason
+            }
+        }
+    }
+
+    /** Starts clients that take so many turns each. */
     Crowd(DatabaseCluster database, int clientCount, int turns, SplittableRandom random, Turn turn) {
         this.database = database;
         this.turns = turns;
         this.turn = turn;
-        for (int i = 0; i < clientCount; i++) {
-            SplittableRandom own = random.split();
-            clients.add(threads.submit(() -> work(own)));
-        }
-    }
-
-    private void work(SplittableRandom random) {
-        Session session = null;
-        try {
-            for (int i = 0; i < turns && !stopped; i++) {
-                if (session == null || !session.isOpen()) session = opened();
-                if (session != null) turn.take(session, i, random);
-            }
-        } catch (RuntimeException | Error e) {
-            if (ClientThreads.isFatal(e) && !threads.isShutdown()) ClientThreads.report(e); // even if none awaits it
-            throw e;
-        } finally {
-            if (session != null) session.close();
-        }
-    }
-
-    /** As soon as the server takes clients; null when nobody needs one any more. */
-    private Session opened() {
-        Duration limit = database.bounds().ready();
-        return Patience.lastWhile(session -> session.isEmpty() && !stopped, limit, this::tryToConnect)
-                .orElseGet(() -> stopped ? null : database.session()); // the last attempt says why there is none
-    }
-
-    /** One client at a time, with a pause after a refusal: each attempt costs a recovering server a process. */
-    private synchronized Optional<Session> tryToConnect() {
-        Optional<Session> session = database.sessionIfServed();
-        if (session.isEmpty()) Unchecked.run(() -> Thread.sleep(AFTER_REFUSAL));
-        return session;
+        unfinished = new CountDownLatch(clientCount);
+        List<Client> clients = Stream.generate(() -> new Client(random.split()))
+                .limit(clientCount)
+                .toList();
+        Generator<Session> generator =
+                caller -> clients.get(caller.number() - 1).next(caller);
+        runner = new WorkloadRunner(database.c, LoadControl.STEADY, random.nextLong()).withoutHistory();
+        runner.start(ClientGroup.writers("client", new Sessions(), List.of(1), generator)
+                .count(clientCount)
+                .restingMs(0));
     }
 
     /** Waits for what the clients bring about. */
@@ -96,18 +139,19 @@ public final class Crowd implements AutoCloseable {
 
     /** Returns when all have taken their turns. */
     public void await() {
-        clients.forEach(Together::result);
+        boolean finished = false;
+        while (!finished && !runner.isStopped())
+            finished = Unchecked.get(() -> unfinished.await(POLL_MS, TimeUnit.MILLISECONDS));
+        stop();
     }
 
     /** Each ends the turn that it is at. */
     public void stop() {
-        stopped = true;
-        await();
+        runner.stop();
     }
 
     @Override
     public void close() {
-        stopped = true;
-        threads.shutdownNow();
+        runner.close();
     }
 }

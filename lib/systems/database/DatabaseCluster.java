@@ -24,7 +24,6 @@ import kit.Case;
 import kit.ChildCase;
 import kit.SetupError;
 import kit.Skipped;
-import kit.Unchecked;
 import search.Choices;
 import systems.quorum.JudgedCluster;
 
@@ -127,7 +126,12 @@ public final class DatabaseCluster extends JudgedCluster {
         if (driver == null) throw new Skipped("it starts a second server, which is not possible with --at");
         Path folder = c.workspace().freshDataFolder(name);
         deployment.onLossyDisks(false).useFolders(List.of(folder));
-        var other = new DatabaseCluster(c, deployment, List.of(prepare.apply(folder)), between);
+        return beside(deployment, prepare.apply(folder));
+    }
+
+    /** Starts a server that was prepared in this deployment, and has the schema of this database. */
+    DatabaseCluster beside(Deployment place, Server server) {
+        var other = new DatabaseCluster(c, place, List.of(server), between);
         other.launch();
         other.writable = other.servers;
         other.schema = schema;
@@ -176,7 +180,7 @@ public final class DatabaseCluster extends JudgedCluster {
 
     /** This database with the workload of a hunt. */
     public Target huntTarget() {
-        return new DatabaseTarget(this, driver.maintenance());
+        return new DatabaseTarget(this, driver);
     }
 
     void checkForCrashes() {
@@ -213,12 +217,15 @@ public final class DatabaseCluster extends JudgedCluster {
                 between.apply(address.connect()), address.dialect(), schema.name(), client + 1, damage::failed);
     }
 
-    /** Nothing while the server takes no clients, such as one that a case killed. */
-    Optional<Session> sessionIfServed() {
+    /** As {@link #session()}, for a client that expects outages. */
+    Session connect() throws SQLException {
         int client = clients.getAndIncrement();
-        Session session = Unchecked.orElse(null, () -> opened(writable.get(client % writable.size()), client));
-        if (session == null) processes.requireAlive();
-        return Optional.ofNullable(session);
+        return opened(writable.get(client % writable.size()), client);
+    }
+
+    Statements connectForStatements() throws SQLException {
+        Address address = linked.getOrDefault(writable.getFirst(), address());
+        return Statements.on(between.apply(address.connect()), address.dialect(), schema.name(), damage::failed);
     }
 
     /** A client that reads a replica. The case is skipped where there is none. */

@@ -1,43 +1,30 @@
 package systems.database;
 
-import static history.transactions.Isolated.isolated;
-
 import deploy.Deployment;
 import history.transactions.Level;
-import history.transactions.Transaction;
 import hunt.AdminAction;
-import hunt.Counterexamples;
-import hunt.Requests;
 import hunt.Round;
 import hunt.Target;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.SplittableRandom;
 import java.util.TreeMap;
-import java.util.concurrent.locks.LockSupport;
-import kit.Case;
-import search.Choices;
+import workload.Workload;
 
-/** A database in a hunt: transactions on lists, at a drawn isolation level and in drawn forms of SQL. */
+/** A database in a hunt: transactions on lists, and in some rounds schema changes, a change feed or a backup. */
 final class DatabaseTarget implements Target {
-    private static final int CLIENTS = 8;
-
-    private static final int MAX_GAP_MS = 10;
-
-    private final Case c;
     private final DatabaseCluster database;
-    private final Requests requests;
+    private final Driver driver;
     private final Map<String, AdminAction> actions = new TreeMap<>();
     /** At the end of the last round. */
     private StoredLists durable = StoredLists.NONE;
 
-    DatabaseTarget(DatabaseCluster database, Map<String, String> maintenance) {
+    DatabaseTarget(DatabaseCluster database, Driver driver) {
         this.database = database;
-        c = database.c;
-        requests = Requests.of(c).orElseThrow();
-        maintenance.forEach((name, sql) -> actions.put(name, (_, _) -> maintain(sql)));
+        this.driver = driver;
+        driver.maintenance().forEach((name, sql) -> actions.put(name, (_, _) -> maintain(sql)));
     }
 
     private void maintain(String sql) throws SQLException {
@@ -48,43 +35,32 @@ final class DatabaseTarget implements Target {
     }
 
     @Override
-    public void run(Round round) {
-        Choices choices = round.choices();
-        Level level = choices.choose(
-                "isolation", Level.SERIALIZABLE, Level.SERIALIZABLE, Level.REPEATABLE_READ, Level.READ_COMMITTED);
-        var lists = ListTransactions.of(round, level);
-        try (var clients = new Crowd(
-                database, CLIENTS, Integer.MAX_VALUE, new SplittableRandom(round.seed()), (session, _, random) -> {
-                    LockSupport.parkNanos(random.nextLong(MAX_GAP_MS * 1_000_000L));
-                    if (round.isIdle()) return;
-                    long callNanos = System.nanoTime();
-                    lists.transact(session, random).recordIn(requests, callNanos);
-                })) {
-            round.applyFaults();
-            long healed = System.nanoTime();
-            clients.until(
-                    "a write commits after the faults",
-                    database.bounds().ready(),
-                    () -> requests.wasServedSince(healed));
-            clients.stop();
-        }
-        try (Session last = database.session()) {
-            lists.read(last);
-            database.checkForCrashes();
-            checkDurability(lists.history(), StoredLists.read(last));
-        }
-        c.check(lists.check(), lists.judge(c), isolated());
+    public void run(Round round) throws Exception {
+        Level level = round.choices()
+                .choose(
+                        "isolation",
+                        Level.SERIALIZABLE,
+                        Level.SERIALIZABLE,
+                        Level.REPEATABLE_READ,
+                        Level.READ_COMMITTED);
+        var access = new DatabaseAccess(database, round);
+        var store = new SingleStore(access, durable);
+        var lists = ListWorkload.of(store, round, level);
+        List<Workload> workloads = new ArrayList<>(List.of(lists));
+        if (round.has("schema-changes")) workloads.add(new SchemaWorkload(access));
+        if (round.has("change-feed"))
+            driver.feed(round.name() + "_feed").ifPresent(feed -> workloads.add(new FeedWorkload(access, feed)));
+        // a copy of damaged files need not be restorable
+        if (round.has("backup") && !round.hasFailingDisk())
+            driver.fileBackups()
+                    .ifPresent(backups -> workloads.add(new BackupWorkload(access, backups, lists, durable)));
+        round.run(workloads);
+        durable = store.stored();
     }
 
-    private void checkDurability(List<Transaction> history, StoredLists stored) {
-        List<String> wrong = new ArrayList<>(stored.duplicates());
-        history.forEach(transaction -> stored.wrongOutcome(transaction).ifPresent(wrong::add));
-        wrong.addAll(stored.lostSince(durable));
-        durable = stored;
-        c.check(
-                "commits.are-whole-and-durable",
-                wrong,
-                Counterexamples.noneAgainst("each commit in full, and nothing of a rollback"));
+    @Override
+    public Duration longestRecovery() {
+        return new Bounds(1).ready();
     }
 
     @Override

@@ -4,6 +4,7 @@ import cluster.OlderRelease;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import kit.Options;
 
 /** Starts the servers of one product, each on the data of an empty folder, after which its process is called. */
@@ -27,6 +28,16 @@ public interface Driver {
 
     /** Prepares a server on a backup of the files of one that runs. */
     Server backup(Server from, Path folder);
+
+    /** The two halves of {@link #backup}, for a hunt; empty if the tools are missing. */
+    default Optional<FileBackups> fileBackups() {
+        return Optional.empty();
+    }
+
+    /** A change feed of this name, for a hunt; empty if the server has none with its settings. */
+    default Optional<Feed> feed(String name) {
+        return Optional.empty();
+    }
 
     /** Statements on the table {@code lists} that a hunt runs beside its clients, by the names of their steps. */
     default Map<String, String> maintenance() {

@@ -36,6 +36,14 @@ public record Outcome(Ending ending, String state, String message) {
         return ending == Ending.COMMITTED;
     }
 
+    history.linear.Outcome ofOperation() {
+        return switch (ending) {
+            case COMMITTED -> history.linear.Outcome.OK;
+            case ROLLED_BACK -> history.linear.Outcome.REJECTED;
+            case UNKNOWN -> history.linear.Outcome.UNKNOWN;
+        };
+    }
+
     /** In a word where the contract has one, else with the server's own words. */
     public String said() {
         if (isCommitted()) return COMMITTED;

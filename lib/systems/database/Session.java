@@ -5,6 +5,7 @@ import history.transactions.Level;
 import history.transactions.TransactionRecorder;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -26,6 +27,7 @@ public final class Session implements AutoCloseable {
     private final int client;
     private final Consumer<SQLException> errors;
     private final String name;
+    private final long openedNanos = System.nanoTime();
     private Level level = Level.READ_COMMITTED;
 
     /** @param client by which the judge knows it */
@@ -48,6 +50,11 @@ public final class Session implements AutoCloseable {
     /** Whether its server still talks with it, as far as the last answer told. */
     public boolean isOpen() {
         return Unchecked.orElse(false, () -> !connection.isClosed());
+    }
+
+    /** The time since it was opened. */
+    public Duration age() {
+        return Duration.ofNanos(System.nanoTime() - openedNanos);
     }
 
     Attempt begin(Level level, TransactionRecorder recorder, String prefix) throws SQLException {
@@ -95,17 +102,23 @@ public final class Session implements AutoCloseable {
 
     /** As {@link #transact(Level, Work)}, taken down for a judge. */
     public Outcome transact(Level level, TransactionRecorder recorder, Work work) {
-        return attempt(level, recorder, work, Attempt::commit);
+        return transactAs(client, level, recorder, work);
+    }
+
+    /** For a client that keeps its id in the history from one session to the next. */
+    Outcome transactAs(int id, Level level, TransactionRecorder recorder, Work work) {
+        return attempt(id, level, recorder, work, Attempt::commit);
     }
 
     /** The same, but the client changes his mind before COMMIT. */
     public Outcome giveUp(Level level, Work work) {
-        return attempt(level, new TransactionRecorder(), work, Attempt::rollBack);
+        return attempt(client, level, new TransactionRecorder(), work, Attempt::rollBack);
     }
 
     /** The same, but the client dies before COMMIT: his connection is gone without a word. */
     public void die(Level level, Work work) {
         attempt(
+                client,
                 level,
                 new TransactionRecorder(),
                 t -> {
@@ -115,8 +128,9 @@ public final class Session implements AutoCloseable {
                 Attempt::rollBack);
     }
 
-    private Outcome attempt(Level level, TransactionRecorder recorder, Work work, Function<Attempt, Outcome> end) {
-        var attempt = new Attempt(connection, dialect, recorder, client, "", errors);
+    private Outcome attempt(
+            int id, Level level, TransactionRecorder recorder, Work work, Function<Attempt, Outcome> end) {
+        var attempt = new Attempt(connection, dialect, recorder, id, "", errors);
         try {
             open(level);
             work.in(attempt);

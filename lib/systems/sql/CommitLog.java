@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import systems.database.ListWorkload;
 import systems.database.StoredLists;
 
 /** The acknowledged writes of a history, in the order of their acknowledgements. */
@@ -98,7 +99,7 @@ final class CommitLog {
     }
 
     private static int node(Transaction transaction) {
-        return SqlClients.nodeOf(transaction.client());
+        return ListWorkload.nodeOf(transaction.client());
     }
 
     private String describe(Transaction commit) {

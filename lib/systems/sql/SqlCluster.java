@@ -33,7 +33,7 @@ import search.Choices;
 import systems.database.Address;
 import systems.database.DamageWatch;
 import systems.database.Dialect;
-import systems.database.ListTransactions;
+import systems.database.ListWorkload;
 import systems.database.Schema;
 import systems.database.Session;
 import systems.database.StoredLists;
@@ -56,7 +56,7 @@ import systems.quorum.JudgedCluster;
  * </pre>
  */
 public final class SqlCluster extends JudgedCluster {
-    private static final Duration BOUND = Duration.ofSeconds(90);
+    static final Duration BOUND = Duration.ofSeconds(90);
     private static final Duration LAST_STOP = Duration.ofSeconds(2);
     private static final Duration POLL = Duration.ofMillis(150);
 
@@ -194,14 +194,14 @@ public final class SqlCluster extends JudgedCluster {
         return server.open(nodes.place(id));
     }
 
-    Session session(Connection connection, int client) throws SQLException {
-        if (address.dialect() == Dialect.POSTGRESQL) crashes.sample(SqlClients.nodeOf(client), connection);
-        return new Session(connection, address.dialect(), schema.name(), client, damage::failed);
+    Session session(Connection connection, int id) throws SQLException {
+        if (address.dialect() == Dialect.POSTGRESQL) crashes.sample(id, connection);
+        return new Session(connection, address.dialect(), schema.name(), ListWorkload.client(id, 0), damage::failed);
     }
 
     /** A client of one node, in the schema of the case. */
     public Session session(int id) throws SQLException {
-        return session(open(id), SqlClients.client(id, 0));
+        return session(open(id), id);
     }
 
     StoredLists read(int id) throws SQLException {
@@ -239,11 +239,10 @@ public final class SqlCluster extends JudgedCluster {
     }
 
     public SqlWorkload work(Level level) {
-        var workload = c.closeAtEnd(new SqlWorkload(
-                this,
-                ListTransactions.plain("w" + ++workloads, level),
-                c.random().split(),
-                () -> false));
+        var store = new ReplicatedStore(this);
+        var lists = ListWorkload.plain(store, "w" + ++workloads, level);
+        var workload =
+                c.closeAtEnd(new SqlWorkload(this, store, lists, c.random().nextLong()));
         workload.awaitCommits();
         return workload;
     }

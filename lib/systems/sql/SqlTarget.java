@@ -11,10 +11,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.SplittableRandom;
 import java.util.stream.Stream;
 import kit.Case;
-import systems.database.ListTransactions;
+import kit.Unchecked;
+import systems.database.ListWorkload;
 import systems.database.StoredLists;
 
 /** A replicated database in a hunt. */
@@ -44,14 +44,19 @@ public final class SqlTarget implements Target {
         List<Level> levels = Stream.of(Level.SERIALIZABLE, Level.REPEATABLE_READ, Level.READ_COMMITTED)
                 .filter(cluster.claims::has)
                 .toList();
-        var lists = ListTransactions.of(round, round.choices().chooseFrom("isolation", levels));
-        try (var work = new SqlWorkload(cluster, lists, new SplittableRandom(round.seed()), round::isIdle)) {
-            round.applyFaults();
-            boolean failsOver =
-                    cluster.ids().size() > 1 && cluster.server.operator().isEmpty();
-            Guarantee[] needed = NeededGuarantees.of(round.faults(), failsOver).toArray(Guarantee[]::new);
-            stored = work.check(stored, round.damagedNodes(), needed);
-        }
+        var store = new ReplicatedStore(cluster, stored, round::damagedNodes);
+        boolean failsOver =
+                cluster.ids().size() > 1 && cluster.server.operator().isEmpty();
+        store.survivalNeeds(NeededGuarantees.of(round.faults(), failsOver).toArray(Guarantee[]::new));
+        var lists = ListWorkload.of(store, round, round.choices().chooseFrom("isolation", levels));
+        Unchecked.run(() -> round.run(List.of(lists)));
+        round.checked("list transactions", lists.history().size());
+        stored = store.stored();
+    }
+
+    @Override
+    public Duration longestRecovery() {
+        return SqlCluster.BOUND;
     }
 
     /** No operator acts in a hunt, so a primary that needs one stays the same. */

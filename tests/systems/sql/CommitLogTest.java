@@ -18,12 +18,13 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import systems.database.ListWorkload;
 import systems.database.StoredLists;
 
 class CommitLogTest {
     private static Transaction commit(int node, int second, Access access) {
         return new Transaction(
-                SqlClients.client(node, 1),
+                ListWorkload.client(node, 1),
                 second * 1_000_000_000L,
                 second * 1_000_000_000L + 1,
                 Ending.COMMITTED,

@@ -11,14 +11,14 @@ import hunt.Hunt;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;
-import java.util.SplittableRandom;
 import kit.Case;
 import kit.Result;
 import kit.TestCase;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import systems.database.ListTransactions;
+import search.Dice;
+import systems.database.ListWorkload;
 
 /** Verdicts on the built-in PostgreSQL cluster. */
 @Tag("long")
@@ -64,32 +64,37 @@ class SqlClusterTest {
         String verdict = verdict("--nodes 3", c -> {
             var cluster = SqlCluster.start(c);
             int seed = seedThatAppendsToTheFirstList(cluster);
-            var lists = ListTransactions.plain("w", Level.SERIALIZABLE);
+            var store = new ReplicatedStore(cluster);
+            var lists = ListWorkload.plain(store, "w", Level.SERIALIZABLE);
             List.of(2, 3).forEach(id -> cluster.node(id).kill());
-            lists.transact(c.closeAtEnd(cluster.session(1)), new SplittableRandom(seed));
+            transaction(lists, 1, seed).send(c.closeAtEnd(cluster.session(1)));
             cluster.node(1).kill();
             cluster.node(1).restart();
-            lists.read(c.closeAtEnd(cluster.session(1)));
+            lists.finalRead(1).send(c.closeAtEnd(cluster.session(1)));
 
             cluster.node(1).kill();
             List.of(2, 3).forEach(id -> cluster.node(id).restart());
             cluster.replace(1);
-            try (var session = cluster.session(cluster.primary())) {
-                lists.transact(session, new SplittableRandom(seed));
-                lists.read(session);
+            int primary = cluster.primary();
+            try (var session = cluster.session(primary)) {
+                transaction(lists, primary, seed).send(session);
+                lists.finalRead(primary).send(session);
             }
             cluster.rejoin(1);
-            c.closeAtEnd(new SqlWorkload(cluster, lists, new SplittableRandom(1), () -> false))
-                    .check(Guarantee.DURABLE_IN_FAILOVER);
+            c.closeAtEnd(new SqlWorkload(cluster, store, lists, 1)).check(Guarantee.DURABLE_IN_FAILOVER);
         });
         assertThat(verdict, startsWith("PASS"));
+    }
+
+    private static ListWorkload.Transact transaction(ListWorkload lists, int node, int seed) {
+        return lists.draw(ListWorkload.client(node, 0), new Dice(seed), _ -> {});
     }
 
     private static int seedThatAppendsToTheFirstList(SqlCluster cluster) throws SQLException {
         for (int seed = 0; ; seed++) {
             try (var session = cluster.session(1)) {
-                ListTransactions.plain("trial" + seed, Level.SERIALIZABLE)
-                        .transact(session, new SplittableRandom(seed));
+                var lists = ListWorkload.plain(new ReplicatedStore(cluster), "trial" + seed, Level.SERIALIZABLE);
+                transaction(lists, 1, seed).send(session);
             }
             if (!cluster.read(1).list("trial" + seed + "-0").isEmpty()) return seed;
         }

@@ -28,10 +28,11 @@ import kit.text.Secrets;
 import search.Choices;
 import systems.database.Address;
 import systems.database.Driver;
+import systems.database.FileBackups;
 import systems.database.Server;
 
 /** MariaDB or MySQL from the PATH, or by {@code --binary}, as a process of one case. */
-public final class MariaDbDriver implements Driver {
+public final class MariaDbDriver implements Driver, FileBackups {
     /** Settings for a binary log whose readers find their place by transaction ids; the loose ones are MySQL's. */
     public static final Map<String, String> FEED = Map.of(
             "log-bin",
@@ -92,7 +93,7 @@ public final class MariaDbDriver implements Driver {
         Path empty = NewFiles.of(cache, c.workspace().dataFolder(), this::make);
         Path data = NewFiles.copy(empty.resolve("data"), folder.resolve("data"));
         Unchecked.run(() -> Files.deleteIfExists(data.resolve("auto.cnf"))); // each server draws an id of its own
-        return server(folder);
+        return server(folder, deployment);
     }
 
     private void make(Path folder) {
@@ -120,17 +121,21 @@ public final class MariaDbDriver implements Driver {
     }
 
     /** A program from beside the server or a folder next to it, as packages and archives have it. */
-    private String tool(String name) {
+    private Optional<String> findTool(String name) {
         return Stream.of("bin", "sbin", "scripts")
                 .map(place -> installation().resolve(place).resolve(name))
                 .filter(Files::isExecutable)
                 .findFirst()
                 .or(() -> OperatingSystem.onPath(name))
-                .map(Path::toString)
+                .map(Path::toString);
+    }
+
+    private String tool(String name) {
+        return findTool(name)
                 .orElseThrow(() -> new Skipped(name + " is neither beside " + program + " nor on the PATH"));
     }
 
-    private Server server(Path folder) {
+    private Server server(Path folder, Deployment place) {
         Path sockets = c.workspace().freshDataFolder("sockets");
         Path first = sockets.resolve("first.sql");
         Unchecked.run(() -> Files.writeString(first, """
@@ -154,8 +159,8 @@ public final class MariaDbDriver implements Driver {
                 "--skip-name-resolve",
                 "--init-file=" + first));
         settings.forEach((name, value) -> line.add("--" + name + "=" + value));
-        var node = deployment.add(
-                folder.getFileName().toString(), _ -> Launch.of(line).onPorts(List.of(port)));
+        var node =
+                place.add(folder.getFileName().toString(), _ -> Launch.of(line).onPorts(List.of(port)));
         // without TLS, MySQL's caching_sha2_password needs the server's key, which the connector fetches only if let
         String url = "jdbc:mariadb://" + port.address() + "/?allowPublicKeyRetrieval=true";
         return new Server(new Address(url, USER, password), Optional.of(node));
@@ -190,19 +195,43 @@ public final class MariaDbDriver implements Driver {
         run(client(isMariaDb ? "mariadb" : "mysql", to).redirectInput(file.toFile()));
     }
 
-    /** Uses mariadb-backup, or MySQL's clone plugin. */
     @Override
     public Server backup(Server from, Path folder) {
-        String target = "--target-dir=" + folder.resolve("data");
+        take(from, folder);
+        return restore(folder, deployment);
+    }
+
+    @Override
+    public Optional<FileBackups> fileBackups() {
+        return isMariaDb && findTool("mariadb-backup").isEmpty() ? Optional.empty() : Optional.of(this);
+    }
+
+    /** Uses mariadb-backup, or MySQL's clone plugin. */
+    @Override
+    public void take(Server from, Path folder) {
         if (isMariaDb) {
-            run(client("mariadb-backup", from, "--backup", target));
-            ChildProcess.output(List.of(tool("mariadb-backup"), "--no-defaults", "--prepare", target));
+            run(client("mariadb-backup", from, "--backup", "--target-dir=" + folder.resolve("data")));
         } else {
-            from.run(List.of(
-                    "install plugin clone soname 'mysql_clone.so'",
-                    "clone local data directory = '" + folder.resolve("data") + "'"));
+            installClonePlugin(from);
+            from.run(List.of("clone local data directory = '" + folder.resolve("data") + "'"));
         }
-        return server(folder);
+    }
+
+    private static void installClonePlugin(Server server) {
+        Unchecked.run("cannot install the clone plugin", () -> {
+            try (var connection = server.address().connect();
+                    var sql = connection.createStatement()) {
+                if (!sql.executeQuery("select 1 from information_schema.plugins where plugin_name = 'clone'")
+                        .next()) sql.execute("install plugin clone soname 'mysql_clone.so'");
+            }
+        });
+    }
+
+    @Override
+    public Server restore(Path folder, Deployment place) {
+        String target = "--target-dir=" + folder.resolve("data");
+        if (isMariaDb) ChildProcess.output(List.of(tool("mariadb-backup"), "--no-defaults", "--prepare", target));
+        return server(folder, place);
     }
 
     private ProcessBuilder client(String name, Server server, String... words) {

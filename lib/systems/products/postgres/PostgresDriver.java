@@ -14,22 +14,26 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.Executors;
 import java.util.stream.Stream;
 import kit.Case;
 import kit.ChildProcess;
 import kit.Leftovers;
 import kit.Options;
 import kit.Skipped;
+import kit.Together;
 import kit.Unchecked;
 import kit.os.OperatingSystem;
 import kit.os.Sockets;
 import search.Choices;
 import systems.database.Address;
 import systems.database.Driver;
+import systems.database.Feed;
+import systems.database.FileBackups;
 import systems.database.Server;
 
 /** PostgreSQL from Maven Central, or by {@code --binary}, as processes of one case. */
-public final class PostgresDriver implements Driver {
+public final class PostgresDriver implements Driver, FileBackups {
     public static final String USUAL_VERSION = "18.6.0";
     /** Settings for logical replication; a subscriber that lost its publisher tries again soon. */
     public static final Map<String, String> FEED = Map.of("wal_level", "logical", "wal_retrieve_retry_interval", "200");
@@ -128,9 +132,25 @@ public final class PostgresDriver implements Driver {
                 .orElseThrow(() -> new Skipped("no " + name + " of PostgreSQL " + postgres.major + " is on the PATH"));
     }
 
-    /** Follows the manual's "Making a Base Backup Using the Low Level API". A slot keeps the log meanwhile. */
+    @Override
+    public Optional<Feed> feed(String name) {
+        return "logical".equals(settings.get("wal_level")) ? Optional.of(new PostgresFeed(name)) : Optional.empty();
+    }
+
     @Override
     public Server backup(Server from, Path folder) {
+        take(from, folder);
+        return restore(folder, deployment);
+    }
+
+    @Override
+    public Optional<FileBackups> fileBackups() {
+        return Optional.of(this);
+    }
+
+    /** Follows the manual's "Making a Base Backup Using the Low Level API". A slot keeps the log meanwhile. */
+    @Override
+    public void take(Server from, Path folder) {
         Path live = c.workspace()
                 .dataFolder()
                 .resolve(from.process().orElseThrow().id())
@@ -143,16 +163,30 @@ public final class PostgresDriver implements Driver {
                     var sql = connection.createStatement()) {
                 sql.execute("select pg_create_physical_replication_slot('backup', true, true)");
                 sql.execute("select " + start);
-                NewFiles.copy(live, data);
+                copyLive(live, data);
                 var end = sql.executeQuery("select labelfile from " + stop);
                 end.next();
                 Files.writeString(data.resolve("backup_label"), end.getString(1));
-                for (String left : List.of("postmaster.pid", "pg_replslot/backup", "pg_wal"))
+                for (String left : List.of("postmaster.pid", "pg_replslot", "pg_wal"))
                     Leftovers.deleteTree(data.resolve(left));
-                NewFiles.copy(live.resolve("pg_wal"), data.resolve("pg_wal"));
+                Files.createDirectory(data.resolve("pg_replslot"));
+                copyLive(live.resolve("pg_wal"), data.resolve("pg_wal"));
+                // fails if a crash has taken the slot, and perhaps the log, during the copy
+                sql.execute("select pg_drop_replication_slot('backup')");
             }
         });
-        return server(folder);
+    }
+
+    /** On a virtual thread, a slow disk would hold up the clients that share its carrier. */
+    private static void copyLive(Path from, Path to) {
+        try (var thread = Executors.newSingleThreadExecutor()) {
+            Together.result(thread.submit(() -> NewFiles.copy(from, to)));
+        }
+    }
+
+    @Override
+    public Server restore(Path folder, Deployment place) {
+        return server(folder, place);
     }
 
     private Server server(Path folder, Map<String, String> own) {
@@ -166,14 +200,14 @@ public final class PostgresDriver implements Driver {
                     conf.append(key).append(" = '").append(value).append("'\n"));
             Files.writeString(data.resolve("postgresql.auto.conf"), conf);
         });
-        return server(folder);
+        return server(folder, deployment);
     }
 
     /** Prepares a server on the data that the folder has. */
-    private Server server(Path folder) {
+    private Server server(Path folder, Deployment place) {
         Port port = Port.free();
         List<String> line = command(folder.resolve("data"), port);
-        var node = deployment.add(
+        var node = place.add(
                 folder.getFileName().toString(),
                 _ -> Launch.of(line).onPorts(List.of(port)).refusingRoot(true));
         var address = new Address(

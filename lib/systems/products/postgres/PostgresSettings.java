@@ -13,7 +13,7 @@ final class PostgresSettings {
             Map.entry("wal_buffers", List.of("1MB", "32kB")),
             Map.entry("max_wal_size", List.of("64MB", "2MB")),
             Map.entry("wal_compression", List.of("off", "on")),
-            Map.entry("wal_level", List.of("replica", "logical")),
+            Map.entry("wal_level", List.of("replica", "logical", "logical")),
             Map.entry("wal_sync_method", List.of("fsync", "open_datasync")),
             Map.entry("commit_delay", List.of("0", "1000")),
             Map.entry("autovacuum_naptime", List.of("60", "1")),
@@ -24,7 +24,8 @@ final class PostgresSettings {
     private PostgresSettings() {}
 
     static Map<String, String> drawn(Deployment deployment) {
-        Map<String, String> settings = new TreeMap<>(Map.of("deadlock_timeout", "20ms", "min_wal_size", "2MB"));
+        Map<String, String> settings = new TreeMap<>(
+                Map.of("deadlock_timeout", "20ms", "min_wal_size", "2MB", "max_prepared_transactions", "50"));
         OFFERED.forEach(
                 (name, values) -> settings.put(name, deployment.choices().chooseFrom(name, values)));
         settings.put(

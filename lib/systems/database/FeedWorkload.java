@@ -1,0 +1,223 @@
+package systems.database;
+
+import static hunt.Counterexamples.noneAgainst;
+
+import cluster.Wait.Seen;
+import driver.NotTaken;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import kit.Case;
+import systems.database.RowHistory.Written;
+import workload.Caller;
+import workload.ClientGroup;
+import workload.Event;
+import workload.Op;
+import workload.OpHistory;
+import workload.Workload;
+import workload.WorkloadRunner;
+
+/** Follows a change feed while tables join and leave its publication beside their writers. */
+final class FeedWorkload implements Workload {
+    private static final int TABLES = 4;
+    private static final int PUBLISH_REST_MS = 60;
+    private static final int MAX_BATCH_MS = 500;
+
+    private final DatabaseAccess access;
+    private final Feed feed;
+    private final String name;
+    /** The first one is always published. */
+    private final List<String> tables;
+
+    private final RowWorkload rows;
+    /** Whether each other table is published. One is left alone after a change of unknown outcome. */
+    private final Map<String, Boolean> published = new TreeMap<>();
+
+    private volatile long position;
+
+    record Publish(Feed feed, String table, boolean published) implements Op.Write<Statements, Void> {
+        @Override
+        public Void send(Statements sql) throws SQLException, NotTaken {
+            try {
+                sql.execute(List.of("begin", feed.publish(table, published)));
+            } catch (SQLException e) {
+                throw sql.abandon(e);
+            }
+            sql.execute("commit");
+            return null;
+        }
+    }
+
+    record ReadFeed(Feed feed, long after) implements Op.Read<Statements, List<Feed.Commit>> {
+        @Override
+        public List<Feed.Commit> send(Statements sql) throws SQLException {
+            return feed.readAfter(sql, after);
+        }
+    }
+
+    FeedWorkload(DatabaseAccess access, Feed feed) {
+        this.access = access;
+        this.feed = feed;
+        name = access.round().name() + "_fed";
+        tables = IntStream.range(0, TABLES).mapToObj(i -> name + i).toList();
+        tables.stream().skip(1).forEach(table -> published.put(table, false));
+        rows = new RowWorkload(access, name, tables);
+    }
+
+    @Override
+    public void prepare(WorkloadRunner runner) {
+        rows.prepare(runner);
+        access.require(runner, new Statements.Administer(feed.create(tables.getFirst())));
+    }
+
+    @Override
+    public List<ClientGroup<?>> clients() {
+        List<ClientGroup<?>> groups = new ArrayList<>(rows.clients());
+        groups.add(ClientGroup.background("publisher", access.statements(), DatabaseAccess.NODES, this::publish)
+                .restingMs(PUBLISH_REST_MS));
+        groups.add(ClientGroup.consumers("feed", access.statements(), DatabaseAccess.NODES, this::follow));
+        return groups;
+    }
+
+    private void publish(Caller<Statements> caller) {
+        if (published.isEmpty()) return;
+        String table = caller.dice().oneOf(List.copyOf(published.keySet()));
+        var sent = caller.send(new Publish(feed, table, !published.get(table)));
+        if (sent.ok()) published.put(table, sent.op().published());
+        else if (!sent.rejected()) published.remove(table);
+    }
+
+    private void follow(Caller<Statements> caller) {
+        advance(caller.send(new ReadFeed(feed, position)));
+        caller.hold(caller.dice().between(0, MAX_BATCH_MS));
+    }
+
+    /** Returns whether the read brought anything new. */
+    private boolean advance(Event<ReadFeed, List<Feed.Commit>> read) {
+        if (!read.ok()) return false;
+        position = read.result().stream()
+                .mapToLong(Feed.Commit::position)
+                .reduce(read.op().after(), Math::max);
+        return position > read.op().after();
+    }
+
+    @Override
+    public void finish(WorkloadRunner runner) {
+        rows.finish(runner);
+        access.require(runner, new Statements.Administer(feed.flush()));
+        access.round().await("the feed is read to its end", () -> {
+            var read = runner.send(access.statements(), DatabaseAccess.NODE, new ReadFeed(feed, position));
+            return read.ok() ? Seen.when(!advance(read), "it has more") : Seen.notYet(read.error());
+        });
+        access.require(runner, new Statements.Administer(feed.drop()));
+    }
+
+    @Override
+    public void check(Case c, OpHistory history) {
+        var found = new Checker(name, tables.getFirst(), history);
+        c.check("feed.misses-no-row", found.missed, noneAgainst("each committed change of a published table"));
+        c.check("feed.has-nothing-else", found.foreign, noneAgainst("only committed changes of published tables"));
+        c.check("feed.repeats-nothing", found.repeated, noneAgainst("each change once after a confirmed position"));
+        c.check("feed.has-whole-transactions", found.split, noneAgainst("each transaction in one piece"));
+        c.check("feed.is-in-commit-order", found.reordered, noneAgainst("changes in the order of their commits"));
+        rows.check(c, history);
+        access.round()
+                .checked(
+                        "feed changes",
+                        found.delivered.values().stream().mapToLong(Set::size).sum());
+    }
+
+    /** Compares the feed with the transactions of the writers. */
+    static final class Checker {
+        final List<String> missed = new ArrayList<>();
+        final List<String> foreign = new ArrayList<>();
+        final List<String> repeated = new ArrayList<>();
+        final List<String> split = new ArrayList<>();
+        final List<String> reordered = new ArrayList<>();
+
+        private final RowHistory rows;
+        private final String firstTable;
+        private final Map<String, NavigableMap<Long, Event<Publish, Void>>> publications = new HashMap<>();
+        private final Map<Long, Set<RowChange>> delivered = new HashMap<>();
+        /** The delivered transaction that began last. */
+        private Written youngest;
+
+        Checker(String workload, String firstTable, OpHistory history) {
+            this.firstTable = firstTable;
+            rows = new RowHistory(workload, history);
+            for (var event : history.of(Publish.class))
+                if (!event.rejected()) publicationsOf(event.op().table()).put(event.callNanos(), event);
+            for (var read : history.ok(ReadFeed.class))
+                for (Feed.Commit commit : read.result())
+                    if (!commit.changes().isEmpty()) checkCommit(commit.changes(), read.returnNanos());
+            for (Written written : rows.transactions())
+                if (written.applied() && (history.isComplete() || isOvertaken(written))) checkComplete(written);
+        }
+
+        private NavigableMap<Long, Event<Publish, Void>> publicationsOf(String table) {
+            return publications.computeIfAbsent(table, _ -> new TreeMap<>());
+        }
+
+        /** Whether the table was certainly in this state from the start of the transaction to its end. */
+        private boolean wasThroughout(Written written, String table, boolean published) {
+            var last = publicationsOf(table).floorEntry(written.endNanos());
+            if (last == null) return published == table.equals(firstTable);
+            return last.getValue().before(written.event())
+                    && last.getValue().op().published() == published;
+        }
+
+        private boolean isOvertaken(Written written) {
+            return youngest != null && written.endNanos() < youngest.event().callNanos();
+        }
+
+        private void checkCommit(List<RowChange> changes, long readNanos) {
+            Optional<Written> source = changes.stream()
+                    .flatMap(change -> rows.transaction(change.row().version()).stream())
+                    .findFirst();
+            if (source.isEmpty() || !rows.mayBeCommitted(source.get(), readNanos)) {
+                foreign.add("uncommitted change in the feed: " + changes);
+                return;
+            }
+            Written written = source.get();
+            Set<RowChange> earlier = delivered.computeIfAbsent(written.plan().id(), _ -> new HashSet<>());
+            if (earlier.isEmpty()) checkOrder(written, changes);
+            else if (!earlier.containsAll(changes))
+                split.add("split transaction in the feed: " + changes + " came apart from " + earlier);
+            for (RowChange change : changes) {
+                if (!earlier.add(change)) repeated.add("repeated change in the feed: " + change);
+                else if (!written.plan().changes().contains(change))
+                    foreign.add("unwritten change in the feed: " + change + " is no part of " + written);
+                else if (wasThroughout(written, change.table(), false))
+                    foreign.add("unpublished change in the feed: " + change + ", by " + written);
+            }
+        }
+
+        private void checkOrder(Written written, List<RowChange> changes) {
+            if (isOvertaken(written))
+                reordered.add("reordered commit in the feed: " + written.event().op() + " ended before "
+                        + youngest.event().op() + " began, and came after it");
+            if (youngest == null
+                    || youngest.event().callNanos() < written.event().callNanos()) youngest = written;
+            List<RowChange> sent =
+                    written.plan().changes().stream().filter(changes::contains).toList();
+            if (!sent.equals(changes.stream().filter(sent::contains).distinct().toList()))
+                reordered.add("reordered change in the feed: " + sent + " came as " + changes);
+        }
+
+        private void checkComplete(Written written) {
+            Set<RowChange> got = delivered.getOrDefault(written.plan().id(), Set.of());
+            for (RowChange change : written.plan().changes())
+                if (!got.contains(change) && wasThroughout(written, change.table(), true))
+                    missed.add("missed change in the feed: " + change + ", by " + written
+                            + "; the table was published before it began");
+        }
+    }
+}
