@@ -63,7 +63,7 @@ record ConsoleReport(PrintStream out, Ink ink, StatusLine status, Repository rep
         if (!lines.isEmpty() || result.cases().size() > 1 || !result.notRun().isEmpty()) lines.add("");
         ClauseScore.of(result, repository).forEach(score -> lines.addAll(score(score)));
         lines.addAll(FaultCoverage.lines(result));
-        if (result.notRun().isEmpty())
+        if (result.notRun().isEmpty() && result.count(Verdict.ERROR) == 0)
             options.unusedFlagsWarning(result.usedOptions()).map(ink::yellow).ifPresent(lines::add);
         if (!result.bad().isEmpty()) lines.add("Clauses, logs, next steps: " + CommandText.script("run_all.java") + " --why");
         lines.add(counts(result));

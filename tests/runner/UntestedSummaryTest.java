@@ -1,8 +1,10 @@
 package runner;
 
 import static org.hamcrest.MatcherAssert.assertThat;
+import static org.hamcrest.Matchers.allOf;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.is;
+import static org.hamcrest.Matchers.not;
 import static org.hamcrest.Matchers.stringContainsInOrder;
 
 import java.io.IOException;
@@ -22,6 +24,16 @@ class UntestedSummaryTest {
 
     @TempDir
     Path temp;
+
+    @Test
+    void aBrokenSetUpMayNotHaveReachedItsOptions() throws Exception {
+        try (var repository = new SyntheticRepository()) {
+            repository.with("001_broken", "", "throw new kit.SetupError(\"no server\");");
+            assertThat(
+                    repository.run("--nodes", "3").output(),
+                    allOf(containsString("no server"), not(containsString("Ignored:"))));
+        }
+    }
 
     @Test
     void optionsThatNoCaseReadAreNamed() throws Exception {
