@@ -1,0 +1,23 @@
+package hunt;
+
+import java.util.Optional;
+import java.util.Set;
+import nemesis.kinds.FaultKinds;
+import search.ScheduleStep;
+
+/** Checks the names that users give their own actions. They become steps of a schedule. */
+public final class ActionNames {
+    private static final Set<String> RESERVED =
+            Set.of("wait", "await", "idle", "silence", "recover", "optional", "round", "settings", "standard");
+
+    private ActionNames() {}
+
+    /** The reason for which an action cannot have this name. */
+    public static Optional<String> problem(String name) {
+        if (!name.matches("[a-z][a-z0-9_-]*"))
+            return Optional.of("'" + name + "' must be one word in lower case, such as take-snapshot");
+        if (RESERVED.contains(name) || FaultKinds.find(name).isPresent() || FaultKinds.isUndo(ScheduleStep.of(name)))
+            return Optional.of("'" + name + "' is a built-in step; choose another name");
+        return Optional.empty();
+    }
+}

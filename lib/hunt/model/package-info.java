@@ -1,0 +1,2 @@
+/** Building blocks for a workload with a user's own model (docs/own-model.md). */
+package hunt.model;
