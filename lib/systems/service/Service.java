@@ -2,19 +2,22 @@ package systems.service;
 
 import deploy.NodeContext;
 import driver.FaultModel;
+import driver.Told;
+import hunt.ActionNames;
 import hunt.Hunt;
 import hunt.Round;
-import hunt.SimpleTarget;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import kit.Case;
 import kit.NetworkChoice;
 import kit.UsageError;
+import workload.Workload;
 
 /**
  * Processes of one program, whatever it does: how they are started, and how a case knows that they serve.
@@ -43,6 +46,8 @@ public final class Service {
     boolean onLossyDisks;
     boolean upgradable;
     FaultModel faultModel = FaultModel.STANDARD;
+    Optional<Status> status = Optional.empty();
+    final Map<String, Action> actions = new LinkedHashMap<>();
 
     /** Said of each node before it starts. */
     @FunctionalInterface
@@ -60,6 +65,24 @@ public final class Service {
     @FunctionalInterface
     public interface HuntRound {
         void run(ServiceCluster cluster, Round round) throws Exception;
+    }
+
+    /** Makes the workloads of one round. The names of their objects must differ from those of earlier rounds. */
+    @FunctionalInterface
+    public interface Workloads {
+        List<? extends Workload> of(ServiceCluster cluster, Round round) throws Exception;
+    }
+
+    /** Asks a node which node leads. An exception stands for no answer. */
+    @FunctionalInterface
+    public interface Status {
+        Told of(ServiceNode node) throws Exception;
+    }
+
+    /** An operator's task at a node. It runs in the background, and may fail. */
+    @FunctionalInterface
+    public interface Action {
+        void perform(ServiceNode node, ServiceNode leader) throws Exception;
     }
 
     private Service(Case c, String name) {
@@ -204,15 +227,41 @@ public final class Service {
         return this;
     }
 
+    /** Lets a hunt aim its faults at the leader and at followers. */
+    public Service leader(Status probe) {
+        status = Optional.of(probe);
+        return this;
+    }
+
+    /** Adds a step that a hunt draws like a fault. */
+    public Service action(String stepName, Action action) {
+        ActionNames.problem(stepName).ifPresent(problem -> {
+            throw new UsageError("the action " + problem);
+        });
+        actions.put(stepName, action);
+        return this;
+    }
+
     /** Hunts for {@code --minutes} (docs/hunting.md#your-own-service). Each round gets an empty cluster. */
     public void hunt(HuntRound body) {
+        runHunt(false, body);
+    }
+
+    /** Hunts with your own operations and checks (docs/own-model.md#in-java). A cluster lives for many rounds. */
+    public void huntWorkloads(Workloads workloads) {
+        var tally = new OperationTally();
+        runHunt(true, (cluster, round) -> {
+            List<Workload> all = new ArrayList<>(workloads.of(cluster, round));
+            all.addFirst(tally);
+            round.run(all);
+        });
+        tally.requireSuccesses(c);
+    }
+
+    private void runHunt(boolean reusesClusters, HuntRound body) {
         Hunt.run(c, setup -> {
             onLossyDisks = setup.lossyDisks();
-            ServiceCluster cluster = start();
-            return new SimpleTarget(cluster.deployment(), Map.of(), false, round -> {
-                body.run(cluster, round);
-                cluster.requireEvidence();
-            });
+            return new ServiceTarget(this, start(), reusesClusters, body);
         });
     }
 }

@@ -1,30 +1,42 @@
 package systems.service;
 
+import history.linear.Outcome;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import kit.Case;
 import kit.ClientThreads;
 import kit.Inconclusive;
 import kit.Patience;
 import kit.text.Causes;
-import systems.quorum.SteadyLoad;
+import workload.Caller;
+import workload.ClientGroup;
+import workload.Connector;
+import workload.LoadControl;
+import workload.Op;
+import workload.WorkloadRunner;
 
 /** Clients that take one turn after the other, each in a thread of its own: {@code c1}, {@code c2} and so on. */
-public final class ServiceClients extends SteadyLoad implements AutoCloseable {
+public final class ServiceClients implements AutoCloseable {
     /** Between two turns, so that a history stays short enough to be judged. */
-    private static final Duration PAUSE = Duration.ofMillis(5);
+    private static final int REST_MS = 5;
 
     private static final Duration LAST_TURN = Duration.ofSeconds(10);
     private static final Duration TURN_AFTER_FAULT = Duration.ofSeconds(1);
     private static final ThreadLocal<Exception> REQUEST_FAILURE = new ThreadLocal<>();
     private final Case c;
+    private final WorkloadRunner runner;
+    private final int count;
+    private final Turn turn;
     /** For each client, the start of its last finished turn. */
     private final Map<Integer, Long> lastTurnNanos = new ConcurrentHashMap<>();
 
-    private volatile Exception last;
+    private final Set<Integer> broken = ConcurrentHashMap.newKeySet();
+    private volatile boolean answered;
+    private volatile Throwable last;
 
     /** The requests of one turn. A failed request ends the turn; an assertion or a bug reaches the verdict. */
     @FunctionalInterface
@@ -32,35 +44,73 @@ public final class ServiceClients extends SteadyLoad implements AutoCloseable {
         void take(ServiceNode node, int client) throws Exception;
     }
 
-    ServiceClients(Case c, List<ServiceNode> nodes, int count, Turn turn) {
-        this.c = c;
-        for (int i = 1; i <= count; i++) {
-            int client = i;
-            ServiceNode node = nodes.get((i - 1) % nodes.size());
-            begin("c" + i, () -> run(turn, node, client));
+    /** A turn may take any time, as to hold a lock through a fault. */
+    private record Nodes(List<ServiceNode> nodes) implements Connector<ServiceNode> {
+        @Override
+        public ServiceNode connect(int node) {
+            return nodes.get(node - 1);
+        }
+
+        @Override
+        public Duration timeout() {
+            return NO_LIMIT;
         }
     }
 
-    private void run(Turn turn, ServiceNode node, int client) {
-        while (!stopped) {
-            long start = System.nanoTime();
-            try {
-                turn.take(node, client);
-                countAck();
-                node.traffic.record(ServiceTraffic.TURN, start, true);
-            } catch (InterruptedException e) {
-                return;
-            } catch (Exception e) {
-                if (ClientThreads.isFatal(e) && !mayComeFromFault(e)) {
-                    ClientThreads.report(e);
-                    return;
-                }
-                last = e;
-                node.traffic.record(ServiceTraffic.TURN, start, false);
-            }
-            lastTurnNanos.put(client, start);
-            java.util.concurrent.locks.LockSupport.parkNanos(PAUSE.toNanos());
+    /** Returns its failure, since after an exception the runner would back off. */
+    private record TakeTurn(ServiceClients clients, int client) implements Op.Write<ServiceNode, Outcome> {
+        @Override
+        public Outcome send(ServiceNode node) {
+            return clients.take(node, client) ? Outcome.OK : Outcome.UNKNOWN;
         }
+
+        @Override
+        public Outcome outcomeOf(Outcome result) {
+            return result;
+        }
+
+        @Override
+        public String operation() {
+            return "turn";
+        }
+    }
+
+    ServiceClients(Case c, LoadControl control, List<ServiceNode> nodes, int count, Turn turn) {
+        this.c = c;
+        this.count = count;
+        this.turn = turn;
+        runner = new WorkloadRunner(c, control, 0).withoutHistory(); // it draws only the rests
+        List<Integer> ids = nodes.stream().map(ServiceNode::id).toList();
+        runner.start(ClientGroup.writers("c", new Nodes(nodes), ids, this::next)
+                .count(count)
+                .restingMs(REST_MS));
+    }
+
+    private void next(Caller<ServiceNode> caller) {
+        if (!broken.contains(caller.number())) caller.send(new TakeTurn(this, caller.number()));
+    }
+
+    /** Returns whether the turn succeeded. */
+    private boolean take(ServiceNode node, int client) {
+        long start = System.nanoTime();
+        boolean served = false;
+        try {
+            turn.take(node, client);
+            served = true;
+            answered = true;
+        } catch (Exception | Error e) {
+            boolean interrupted =
+                    e instanceof InterruptedException || Thread.currentThread().isInterrupted();
+            if (interrupted || (ClientThreads.isFatal(e) && !mayComeFromFault(e))) {
+                if (!interrupted) ClientThreads.report(e);
+                broken.add(client);
+                return false;
+            }
+            last = e;
+        }
+        node.traffic.record(ServiceTraffic.TURN, start, served);
+        lastTurnNanos.put(client, start);
+        return served;
     }
 
     /** Records the exception that the request of this thread has just thrown. */
@@ -69,7 +119,7 @@ public final class ServiceClients extends SteadyLoad implements AutoCloseable {
     }
 
     /** A request may meet a killed server as a null line or an empty answer, which looks like a bug. */
-    private boolean mayComeFromFault(Exception e) {
+    private boolean mayComeFromFault(Throwable e) {
         return ClientThreads.isBug(e)
                 && e.equals(REQUEST_FAILURE.get())
                 && c.lastFaultNanos().isPresent();
@@ -77,14 +127,14 @@ public final class ServiceClients extends SteadyLoad implements AutoCloseable {
 
     /** Whether a client has ended by an error, which the verdict reports. */
     boolean isBroken() {
-        return !clients.stream().allMatch(Thread::isAlive);
+        return !broken.isEmpty();
     }
 
     /** Gives the client of each node, a restarted one too, time for a whole turn. */
     void awaitTurnsAfterLastFault() {
         c.lastFaultNanos()
                 .ifPresent(fault -> Patience.lastWhile(
-                        done -> done < clients.size(),
+                        done -> done < count,
                         TURN_AFTER_FAULT,
                         () -> lastTurnNanos.values().stream()
                                 .filter(start -> start >= fault)
@@ -93,7 +143,7 @@ public final class ServiceClients extends SteadyLoad implements AutoCloseable {
 
     /** The reason for which these clients prove nothing, if none of their turns succeeded. */
     Optional<String> withoutAnswers() {
-        if (acked() > 0) return Optional.empty();
+        if (answered) return Optional.empty();
         String cause = last == null ? "" : "; the last one ended by " + Causes.told(last);
         return Optional.of("no client ever finished a turn" + cause
                 + c.trail().failedRequests().mostFrequentError());
@@ -108,7 +158,8 @@ public final class ServiceClients extends SteadyLoad implements AutoCloseable {
     /** Lets each finish its turn; one that never does is interrupted. */
     @Override
     public void close() {
-        end(LAST_TURN);
-        clients.forEach(Thread::interrupt);
+        try (runner) {
+            runner.stop(LAST_TURN);
+        }
     }
 }

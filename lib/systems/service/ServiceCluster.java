@@ -13,6 +13,7 @@ import deploy.remote.RemoteSite;
 import fault.CutMode;
 import fault.Injected;
 import history.linear.Model;
+import java.net.ConnectException;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -29,6 +30,7 @@ import kit.Unchecked;
 import kit.os.ClassPath;
 import links.Links;
 import systems.quorum.JudgedCluster;
+import workload.Connector;
 
 /** The running nodes of a {@link Service}, clients that ask them, and what is broken between them. */
 public final class ServiceCluster extends JudgedCluster {
@@ -178,6 +180,14 @@ public final class ServiceCluster extends JudgedCluster {
         return deployment.ids(role).stream().map(this::node).toList();
     }
 
+    /** For operations that take a node as their connection. They are rejected while its first port is closed. */
+    public Connector<ServiceNode> connector() {
+        return id -> {
+            if (!node(id).accepts()) throw new ConnectException(node(id) + " accepts no connection");
+            return node(id);
+        };
+    }
+
     /** An object that clients share, such as a lock: this model judges what they ask of it and are told. */
     public <S, A, R> SharedObject<S, A, R> judgedBy(Model<S, A, R> model) {
         return new SharedObject<>(c, this, model);
@@ -185,7 +195,7 @@ public final class ServiceCluster extends JudgedCluster {
 
     /** Clients that take turns from now on, client i at node i, until a judgement or {@link #stopClients}. */
     public void clients(int count, ServiceClients.Turn turn) {
-        clients.add(new ServiceClients(c, nodes, count, turn));
+        clients.add(new ServiceClients(c, traffic.control, nodes(), count, turn));
     }
 
     /** Stops the clients once they were served after the last fault. Throws if not one of them was ever answered. */

@@ -7,6 +7,8 @@ import cluster.Wait.Seen;
 import http.ConnectionReuse;
 import http.Http;
 import http.Reply;
+import hunt.Round;
+import hunt.RoundListener;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -23,7 +25,7 @@ import kit.Unchecked;
 import systems.quorum.Machine;
 
 /** One process of a service: it answers requests, and can be killed, stopped, paused, cut off and started again. */
-public class ServiceNode extends Machine {
+public class ServiceNode extends Machine implements RoundListener {
     private static final Duration REQUEST_LIMIT = Duration.ofSeconds(5);
     private static final Duration CONNECT_LIMIT = Duration.ofSeconds(1);
     private static final Duration HINT_AFTER = Duration.ofSeconds(5);
@@ -67,6 +69,11 @@ public class ServiceNode extends Machine {
     @Override
     protected boolean answers() {
         return Unchecked.orElse(false, RuntimeException.class, () -> ready.is(this));
+    }
+
+    @Override
+    public void roundBegins(Round round) {
+        traffic.control.follow(round);
     }
 
     /** As logs and reports call it, such as {@code node1}. */

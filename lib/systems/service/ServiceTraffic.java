@@ -5,13 +5,11 @@ import static org.hamcrest.Matchers.is;
 
 import http.Listener;
 import http.Reply;
-import hunt.Requests;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
@@ -20,6 +18,7 @@ import kit.ClientThreads;
 import kit.Evidence;
 import kit.Patience;
 import kit.verdict.RequestOutcome;
+import search.Choices;
 
 /** Counts the requests to one service by operation: whether it ever took a write, and whether it serves again. */
 final class ServiceTraffic {
@@ -30,8 +29,9 @@ final class ServiceTraffic {
     /** The time that clients get for each operation after a fault, unless the operation keeps failing. */
     private static final Duration GRACE = Duration.ofSeconds(2);
 
+    final TurnControl control = new TurnControl();
+
     private final Case c;
-    private final Optional<Requests> requests;
     /** Those of a hunt's earlier clusters, which may never have been undone. */
     private final int earlierFaults;
 
@@ -51,13 +51,11 @@ final class ServiceTraffic {
 
     ServiceTraffic(Case c) {
         this.c = c;
-        requests = Requests.of(c);
-        earlierFaults = requests.isPresent() ? c.faults().size() : 0;
+        earlierFaults = Choices.isHunt(c) ? c.faults().size() : 0;
     }
 
     /** Records a request of a background client. */
     synchronized void record(String name, long startNanos, boolean served) {
-        if (name.equals(TURN)) requests.ifPresent(all -> all.record("turn", true, startNanos, served));
         if (!ClientThreads.isWorkload() || (!served && !operations.containsKey(name))) return;
         Operation operation = operations.computeIfAbsent(name, _ -> new Operation());
         if (served) operation.lastSuccessNanos = Math.max(operation.lastSuccessNanos, startNanos);

@@ -1,0 +1,42 @@
+package systems.service;
+
+import deploy.Deployment;
+import driver.Told;
+import hunt.AdminAction;
+import hunt.Round;
+import hunt.Target;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** A service's cluster in a hunt. */
+record ServiceTarget(Service service, ServiceCluster cluster, boolean isReusable, Service.HuntRound body)
+        implements Target {
+    @Override
+    public Deployment deployment() {
+        return cluster.deployment();
+    }
+
+    @Override
+    public void run(Round round) throws Exception {
+        body.run(cluster, round);
+        cluster.requireEvidence();
+    }
+
+    @Override
+    public boolean hasLeader() {
+        return service.status.isPresent();
+    }
+
+    @Override
+    public Told status(int node) throws Exception {
+        return hasLeader() ? service.status.orElseThrow().of(cluster.node(node)) : Told.noLeader();
+    }
+
+    @Override
+    public Map<String, AdminAction> actions() {
+        Map<String, AdminAction> actions = new TreeMap<>();
+        service.actions.forEach((name, action) ->
+                actions.put(name, (node, leader) -> action.perform(cluster.node(node), cluster.node(leader))));
+        return actions;
+    }
+}

@@ -1,0 +1,109 @@
+package systems.service;
+
+import static org.hamcrest.MatcherAssert.assertThat;
+import static org.hamcrest.Matchers.contains;
+import static org.hamcrest.Matchers.containsString;
+import static org.hamcrest.Matchers.is;
+import static org.hamcrest.Matchers.lessThanOrEqualTo;
+
+import driver.NotTaken;
+import driver.Told;
+import hunt.Idle;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import kit.Case;
+import kit.Result;
+import kit.TestCase;
+import kit.Verdict;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import workload.ClientGroup;
+import workload.Op;
+import workload.OpHistory;
+import workload.Workload;
+
+class ServiceHuntTest {
+    @TempDir
+    private Path folder;
+
+    private record Touch(String operation, boolean works) implements Op.Write<Integer, Boolean> {
+        @Override
+        public Boolean send(Integer node) throws NotTaken {
+            if (!works) throw new NotTaken("not implemented");
+            return true;
+        }
+    }
+
+    private record Touching(boolean bothWork) implements Workload {
+        @Override
+        public List<ClientGroup<?>> clients() {
+            return List.of(ClientGroup.<Integer>writers("w", node -> node, List.of(1), caller -> {
+                caller.send(new Touch("first", bothWork));
+                caller.send(new Touch("second", true));
+            }));
+        }
+
+        @Override
+        public void check(Case c, OpHistory history) {
+            c.check("it.holds", history.isComplete(), is(true));
+        }
+    }
+
+    private static Service idle(Case c) {
+        return Service.of(c)
+                .nodes(3)
+                .onLoopback()
+                .command(_ -> List.of("sleep", "900"))
+                .ready(_ -> true);
+    }
+
+    private Result replay(String steps, Verdict verdict, Case.Body hunt) {
+        Result result = TestCase.run(
+                folder, List.of("--seed=1"), Idle.replaying(hunt, ("settings disk-mode=real; " + steps).split("; ")));
+        assertThat(result.toString(), result.verdict(), is(verdict));
+        return result;
+    }
+
+    @Test
+    void actionsFindTheLeaderOfALongLivedCluster() {
+        List<Integer> aimed = new CopyOnWriteArrayList<>();
+        replay(
+                "round; await leader; rotate leader; await actions; round; rotate 3; await actions",
+                Verdict.PASS,
+                c -> idle(c).leader(_ -> Told.leader(2))
+                        .action("rotate", (node, leader) -> aimed.addAll(List.of(node.id(), leader.id())))
+                        .huntWorkloads((_, _) -> List.of(new Touching(true))));
+        assertThat(aimed, contains(2, 2, 3, 2));
+    }
+
+    @Test
+    void anOperationThatNeverSucceedsIsNoPass() {
+        Result result = replay(
+                "round; rotate 1; await actions",
+                Verdict.INCONCLUSIVE,
+                c -> idle(c).action("rotate", (_, _) -> {}).huntWorkloads((_, _) -> List.of(new Touching(false))));
+        assertThat(result.reason(), containsString("first never succeeded"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"idle", "silence"})
+    void clientsRestAndLeaveTheChoiceLoadToTheCase(String step) {
+        var heldTurns = new AtomicInteger();
+        replay(
+                "round load=mine; await write; " + step + "; wait 300; kill 2; recover",
+                Verdict.PASS,
+                c -> idle(c).hunt((cluster, round) -> {
+                    cluster.clients(1, (_, _) -> {
+                        if (round.isIdle() || round.isSilent()) heldTurns.incrementAndGet();
+                    });
+                    round.applyFaults();
+                    cluster.stopClients();
+                    c.check("it.holds", round.choices().choose("load", "other", "mine"), is("mine"));
+                }));
+        assertThat("only a turn that had begun", heldTurns.get(), lessThanOrEqualTo(1));
+    }
+}
