@@ -15,6 +15,8 @@ import kit.text.ConfigNode;
 public final class DriverFiles {
     private static final String YAML = "(?i)\\.ya?ml$";
     private static final Map<String, String> INTERFACES = new TreeMap<>(Map.of(
+            "custom",
+            "YamlCustom",
             "engine",
             "EmbeddedServer",
             "key-value",

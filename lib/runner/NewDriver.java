@@ -66,7 +66,11 @@ public final class NewDriver {
         @Option(names = "--sql", description = "for a replicated SQL database")
         boolean sql;
 
+        @Option(names = "--custom", description = "for a server with its own operations and model; needs --lang")
+        boolean custom;
+
         String inYaml() {
+            if (custom) return "custom";
             if (log) return "log";
             if (sql) return "sql";
             return queue ? "queue" : locks ? "locks" : "key-value";
@@ -105,13 +109,14 @@ public final class NewDriver {
             throw new UsageError("name a file such as MyStore.java, or a language with --lang");
         if (file == null) file = Path.of(embedded ? "myengine.yaml" : "mystore.yaml");
         if (language != null && !file.getFileName().toString().contains(".")) file = Path.of(file + ".yaml");
-        if (embedded && (kind.log || kind.queue || kind.locks))
+        if (embedded && (kind.log || kind.queue || kind.locks || kind.custom))
             throw new UsageError("--embedded is for a key-value or SQL library: leave --" + kind.inYaml() + " out");
         if (embedded && kind.sql && DriverFiles.isYaml(file))
             throw new UsageError("--embedded --sql uses JDBC: name a file such as MyDatabase.java, or leave --sql out");
         if (embedded && DriverFiles.isYaml(file)) return new EngineSkeleton(file, language).write();
         if (DriverFiles.isYaml(file)) return new YamlSkeleton(file, kind.inYaml(), language).write();
         if (language != null) throw new UsageError("--lang writes a YAML driver: name a file such as mystore.yaml");
+        if (kind.custom) throw new UsageError("--custom writes a YAML driver: name a file such as mystore.yaml");
         String name = file.getFileName().toString().replaceFirst("\\.java$", "");
         if (!name.matches("[A-Z][A-Za-z0-9]*"))
             throw new CommandLine.ParameterException(

@@ -21,6 +21,7 @@ record YamlSkeleton(Path file, String kind, Language language) {
 
     /** For each kind, the usual operations: name, fields of the request, and fields of the reply. */
     private static final Map<String, List<String>> OPERATIONS = Map.of(
+            "custom", List.of("add: object, amount", "read: object -> value (0 for a new object)"),
             "key-value",
                     List.of(
                             STATUS,
@@ -100,6 +101,10 @@ record YamlSkeleton(Path file, String kind, Language language) {
                         .replace("$NAME", name)
                         .replace("$RUN", run));
         if (!sql) files.put(file.resolveSibling(language.source.replace("$NAME", name)), source());
+        if (kind.equals("custom")) {
+            files.merge(file, template("Custom.yaml").replace("$NAME", name), String::concat);
+            files.put(file.resolveSibling(name + "-model.py"), template("Model.py"));
+        }
         Path manifest = file.resolveSibling(name + "-client/Cargo.toml");
         if (language == Language.RUST) files.put(manifest, template("Cargo.toml"));
         writeAll(files);

@@ -34,7 +34,7 @@ import kit.text.Json;
 import kit.text.Secrets;
 import org.apache.commons.lang3.StringUtils;
 
-/** The user's client as a process. It gets many requests at once, and answers each by its id. */
+/** The user's client or checker as a process. It gets many requests at once, and answers each by its id. */
 final class ClientProgram implements AutoCloseable {
     private static final ObjectReader REPLIES =
             Json.MAPPER.reader().with(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
@@ -46,6 +46,7 @@ final class ClientProgram implements AutoCloseable {
     /** In request timeouts: when an unanswered request counts as a hang. */
     private static final int HANG = 3;
 
+    private final ProgramRole role;
     private final Process process;
     private final Path log;
     private final Duration timeout;
@@ -61,6 +62,12 @@ final class ClientProgram implements AutoCloseable {
 
     /** Starts it. Its standard error goes to the log, and the first breach of the protocol to {@code onFailure}. */
     ClientProgram(ProcessBuilder command, Path log, Duration timeout, Consumer<String> onFailure) throws IOException {
+        this(ProgramRole.CLIENT, command, log, timeout, onFailure);
+    }
+
+    ClientProgram(ProgramRole role, ProcessBuilder command, Path log, Duration timeout, Consumer<String> onFailure)
+            throws IOException {
+        this.role = role;
         this.log = log;
         this.timeout = timeout;
         this.onFailure = onFailure;
@@ -116,7 +123,7 @@ final class ClientProgram implements AutoCloseable {
                                     : "closed its standard output")
                             + oldest().map(it -> " before it answered " + brief(it.request))
                                     .orElse(""),
-                    "it must run until its input ends, and answer errors of the server with fail or unknown");
+                    role.exitHint());
         } catch (IOException | InterruptedException e) {
             fail("cannot be read: " + e, "it may have been killed");
         }
@@ -151,8 +158,9 @@ final class ClientProgram implements AutoCloseable {
                             + " lock");
         else if (request == null)
             reject(line, "each request gets exactly one reply, with its id; log to standard error");
-        else if (!Set.of("ok", "fail", "unknown").contains(reply.path("outcome").asText()))
-            reject(line, "outcome must be ok, fail or unknown");
+        else if (role.hasOutcomes()
+                && !Set.of("ok", "fail", "unknown")
+                        .contains(reply.path("outcome").asText())) reject(line, "outcome must be ok, fail or unknown");
         else {
             pending.remove(reply.path("id").asLong());
             request.reply.complete(reply);
@@ -172,7 +180,7 @@ final class ClientProgram implements AutoCloseable {
                             ids.get() == 1
                                     ? "end each reply with a newline and flush it; if the program is still compiling,"
                                             + " build it first"
-                                    : "handle requests concurrently, and answer unknown once timeout_ms has passed"));
+                                    : role.hangHint()));
             LockSupport.parkNanos(POLL.toNanos());
         }
     }
@@ -187,7 +195,7 @@ final class ClientProgram implements AutoCloseable {
 
     /** Gives the program up, and returns the reason. */
     String fail(String what, String hint) {
-        String message = "the client program " + what + "\n  hint: " + hint + " (docs/any-language.md)"
+        String message = role.name() + " " + what + "\n  hint: " + hint + " (" + role.page() + ")"
                 + TextFile.tail(log, SHOWN_LOG_BYTES).stream()
                         .map(line -> "\n  stderr: " + line)
                         .collect(Collectors.joining());
@@ -208,7 +216,7 @@ final class ClientProgram implements AutoCloseable {
         while (!pending.isEmpty()
                 && ended.get() == null
                 && !Thread.currentThread().isInterrupted()) LockSupport.parkNanos(POLL.toNanos() / 10);
-        ended.compareAndSet(null, "the client program was stopped");
+        ended.compareAndSet(null, role.name() + " was stopped");
         releaseCallers();
         List<ProcessHandle> all = Stream.concat(process.descendants(), Stream.of(process.toHandle()))
                 .toList();

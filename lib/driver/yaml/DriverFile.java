@@ -47,6 +47,16 @@ final class DriverFile {
     private static final Set<String> FAULT_KEYS =
             Set.of("with", "without", "at-most-down", "restored-after-seconds", "ask-restored");
     private static final Map<String, List<String>> KEYS_OF_KIND = Map.of(
+            "custom",
+            List.of(
+                    "client",
+                    "nodes",
+                    "operations",
+                    "model",
+                    "invariant",
+                    "actions",
+                    "writes-per-object",
+                    "single-object"),
             "key-value",
             List.of("client", "nodes", "single-leader"),
             "log",
@@ -128,7 +138,7 @@ final class DriverFile {
         return delay == null ? model : model.restoredAfter(Duration.ofSeconds(number(delay, 0, 3600)));
     }
 
-    private static int number(ConfigNode node, int least, int most) throws IOException {
+    static int number(ConfigNode node, int least, int most) throws IOException {
         if (node.number() < least || node.number() > most) throw node.wrong("must be from " + least + " to " + most);
         return (int) node.number();
     }
@@ -138,12 +148,12 @@ final class DriverFile {
             maps.put(key, new LinkedHashMap<>());
             for (ConfigNode entry : children(key)) maps.get(key).put(entry.key(), entry.text());
         }
-        for (String key : List.of("command", "restart-command", "client")) {
+        for (String key : List.of("command", "restart-command", "client", "model", "invariant")) {
             List<String> words = has(key) ? words(keys.get(key)) : List.of();
             commands.put(
                     key,
                     words.stream()
-                            .map(word -> resolve(word, !key.equals("client")))
+                            .map(word -> resolve(word, key.endsWith("command")))
                             .toList());
         }
         Placeholders.requireDistinctNames(this);
@@ -166,6 +176,11 @@ final class DriverFile {
 
     boolean has(String key) {
         return keys.containsKey(key);
+    }
+
+    /** Returns null if the key is absent. */
+    ConfigNode node(String key) {
+        return keys.get(key);
     }
 
     String text(String key) {
@@ -201,9 +216,13 @@ final class DriverFile {
     }
 
     private List<ConfigNode> children(String key) throws IOException {
-        return has(key)
-                ? List.copyOf(keys.get(key).members(keys.get(key).keys()).values())
-                : List.of();
+        return children(keys.get(key));
+    }
+
+    static List<ConfigNode> children(ConfigNode node) throws IOException {
+        return node == null || node.isNone()
+                ? List.of()
+                : List.copyOf(node.members(node.keys()).values());
     }
 
     private static List<String> texts(ConfigNode node) throws IOException {

@@ -26,7 +26,7 @@ import kit.UsageError;
 
 /** What the YAML drivers of all kinds share: how a node starts, and the client program. */
 public abstract class YamlServer implements Server {
-    private static final int TIMEOUT_MS = 5000;
+    static final int TIMEOUT_MS = 5000;
     private static final Map<String, String> FEATURE_OF_METHOD =
             Map.of("compact", "compact", "transferLeadership", "transfer-leader", "addMember", "membership");
 
@@ -48,6 +48,7 @@ public abstract class YamlServer implements Server {
         var file = new DriverFile(path);
         return switch (file.kind) {
             case "key-value" -> new YamlKeyValue(file);
+            case "custom" -> new YamlCustom(file);
             case "log" -> new YamlLog(file);
             case "queue" -> new YamlQueue(file);
             case "locks" -> new YamlLocks(file);
@@ -60,7 +61,7 @@ public abstract class YamlServer implements Server {
     public void tryClient() throws IOException, InterruptedException {
         if (!file.has("client")) return;
         Path log = Files.createTempFile("casebook-client-", ".log");
-        try (var trial = new ClientProgram(clientCommand(), log, Duration.ofMillis(2 * TIMEOUT_MS), _ -> {})) {
+        try (var trial = new ClientProgram(programCommand("client"), log, Duration.ofMillis(2 * TIMEOUT_MS), _ -> {})) {
             trial.greet();
         } finally {
             Files.delete(log);
@@ -72,14 +73,15 @@ public abstract class YamlServer implements Server {
         if (!file.has("client")) return;
         if (c.open(ClientProgram.class).isEmpty()) {
             Duration timeout = c.options().requestTimeout(Duration.ofMillis(TIMEOUT_MS));
-            c.closeAtEnd(new ClientProgram(clientCommand(), c.workspace().file("client.log"), timeout, c::abort))
+            c.closeAtEnd(new ClientProgram(
+                            programCommand("client"), c.workspace().file("client.log"), timeout, c::abort))
                     .greet();
         }
         program = c.open(ClientProgram.class).getFirst();
     }
 
-    private ProcessBuilder clientCommand() {
-        return ChildProcess.of(file.command("client").stream()
+    ProcessBuilder programCommand(String key) {
+        return ChildProcess.of(file.command(key).stream()
                         .map(word -> Placeholders.fillForClient(file, word))
                         .toList())
                 .directory(folder().toFile());
