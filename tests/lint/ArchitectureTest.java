@@ -120,6 +120,11 @@ class ArchitectureTest {
                 .check(kit);
     }
 
+    @Test
+    void workloadsAndTargetsHaveNoThreads() {
+        ThreadRule.RULE.check(kit);
+    }
+
     /** Toxiproxy and the shared Redis are tools of the kit, and never under test. */
     @Test
     void onlyADeploymentCreatesNodes() {
