@@ -17,6 +17,7 @@ import search.ScheduleStep;
  * fault is left, every node that had one must serve.
  */
 public final class StandaloneSteps implements AutoCloseable {
+    private final Case c;
     private final Deployment deployment;
     private final StepRunner runner;
     private final List<TakenStep> taken = new ArrayList<>();
@@ -26,6 +27,7 @@ public final class StandaloneSteps implements AutoCloseable {
     public record Outcome(Set<String> hits, Optional<String> lastMiss) {}
 
     public StandaloneSteps(Case c, Deployment deployment) {
+        this.c = c;
         this.deployment = deployment;
         var target = new SimpleTarget(deployment, Map.of(), false, Round::applyFaults);
         // the watchdog is never started, since the case has its own deadline
@@ -34,6 +36,7 @@ public final class StandaloneSteps implements AutoCloseable {
 
     /** Takes a step. The case is skipped if the cluster turns out to be unable to have its fault. */
     public void take(ScheduleStep step) {
+        c.trail().note("nemesis: " + step);
         var current = new TakenStep(step);
         taken.add(current);
         runner.take(current);

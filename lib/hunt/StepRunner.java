@@ -79,7 +79,11 @@ final class StepRunner implements AutoCloseable {
         try {
             awaitFirstRequest();
             awaitWrite();
-            for (TakenStep step : steps) if (!skipping.getAsBoolean()) take(step);
+            for (TakenStep step : steps) {
+                if (skipping.getAsBoolean()) break;
+                c.trail().note("hunt: " + step.step());
+                take(step);
+            }
             skipping = () -> false;
             watchdog.enter("the heal", Duration.ZERO);
             injector.undoAll();
@@ -101,7 +105,6 @@ final class StepRunner implements AutoCloseable {
     void take(TakenStep taken) {
         ScheduleStep step = taken.step();
         watchdog.enter("the step '" + step + "'", Duration.ofMillis(step.isWait() ? step.number(0) : 0));
-        c.trail().note("step: " + step);
         requireAlive();
         Set<Integer> disabledBefore = injector.disabled();
         switch (step.name()) {
