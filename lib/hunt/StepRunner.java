@@ -56,6 +56,7 @@ final class StepRunner implements AutoCloseable {
     private List<Integer> lastAimed = List.of();
     private volatile boolean idle;
     private volatile boolean silent;
+    private volatile boolean healing;
     private volatile OptionalLong healedNanos = OptionalLong.empty();
     private BooleanSupplier skipping = () -> false;
     private boolean servedJustNow;
@@ -85,6 +86,7 @@ final class StepRunner implements AutoCloseable {
                 take(step);
             }
             skipping = () -> false;
+            healing = true;
             watchdog.enter("the heal", Duration.ZERO);
             injector.undoAll();
             silent = false;
@@ -97,6 +99,7 @@ final class StepRunner implements AutoCloseable {
             requireAlive(); // a fault cannot be injected into a node that has crashed
             throw e;
         } finally {
+            healing = false;
             releaseClients();
             healedNanos = OptionalLong.empty();
         }
@@ -343,6 +346,11 @@ final class StepRunner implements AutoCloseable {
     /** Whether nothing may be sent to the cluster, not even a read or a status poll. */
     boolean isSilent() {
         return silent;
+    }
+
+    /** Whether the round's steps are over, and its final heal is under way. */
+    boolean isHealing() {
+        return healing;
     }
 
     boolean isIdle() {

@@ -25,6 +25,7 @@ public final class Search {
     private final Case c;
     private final ScheduleRules rules;
     private final Duration maxShrinkTime;
+    private final Duration allowedShrinkTime;
     private final PassRule rule = new PassRule("runs");
     private final Set<String> otherFailures = new HashSet<>();
     private int candidates;
@@ -43,6 +44,10 @@ public final class Search {
         this.c = c;
         this.rules = rules;
         this.maxShrinkTime = maxShrinkTime;
+        // read at once, so that a search without a failure does not report the option as ignored
+        allowedShrinkTime = c.options().log().schedule().isPresent()
+                ? Duration.ZERO
+                : Duration.ofMinutes(c.options().log().shrinkMinutes());
     }
 
     /** Runs a trial as a step of the case. Returns whether it passed. */
@@ -101,12 +106,11 @@ public final class Search {
         FaultSchedule failing = trial.schedule().orElseThrow();
         Path file = failing.store(c, trial.observedMs());
         c.note("failed: " + failed + "; again by --schedule " + file);
-        if (c.options().log().schedule().isPresent() || c.options().log().shrinkMinutes() == 0) return;
+        if (allowedShrinkTime.isZero()) return;
         Duration halfOfTheRest =
                 c.options().limit(c.header()).minusMillis(c.elapsedMs()).dividedBy(2);
-        Duration allowed = Duration.ofMinutes(c.options().log().shrinkMinutes());
         long deadline = System.nanoTime()
-                + Collections.min(List.of(allowed, maxShrinkTime, halfOfTheRest))
+                + Collections.min(List.of(allowedShrinkTime, maxShrinkTime, halfOfTheRest))
                         .toNanos();
         c.step("a smaller schedule that fails", () -> {
             var shrinker =

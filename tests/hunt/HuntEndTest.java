@@ -7,12 +7,14 @@ import static org.hamcrest.Matchers.is;
 import deploy.Deployment;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 import kit.Case;
 import kit.Options;
 import kit.Result;
 import kit.UsageError;
 import kit.Verdict;
+import nemesis.Nemesis;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
@@ -50,15 +52,21 @@ class HuntEndTest {
         assertThat(verdictWith(c -> c.untested("nothing was read")), is(Verdict.INCONCLUSIVE));
     }
 
-    @Test
-    void aHuntThatEndsEarlyHasNotIgnoredItsOptions() {
+    private Set<String> optionsUsedBy(Case.Body body) {
         var given = new CommandLine(new Options()).parseArgs("--shrink-minutes", "1", "--keep-going");
         Result result = hunt.run(String.join(" ", given.originalArgs()), c -> {
             c.options().given(given, List.of());
-            Hunt.run(c, _ -> {
-                throw new UsageError("no server");
-            });
+            body.run(c);
         });
-        assertThat(result.conditions().usedOptions(), hasItems("--shrink-minutes", "--keep-going"));
+        return result.conditions().usedOptions();
+    }
+
+    @Test
+    void aSearchThatEndsEarlyHasNotIgnoredItsOptions() {
+        Target.Factory broken = _ -> {
+            throw new UsageError("no server");
+        };
+        assertThat(optionsUsedBy(c -> Hunt.run(c, broken)), hasItems("--shrink-minutes", "--keep-going"));
+        assertThat(optionsUsedBy(c -> Nemesis.of(c).each(_ -> {})), hasItems("--shrink-minutes"));
     }
 }
