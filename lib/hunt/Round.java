@@ -167,6 +167,11 @@ public final class Round implements LoadControl {
         return runner.isSilent();
     }
 
+    @Override
+    public boolean isHealing() {
+        return runner.isHealing();
+    }
+
     /** Whether the round only waits for a node to start, which needs the CPU more than the clients do. */
     @Override
     public boolean awaitsSlowStart() {

@@ -20,6 +20,11 @@ public interface LoadControl {
         return false;
     }
 
+    /** Whether the last faults are being undone. The load is light then, so that no deadline is missed by overload. */
+    default boolean isHealing() {
+        return false;
+    }
+
     /** Whether a starting node needs the CPU more than the clients do. */
     default boolean awaitsSlowStart() {
         return false;

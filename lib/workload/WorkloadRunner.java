@@ -172,7 +172,7 @@ public final class WorkloadRunner implements AutoCloseable {
     }
 
     LoadShape load() {
-        return recovering || recorder.isFull() ? LoadShape.LIGHT : shape;
+        return recovering || control.isHealing() || recorder.isFull() ? LoadShape.LIGHT : shape;
     }
 
     boolean holdsConsumers() {
