@@ -10,53 +10,52 @@ import driver.EmbeddedServer.Guarantee;
 import driver.Engine;
 import driver.FaultModel;
 import hunt.Counterexamples;
-import hunt.Requests;
 import hunt.Target;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
+import java.util.function.ObjLongConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kit.Case;
 import kit.Inconclusive;
-import kit.Unchecked;
 import search.Choices;
 import search.Dice;
 import systems.engine.Connection.RequestFailed;
 import systems.engine.model.Clause;
+import systems.engine.model.ExpectedState;
 import systems.engine.model.Violation;
 import systems.own.OwnNodes;
 import systems.own.OwnServer;
+import workload.LoadControl;
+import workload.WorkloadRunner;
 
 /** One store of a storage library, in a process that faults can hit (docs/engines.md). */
 public final class EmbeddedStore implements Deployed {
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(30);
 
     final EngineProcess process;
-    final EngineWorkload workload;
+    final ExpectedState expected;
+    final Set<Guarantee> claims;
     private final Case c;
     private final Deployment deployment;
-    private final Set<Guarantee> claims;
-    private final Requests requests;
-    private volatile boolean loadEnded;
+    private volatile BooleanSupplier loadEnded = () -> false;
 
     /**
      * How one period of load runs.
      *
-     * @param idle whether writers hold back now
-     * @param onFailure is called when the load ends early, after a wrong answer or an error
+     * @param checked takes the number of answers that could have failed each check
      * @param failingDisk whether the library may answer with errors, after which its process is restarted
      */
-    record Load(Choices choices, long seed, BooleanSupplier idle, Runnable onFailure, boolean failingDisk) {}
+    record Load(
+            Choices choices, long seed, LoadControl control, ObjLongConsumer<String> checked, boolean failingDisk) {}
 
     EmbeddedStore(Case c, boolean lossyDisk, boolean checksDriver) {
         this.c = c;
         OwnServer<EmbeddedServer> driver = ThisSystem.load(c);
         claims = driver.server().guarantees();
-        requests = Requests.of(c).orElseGet(Requests::new);
         deployment = Deployment.local(c).onLossyDisks(lossyDisk);
         OwnNodes nodes = addNode(driver);
         c.closeAtEnd(nodes.process(1)::discard);
@@ -69,7 +68,7 @@ public final class EmbeddedStore implements Deployed {
         process.node.judged();
         c.served();
         if (checksDriver) announceUntested();
-        workload = new EngineWorkload(c, process, claims, requests);
+        expected = new ExpectedState(process.place.choose("keys", 500, 60, 4000), claims);
     }
 
     /** Creates a store of {@code --driver} or {@code --target}, on the machine's own disk. */
@@ -131,86 +130,68 @@ public final class EmbeddedStore implements Deployed {
 
     /** Runs the story while callers use the store, and checks the contract. Returns whether it held. */
     public boolean underLoad(Runnable story) {
-        return underLoad(new Load(Choices.of(c), c.random().nextLong(), () -> false, () -> {}, false), story);
+        ObjLongConsumer<String> checked = (check, count) -> {
+            if (count == 0) c.note("never reached: " + check);
+        };
+        return underLoad(new Load(Choices.of(c), c.random().nextLong(), LoadControl.STEADY, checked, false), story);
     }
 
     /** Within a story: waits for so many more acknowledged writes, or for a finding. */
     public void awaitWrites(int count) {
-        long wanted = requests.writes() + count;
+        long wanted = expected.acknowledgedWrites() + count;
         Wait.until(
                 count + " writes are acknowledged",
                 process.timeout.multipliedBy(2),
                 process.node,
-                () -> Seen.when(loadEnded || requests.writes() >= wanted, requests.writes() + " of " + wanted));
+                () -> Seen.when(
+                        loadEnded.getAsBoolean() || expected.acknowledgedWrites() >= wanted,
+                        expected.acknowledgedWrites() + " of " + wanted));
     }
 
     boolean underLoad(Load load, Runnable story) {
-        long writesBefore = requests.writes();
-        try {
-            runLoad(load, story);
-            workload.checkContents();
+        long writesBefore = expected.acknowledgedWrites();
+        var dice = new Dice(load.seed);
+        var mix = new Mix(
+                load.choices, load.control.load(), dice, expected.allKeys().to(), claims, process.features());
+        var openings = new Openings(c, process, expected, load.control, mix);
+        var workload = new EngineWorkload(this, mix, openings, load.checked);
+        try (var runner = new WorkloadRunner(c, load.control, dice.random().nextLong()).withoutHistory()) {
+            loadEnded = runner::isStopped;
+            workload.clients().forEach(runner::start);
+            try {
+                story.run();
+                stopClients(runner, load.failingDisk);
+            } finally {
+                openings.requireNoViolation(); // a wrong answer says more than the crash or the error after it
+            }
+            if (load.failingDisk) node(1).restart();
+            workload.finish(runner);
+            if (expected.acknowledgedWrites() == writesBefore) throw new Inconclusive("no write was acknowledged");
+            workload.check(c, runner.history());
+            return true;
         } catch (Violation e) {
             return fail(e.clause(), e.getMessage());
         } catch (RequestFailed e) {
             return fail(e.clause, e.getMessage());
-        }
-        if (requests.writes() == writesBefore) throw new Inconclusive("no write was acknowledged");
-        return Stream.of(Clause.values()).filter(this::isTested).allMatch(clause -> check(clause, List.of()));
-    }
-
-    private void runLoad(Load load, Runnable story) {
-        var dice = new Dice(load.seed);
-        Operations operations = workload.draw(load.choices, dice);
-        var stopped = new AtomicBoolean();
-        var failure = new AtomicReference<RuntimeException>();
-        loadEnded = false;
-        Thread thread = Thread.ofPlatform().daemon().name("engine-workload").start(() -> {
-            try {
-                workload.run(operations, dice, load.idle, stopped::get);
-            } catch (RuntimeException e) {
-                failure.set(e);
-                loadEnded = true;
-                load.onFailure.run();
-            }
-        });
-        try {
-            story.run();
-        } catch (RuntimeException e) {
-            // the wrong answer that came before a crash says more than the crash
-            if (failure.get() instanceof Violation violation) throw violation;
-            thread.interrupt();
-            throw e;
         } finally {
-            stopped.set(true);
+            openings.disconnect();
         }
-        if (!node(1).runs() && !process.node.endedByItself()) node(1).launch();
-        Unchecked.run(thread::join);
-        boolean excused = load.failingDisk && failure.get() instanceof RequestFailed;
-        if (failure.get() != null && !excused) throw failure.get();
-        if (load.failingDisk) node(1).restart();
     }
 
-    private boolean isTested(Clause clause) {
-        return switch (clause) {
-            case DURABILITY -> claims(Guarantee.CRASH_RECOVERY);
-            case SUFFIX -> claims(Guarantee.CRASH_RECOVERY) && claims(Guarantee.ORDERED_RECOVERY);
-            case BATCHES -> claims(Guarantee.CRASH_RECOVERY) && claims(Guarantee.ATOMIC_BATCHES);
-            case DELETES -> claims(Guarantee.DELETES);
-            case SCANS -> process.features().has("scan");
-            case SNAPSHOTS -> process.features().has("snapshot");
-            case INTEGRITY -> process.features().has("verify");
-            case OPENS, READS, VALUES, REOPEN, REQUESTS -> true;
-        };
+    private void stopClients(WorkloadRunner runner, boolean failingDisk) {
+        if (!node(1).runs() && !process.node.endedByItself()) node(1).launch();
+        try {
+            runner.stop();
+        } catch (RequestFailed e) {
+            if (!failingDisk) throw e;
+        }
     }
 
     /** With the settings, a ledger row can be limited to the stores that have its bug. */
     private boolean fail(Clause clause, String counterexample) {
-        return check(
-                clause,
-                List.of(counterexample + "\n  settings: " + deployment.choices().chosen()));
-    }
-
-    private boolean check(Clause clause, List<String> counterexamples) {
-        return c.check(clause.check(), counterexamples, Counterexamples.noneAgainst(clause.promise()));
+        return c.check(
+                clause.check(),
+                List.of(counterexample + "\n  settings: " + deployment.choices().chosen()),
+                Counterexamples.noneAgainst(clause.promise()));
     }
 }

@@ -16,9 +16,8 @@ record EngineTarget(EmbeddedStore store) implements Target {
 
     @Override
     public void run(Round round) {
-        round.savesHistory("writes.txt", file -> Files.write(file, store.workload.expected.lines()));
-        var load = new EmbeddedStore.Load(
-                round.choices(), round.seed(), round::isIdle, round::skipRemainingSteps, round.hasFailingDisk());
+        round.savesHistory("writes.txt", file -> Files.write(file, store.expected.lines()));
+        var load = new EmbeddedStore.Load(round.choices(), round.seed(), round, round::checked, round.hasFailingDisk());
         store.underLoad(load, round::applyFaults);
     }
 

@@ -11,6 +11,7 @@ import systems.engine.Connection.Features;
 import systems.engine.model.ExpectedState.Change;
 import systems.engine.model.KeyRange;
 import systems.engine.model.Values;
+import workload.LoadShape;
 
 /** The drawn shape of one round's workload, and the generator of its operations. */
 final class Mix {
@@ -18,6 +19,9 @@ final class Mix {
     private static final int STORE_BYTES = 1 << 20;
 
     private static final int MAX_SCAN_KEYS = 100;
+    private static final int SATURATION_FACTOR = 3;
+    private static final int MAX_HOLD_MS = 120;
+    private static final int MAX_SLOW_HOLD_MS = 800;
 
     /** How often something happens beside the writes. */
     enum Rate {
@@ -42,6 +46,7 @@ final class Mix {
     final List<String> tasks;
     final Rate maintenance;
     final Rate reopens;
+    private final LoadShape load;
     private final int keys;
     private final int syncPercent;
     private final int deletePercent;
@@ -49,10 +54,12 @@ final class Mix {
     private final int maxPadding;
     private final KeyRange hot;
 
-    Mix(Choices choices, Dice dice, int keys, Set<Guarantee> claims, Features features) {
+    Mix(Choices choices, LoadShape load, Dice dice, int keys, Set<Guarantee> claims, Features features) {
         this.keys = keys;
-        writers = choices.choose("writers", 2, 1, 4);
-        readers = choices.choose("readers", 1, 1, 2, 0);
+        this.load = load;
+        int factor = load == LoadShape.SATURATED ? SATURATION_FACTOR : 1;
+        writers = factor * choices.choose("writers", 2, 1, 4);
+        readers = Math.max(load == LoadShape.SLOW_CONSUMERS ? 1 : 0, choices.choose("readers", 1, 1, 2, 0));
         syncPercent = choices.rotate("sync-percent", List.of(30, 100, 2, 100, 10));
         deletePercent = claims.contains(Guarantee.DELETES) ? choices.choose("delete-percent", 20, 5, 50) : 0;
         maxBatch = claims.contains(Guarantee.ATOMIC_BATCHES) ? choices.choose("batch-keys", 3, 12) : 1;
@@ -62,10 +69,36 @@ final class Mix {
         maintenance = maintains ? choices.choose("maintenance-rate", Rate.values()) : Rate.NEVER;
         reopens = choices.choose("reopen-rate", Rate.SOMETIMES, Rate.OFTEN, Rate.NEVER, Rate.NEVER, Rate.NEVER);
         // keys outside the hot range keep their old values and tombstones through compactions
-        int wanted = keys * choices.choose("hot-percent", 100, 20, 5) / 100;
+        int hotPercent = choices.choose("hot-percent", 100, 20, 5);
+        int wanted = switch (load) {
+            case HOT_KEY -> 1;
+            case GROWTH -> keys;
+            case LIGHT, SATURATED, SLOW_CONSUMERS -> keys * hotPercent / 100;
+        };
         int count = Math.clamp(wanted, Math.min(keys, writers + 1), 4 * STORE_BYTES / maxPadding);
         int first = dice.between(0, keys - count);
         hot = new KeyRange(first, first + count);
+    }
+
+    int maintainers() {
+        return maintenance == Rate.NEVER ? 0 : 1;
+    }
+
+    /** The number of clients that need a connection. */
+    int clients() {
+        return writers + readers + maintainers();
+    }
+
+    int readGapMs(Dice dice) {
+        return load == LoadShape.SATURATED || load == LoadShape.HOT_KEY ? 0 : dice.between(0, 1);
+    }
+
+    boolean takesSnapshot(Dice dice) {
+        return dice.chance(load == LoadShape.SLOW_CONSUMERS ? 50 : 4);
+    }
+
+    int snapshotHoldMs(Dice dice) {
+        return dice.between(0, dice.between(0, load == LoadShape.SLOW_CONSUMERS ? MAX_SLOW_HOLD_MS : MAX_HOLD_MS));
     }
 
     List<Change> changes(Dice dice) {
@@ -95,7 +128,7 @@ final class Mix {
     }
 
     private OptionalInt padding(Dice dice) {
-        if (dice.chance(deletePercent)) return OptionalInt.empty();
+        if (load != LoadShape.GROWTH && dice.chance(deletePercent)) return OptionalInt.empty();
         return OptionalInt.of(dice.between(0, dice.between(0, maxPadding)));
     }
 }

@@ -64,6 +64,31 @@ class EngineHuntTest {
         assertThat(result.reason(), result.verdict(), is(Verdict.PASS));
     }
 
+    @Test
+    void aClauseThatNoAnswerCouldBreakDoesNotPass() {
+        Result result = run("LogEngine", "--choose readers=0 --choose reopen-rate=never", c -> {
+            var store = EmbeddedStore.start(c);
+            store.underLoad(() -> store.awaitWrites(20));
+        });
+        List<String> checks =
+                result.checks().stream().map(Result.CheckResult::id).toList();
+        assertThat(checks, hasItem(containsString("reads.are-current")));
+        for (String unreached : List.of("recovery.", "batches.", "snapshots.", "reopen."))
+            assertThat(checks, not(hasItem(containsString(unreached))));
+        assertThat(result.notes(), hasItem(containsString("never reached: snapshots.are-consistent")));
+    }
+
+    @Test
+    void aSoundEnginePassesEachLoadShapeAndACrashInSilence() {
+        List<String> lines = new ArrayList<>(List.of("settings keys=60 disk-mode=real"));
+        for (String load : List.of("saturated", "hot-key", "slow-consumers", "growth"))
+            lines.addAll(
+                    List.of("round load=" + load, "await 50 writes", "silence", "kill 1", "recover", "await write"));
+        Replay replay = Replay.on("LogEngine").attempts(1).steps(lines.toArray(String[]::new));
+        Result result = run("LogEngine", "--seed 1", replay.of(EngineHuntTest::hunt));
+        assertThat(result.reason(), result.verdict(), is(Verdict.PASS));
+    }
+
     @ParameterizedTest
     @CsvSource({
         "no-fsync, sync-percent=100, power-loss 1, recovery.keeps-synced-writes",

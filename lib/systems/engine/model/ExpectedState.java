@@ -2,6 +2,7 @@ package systems.engine.model;
 
 import driver.EmbeddedServer.Guarantee;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +27,8 @@ public final class ExpectedState {
     private final List<KeyHistory> keys;
     private final List<Write> writes = new ArrayList<>();
     private final Set<Long> rejected = new HashSet<>();
+    private final Map<Clause, Long> exercised = new EnumMap<>(Clause.class);
+    private long acknowledgedWrites;
     private long clock;
     private long lastNumber;
     private boolean rewriting;
@@ -71,6 +74,24 @@ public final class ExpectedState {
 
     public synchronized void acknowledge(Write write) {
         write.acknowledged = tick();
+        acknowledgedWrites++;
+        exercise(Clause.REQUESTS);
+    }
+
+    public synchronized long acknowledgedWrites() {
+        return acknowledgedWrites;
+    }
+
+    /** Counts an answer that could have broken the clause. */
+    public synchronized void exercise(Clause clause) {
+        exercised.merge(clause, 1L, Long::sum);
+    }
+
+    /** Returns the counts of {@link #exercise} since the last call. */
+    public synchronized Map<Clause, Long> takeExercised() {
+        Map<Clause, Long> counts = Map.copyOf(exercised);
+        exercised.clear();
+        return counts;
     }
 
     /** The library has said that the write had no effect. */
@@ -88,6 +109,16 @@ public final class ExpectedState {
     public synchronized void checkPointInTime(Read read, String source, Clause clause) {
         checkKeys(read, acknowledgedBefore(read), source, clause);
         checkCut(read, acknowledgedBefore(read), Rule.ORDERED, "mixed state in " + source, clause);
+    }
+
+    /** Checks a scan whose keys are in range and in order. */
+    public synchronized void checkScan(Read read) {
+        if (claims.contains(Guarantee.CONSISTENT_SCANS)) {
+            checkPointInTime(read, "a scan", Clause.SCANS);
+        } else {
+            checkKeys(read, "a scan", Clause.READS);
+            if (!read.values.isEmpty()) exercise(Clause.SCANS);
+        }
     }
 
     /** Checks two scans of one snapshot. */
@@ -112,6 +143,12 @@ public final class ExpectedState {
         if (!rewriting) checkCut(read, Write::isDurable, Rule.ATOMIC, "partial batch in " + source, Clause.BATCHES);
         if (claims.contains(Guarantee.ORDERED_RECOVERY))
             checkCut(read, Write::isDurable, Rule.ORDERED, "hole in " + source, Clause.SUFFIX);
+        List<Write> taken = writes.stream()
+                .filter(write -> !rejected.contains(write.number))
+                .toList();
+        if (!rewriting && taken.stream().anyMatch(write -> write.changes.size() > 1)) exercise(Clause.BATCHES);
+        if (taken.stream().anyMatch(write -> !write.sync() && write.acknowledged < taken.getLast().called))
+            exercise(Clause.SUFFIX);
     }
 
     private static Predicate<Write> acknowledgedBefore(Read read) {
@@ -125,7 +162,10 @@ public final class ExpectedState {
 
     private void checkKeys(Read read, Predicate<Write> required, String source, Clause clause) {
         Optional<Conflict> found = conflict(read, required, Rule.PER_KEY);
-        if (found.isEmpty()) return;
+        if (found.isEmpty()) {
+            countRead(read, required, clause);
+            return;
+        }
         KeyHistory history = found.get().history();
         String value = read.values.get(history.key);
         String explanation = " in " + source + ": " + explain(read, found.get());
@@ -141,6 +181,20 @@ public final class ExpectedState {
         if (history.value(found.get().version()) == null && !justLost)
             throw new Violation(Clause.DELETES, "deleted key" + explanation);
         throw new Violation(clause, "missing write" + explanation);
+    }
+
+    /** A read of keys that were never written tests nothing. */
+    private void countRead(Read read, Predicate<Write> required, Clause clause) {
+        boolean owesValue = false;
+        boolean owesDelete = false;
+        for (KeyHistory history : keys.subList(read.range.from(), read.range.to())) {
+            int version = history.lastVersion(required);
+            if (history.value(version) != null) owesValue = true;
+            else if (version > 0 && history.value(version - 1) != null) owesDelete = true;
+        }
+        if (owesValue || owesDelete) exercise(clause);
+        if (owesDelete) exercise(Clause.DELETES);
+        if (read.values.values().stream().anyMatch(Objects::nonNull)) exercise(Clause.VALUES);
     }
 
     private void checkCut(Read read, Predicate<Write> required, Rule rule, String anomaly, Clause clause) {

@@ -59,6 +59,20 @@ class ExpectedStateTest {
     }
 
     @Test
+    void aRecoveryExercisesOnlyTheClausesThatItCouldBreak() {
+        state.checkRecovery(read(Map.of()));
+        assertThat(state.takeExercised(), is(Map.of()));
+        state.checkRecovery(read(acknowledged(true, put(0)).changes));
+        assertThat(state.takeExercised().keySet(), is(Set.of(Clause.REQUESTS, Clause.DURABILITY, Clause.VALUES)));
+        acknowledged(false, put(1));
+        acknowledged(true, delete(0), delete(1));
+        state.checkRecovery(read(Map.of()));
+        assertThat(
+                state.takeExercised().keySet(),
+                is(Set.of(Clause.REQUESTS, Clause.DURABILITY, Clause.DELETES, Clause.SUFFIX, Clause.BATCHES)));
+    }
+
+    @Test
     void aHoleNamesTheLaterWriteThatSurvived() {
         acknowledged(false, put(0));
         Violation hole = recoveryOf(acknowledged(false, put(1)).changes);
