@@ -9,16 +9,12 @@ import java.time.Duration;
 import java.util.List;
 import kit.Case;
 import kit.Processors;
-import kit.Unchecked;
 import systems.own.DrivenCluster;
 
 /** A running coordination service, its clients, and the judge of what they were granted (docs/coordination.md). */
 public final class Coordination extends DrivenCluster<CoordinationServer, Participant> {
-    private static final String LOCK = "job";
-    private static final String SEMAPHORE = "slots";
-    private static final int PERMITS = 2;
     private static final Duration LONG_LEASE = Duration.ofMinutes(10);
-    private final Grants grants = new Grants();
+    final Grants grants = new Grants();
 
     private Coordination(Case c, List<Enum<?>> needs) {
         super(c, new ThisSystem(), needs);
@@ -34,7 +30,7 @@ public final class Coordination extends DrivenCluster<CoordinationServer, Partic
     /** Starts the next cluster of a hunt. */
     public static Target huntTarget(Case c, Target.Setup setup) {
         Coordination cluster = start(c, needsOf(setup));
-        return cluster.inRounds(_ -> cluster.work(), cluster::judge);
+        return cluster.inRounds((_, load) -> new LockWorkload(cluster, load), () -> {});
     }
 
     /** The lease is 4 s, and up to 12 s on a busy machine, where a healthy client could miss its renewals. */
@@ -74,42 +70,14 @@ public final class Coordination extends DrivenCluster<CoordinationServer, Partic
 
     /** Starts clients at all nodes that compete for a lock, and for permits and ids where the server has them. */
     public void work() {
-        work("lock users", 3, client -> client.tryLock(LOCK) && use(client, LOCK, 40));
-        if (has(Feature.SEMAPHORES)) // permits are held long, or a surplus holder would seldom meet all others
-        work("semaphore users", 4, client -> client.tryAcquire(SEMAPHORE, PERMITS) && use(client, SEMAPHORE, 300));
-        if (has(Feature.IDS))
-            work("id users", 2, client -> {
-                client.drawId();
-                return true;
-            });
+        new LockWorkload(this, steadyLoad()).clients().forEach(this::startWork);
         carriesOn();
-    }
-
-    private static boolean use(Participant client, String name, int holdMs) {
-        Unchecked.run(() -> Thread.sleep(holdMs));
-        return client.release(name);
     }
 
     /** Stops the work, and judges all that clients were granted. */
     public void judge() {
-        c.step("the history is judged", () -> {
-            finishWork();
-            c.requireEvidence("the history of the locks", grants.evidence());
-            c.trail().forget();
-            c.check("history.one-holder", grants.moreHoldersThan(1, LOCK), noneAgainst("one holder at a time"));
-        });
-        judgeTokens();
-        step(
-                Feature.SEMAPHORES,
-                "permits are counted",
-                () -> c.check(
-                        "history.permits-suffice",
-                        grants.moreHoldersThan(PERMITS, SEMAPHORE),
-                        noneAgainst("no more holders than permits")));
-        step(
-                Feature.IDS,
-                "ids are compared",
-                () -> c.check("history.ids-differ", grants.repeatedIds(), noneAgainst("each id once")));
+        c.step("the clients finish their work", this::finishWork);
+        new LockWorkload(this, steadyLoad()).checkGrants(c, true);
     }
 
     public void judgeTokens() {

@@ -2,8 +2,11 @@ package systems.coordination;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -65,20 +68,24 @@ final class Grants {
     synchronized List<String> fallingTokens() {
         List<String> arguments = new ArrayList<>();
         tokens.forEach((lock, unsorted) -> {
-            List<Token> all = sorted(unsorted, Token::grant);
-            for (int i = 0; i < all.size(); i++) {
-                Token b = all.get(i);
-                all.subList(0, i).reversed().stream()
-                        .filter(a -> a.number == b.number || (a.number > b.number && a.grant.precedes(b.grant)))
-                        .findFirst()
+            Map<Long, Token> byNumber = new HashMap<>();
+            NavigableMap<Long, Token> greatestByTime = new TreeMap<>();
+            for (Token b : sorted(unsorted, Token::grant)) {
+                Optional.ofNullable(byNumber.put(b.number, b))
+                        .or(() -> greater(greatestByTime.lowerEntry(b.grant.asked()), b))
                         .ifPresent(a -> arguments.add(Call.argument(
                                 "tokens of " + lock,
                                 List.of(a.grant, b.grant),
                                 "B came after A, yet its token is no greater: a store cannot tell"
                                         + " which holder is stale.")));
+                if (greater(greatestByTime.lastEntry(), b).isEmpty()) greatestByTime.put(b.grant.answered(), b);
             }
         });
         return arguments;
+    }
+
+    private static Optional<Token> greater(Map.Entry<Long, Token> entryOrNull, Token than) {
+        return Optional.ofNullable(entryOrNull).map(Map.Entry::getValue).filter(token -> token.number > than.number);
     }
 
     synchronized List<String> repeatedIds() {

@@ -31,6 +31,10 @@ public final class Participant extends Session<Client> {
 
     /** Returns whether the lock was granted; the history keeps its token. */
     public boolean tryLock(String lock) {
+        return lock(lock).isPresent();
+    }
+
+    OptionalLong lock(String lock) {
         OptionalLong token = ask(
                 "lock " + lock,
                 it -> it.tryLock(lock),
@@ -39,7 +43,7 @@ public final class Participant extends Session<Client> {
             taken.put(lock, last());
             grants.token(lock, number, last());
         });
-        return token.isPresent();
+        return token;
     }
 
     public boolean tryAcquire(String semaphore, int permits) {
@@ -85,7 +89,9 @@ public final class Participant extends Session<Client> {
         return ask("arrive at " + barrier + " of " + parties, it -> it.arrive(barrier, parties), _ -> "waits");
     }
 
-    void drawId() {
-        grants.id(ask("next id", it -> it.nextId("ids")), last());
+    long drawId(String generator) {
+        long id = ask("next id", it -> it.nextId(generator));
+        grants.id(id, last());
+        return id;
     }
 }

@@ -18,9 +18,11 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntFunction;
+import java.util.function.ObjLongConsumer;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import kit.Case;
@@ -31,6 +33,12 @@ import kit.Together;
 import kit.UsageError;
 import links.Links;
 import systems.quorum.JudgedCluster;
+import workload.ClientGroup;
+import workload.LoadControl;
+import workload.LoadShape;
+import workload.Op;
+import workload.Workload;
+import workload.WorkloadRunner;
 
 /** The nodes of a {@link SessionServer} and its clients. A kind of server adds its requests and its history. */
 public abstract class DrivenCluster<T extends SessionServer, S extends Session<?>> extends JudgedCluster {
@@ -54,7 +62,11 @@ public abstract class DrivenCluster<T extends SessionServer, S extends Session<?
     private final AtomicInteger nextNode = new AtomicInteger();
     private final long began = System.nanoTime();
     private final List<DrivenNode> nodes;
-    private final Workers<S> workers = new Workers<>(this::open);
+    private Progress progress = new Progress();
+    /** Runs the work of a fixed case. */
+    private Optional<WorkloadRunner> runner = Optional.empty();
+
+    private int workers;
     private volatile SetupError unfinishedDriver;
     private final boolean mustCut;
     private boolean served;
@@ -148,6 +160,10 @@ public abstract class DrivenCluster<T extends SessionServer, S extends Session<?
         throw unfinishedDriver;
     }
 
+    boolean hasUnfinishedDriver() {
+        return unfinishedDriver != null;
+    }
+
     void requireWholeDriver() {
         if (unfinishedDriver != null) throw unfinishedDriver;
     }
@@ -181,7 +197,37 @@ public abstract class DrivenCluster<T extends SessionServer, S extends Session<?
 
     /** Starts clients that take turns from now on, each at the next node. A turn returns whether it got work done. */
     public void work(String role, int clients, Predicate<S> turn) {
-        for (int i = 0; i < clients; i++) workers.add(role, turn);
+        Progress.Turn<S> counted = caller -> {
+            var taken = caller.send(new CaseTurn<>(turn));
+            return Seen.when(taken.ok() && taken.result(), taken.error());
+        };
+        startWork(steadyLoad().writers(role, counted).count(clients));
+        workers += clients;
+    }
+
+    private record CaseTurn<S>(Predicate<S> turn) implements Op.Write<S, Boolean> {
+        @Override
+        public Boolean send(S client) {
+            return turn.test(client);
+        }
+    }
+
+    /** Starts clients of a fixed case. Their sessions keep the history. */
+    protected final void startWork(ClientGroup<?> clients) {
+        if (runner.isEmpty()) runner = Optional.of(steadyRunner());
+        runner.orElseThrow().start(clients);
+    }
+
+    protected final WorkloadRunner steadyRunner() {
+        return new WorkloadRunner(c, LoadControl.STEADY, c.seed()).withoutHistory();
+    }
+
+    protected final SessionLoad<S> steadyLoad() {
+        return load(LoadShape.LIGHT, SessionLoad.USUAL_GAP_MS, (_, _) -> {});
+    }
+
+    private SessionLoad<S> load(LoadShape shape, int gapMs, ObjLongConsumer<String> checked) {
+        return new SessionLoad<>(new SessionConnector<>(this), idsFrom(workers + 1), progress, shape, gapMs, checked);
     }
 
     /** Stops the work, once clients have got some done since the last fault: their history must cover it. */
@@ -196,33 +242,46 @@ public abstract class DrivenCluster<T extends SessionServer, S extends Session<?
         return new Need[] {setup.lossyDisks() ? Need.AVAILABLE_FAULTS : Need.AVAILABLE_LINKS};
     }
 
-    /** This cluster in a hunt: each round starts the work, applies faults, and judges. */
-    protected final Target inRounds(Consumer<Round> work, Runnable judge) {
+    /** This cluster in a hunt, with a new workload for each round, and a check before the cluster ends. */
+    protected final Target inRounds(BiFunction<Round, SessionLoad<S>, Workload> workload, Runnable finalCheck) {
         c.closeAtEnd(this::stopClients);
         boolean hasLeader = nodes.stream().anyMatch(node -> own.view(node.id()).isLeader());
-        return new DrivenTarget(deployment, own, hasLeader, round -> {
-            workers.pace(Duration.ofMillis(round.choices().choose("turn-gap-ms", 25, 5, 100)), round::isIdle);
-            work.accept(round);
-            round.applyFaults();
-            carriesOn();
-            judge.run();
-        });
+        return new DrivenTarget(
+                deployment, own, hasLeader, round -> workload.apply(round, beginLoad(round)), finalCheck);
     }
 
+    private SessionLoad<S> beginLoad(Round round) {
+        progress = new Progress();
+        int gapMs = round.choices().choose("turn-gap-ms", SessionLoad.USUAL_GAP_MS, 5, 100);
+        return load(round.load(), gapMs, round::checked);
+    }
+
+    /** Lets each working client finish its turn. */
     public void stopWork() {
-        workers.stop();
+        if (runner.isEmpty()) return;
+        try (WorkloadRunner stopping = runner.get()) {
+            runner = Optional.empty();
+            progress = new Progress();
+            workers = 0;
+            stopping.stop();
+        }
     }
 
     /** Checks that the working clients of each role get more done, within the bound. */
     public void carriesOn() {
         progressSinceNanos = System.nanoTime();
-        within("serves-in-time", workers.progress());
+        awaitProgress("serves-in-time");
+    }
+
+    private void awaitProgress(String check) {
+        within(check, progress.probe());
+        runner.ifPresent(WorkloadRunner::requireWorking);
     }
 
     /** Lets clients work while a node is away. They must get more done if the cluster is large enough to fail over. */
     public void carriesOnWithout(DrivenNode away) {
         pass(seconds(away.runs() ? 6 : 1)); // silence must outlast a lease and a request's time-out
-        if (nodes.size() >= (away.runs() ? 3 : 2)) within("fails-over-in-time", workers.progress());
+        if (nodes.size() >= (away.runs() ? 3 : 2)) awaitProgress("fails-over-in-time");
     }
 
     /** Starts all nodes that are down, side by side, and waits until they answer. */
@@ -273,8 +332,11 @@ public abstract class DrivenCluster<T extends SessionServer, S extends Session<?
     }
 
     private void stopClients() {
-        workers.stop();
-        Together.each(List.copyOf(sessions), Session::close);
+        try {
+            stopWork();
+        } finally {
+            Together.each(List.copyOf(sessions), Session::close);
+        }
     }
 
     @Override

@@ -3,13 +3,12 @@ package systems.own;
 import driver.AnyClient;
 import driver.Place;
 import fault.Injected;
-import hunt.Requests;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import kit.ClientThreads;
@@ -23,8 +22,6 @@ import kit.verdict.RequestOutcome;
  * log. A request that fails throws a {@link SetupError} that blames the server, unless the caller expects failures.
  */
 public abstract class Session<C extends AnyClient> implements AutoCloseable {
-    private static final Set<String> WRITES = Set.of("send", "lock");
-
     private final DrivenCluster<?, ?> cluster;
     private final String name;
     private final ClientLine line;
@@ -32,7 +29,6 @@ public abstract class Session<C extends AnyClient> implements AutoCloseable {
             Executors.newSingleThreadExecutor(Thread.ofPlatform().daemon().factory());
     private volatile C client;
     private Call last;
-    private final Optional<Requests> requests;
 
     /** A call of the driver that has an answer. */
     @FunctionalInterface
@@ -48,7 +44,6 @@ public abstract class Session<C extends AnyClient> implements AutoCloseable {
 
     protected Session(DrivenCluster<?, ?> cluster, int node, Class<C> type, Question<Place, C> connect) {
         this.cluster = cluster;
-        requests = Requests.of(cluster.c);
         name = "c" + cluster.clientsSoFar.incrementAndGet();
         line = new ClientLine(name, cluster.own, cluster.idsFrom(node));
         cluster.sessions.add(this);
@@ -66,13 +61,16 @@ public abstract class Session<C extends AnyClient> implements AutoCloseable {
     }
 
     protected final <A> A ask(String what, Question<C, A> question, Function<A, String> shown) {
+        return request(what, question, shown, call -> last = call);
+    }
+
+    private <A> A request(String what, Question<C, A> question, Function<A, String> shown, Consumer<Call> ended) {
         long asked = cluster.now();
         String came;
         RequestOutcome outcome;
         try {
             A answer = inTime(question);
-            count(what, asked, true);
-            cluster.c.trail().exchange(ended(what + " -> " + shown.apply(answer), asked));
+            cluster.c.trail().exchange(end(what + " -> " + shown.apply(answer), asked, ended));
             return answer;
         } catch (ExecutionException e) {
             if (e.getCause() instanceof UnsupportedOperationException missing) cluster.driverLacks(missing);
@@ -82,9 +80,11 @@ public abstract class Session<C extends AnyClient> implements AutoCloseable {
         } catch (TimeoutException e) {
             outcome = RequestOutcome.TIMED_OUT;
             came = "unknown: no answer";
+        } catch (SetupError interrupted) {
+            cluster.c.trail().exchange(end(what + " -> unknown: interrupted", asked, ended));
+            throw interrupted;
         }
-        count(what, asked, false);
-        String told = ended(what + " -> " + came, asked);
+        String told = end(what + " -> " + came, asked, ended);
         cluster.c.trail().failed(outcome, told);
         throw SetupError.ofServer("request.gets-an-answer", told, "");
     }
@@ -117,15 +117,10 @@ public abstract class Session<C extends AnyClient> implements AutoCloseable {
         return Clients.within(thread, deadline, () -> question.ask(client));
     }
 
-    private void count(String what, long asked, boolean served) {
-        String operation = what.replaceFirst("(?s)(give back|next id|\\S+).*", "$1");
-        requests.ifPresent(all ->
-                all.record(operation, WRITES.contains(operation), System.nanoTime() - (cluster.now() - asked), served));
-    }
-
-    private String ended(String words, long asked) {
-        last = new Call("" + line, words, asked, cluster.now());
-        return words + " after " + (last.answered() - asked) / 1_000_000 + " ms, by " + line;
+    private String end(String words, long asked, Consumer<Call> ended) {
+        var call = new Call("" + line, words, asked, cluster.now());
+        ended.accept(call);
+        return words + " after " + (call.answered() - asked) / 1_000_000 + " ms, by " + line;
     }
 
     /** The request that ended last, with or without an answer. */
@@ -152,14 +147,18 @@ public abstract class Session<C extends AnyClient> implements AutoCloseable {
     public final void close() {
         if (!cluster.sessions.remove(this)) return;
         try (line) {
-            tell("close", it -> {
-                if (it != null) it.close();
-            });
+            // another thread may still be recording the last request
+            request("close", Session::closeClient, String::valueOf, _ -> {});
         } catch (SetupError e) {
             // the log has it, and the end of the line ends its connections
         } finally {
             thread.shutdownNow();
         }
+    }
+
+    private static String closeClient(AnyClient client) throws Exception {
+        if (client != null) client.close();
+        return "done";
     }
 
     @Override

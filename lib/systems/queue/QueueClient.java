@@ -16,7 +16,6 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import kit.Patience;
 import kit.SetupError;
-import org.apache.commons.lang3.StringUtils;
 import systems.own.Session;
 import systems.queue.QueueHistory.Step;
 
@@ -75,11 +74,9 @@ public final class QueueClient extends Session<Client> {
 
     /** Sends so many new messages, such as {@code c2-17}, and returns their bodies. */
     public List<String> send(String queue, int count) {
-        return IntStream.range(0, count).mapToObj(_ -> sendNumbered(queue, 0)).toList();
-    }
-
-    String sendNumbered(String queue, int leastBytes) {
-        return send(queue, StringUtils.rightPad(name() + "-" + ++sent, leastBytes, '.'));
+        return IntStream.range(0, count)
+                .mapToObj(_ -> send(queue, name() + "-" + ++sent))
+                .toList();
     }
 
     public void sendUrgent(String queue, String body) {

@@ -1,6 +1,7 @@
 package systems.queue;
 
 import driver.QueueServer;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -10,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
+import kit.Digests;
 import kit.Evidence;
 import systems.own.Call;
 
@@ -19,12 +20,11 @@ import systems.own.Call;
  * body, so no rule needs a search. Each rule returns an argument for each message that breaks it.
  */
 final class QueueHistory {
-    /** Begins the body of a marker message, which probes a queue and is not judged. */
-    static final String MARKER = "casebook-marker-";
-
     private static final int LONGEST_SHOWN = 40;
     private static final int STEPS_SHOWN = 8;
     private final Map<List<String>, Life> lives = new LinkedHashMap<>();
+    private final Map<String, Integer> owed = new HashMap<>();
+    private final Set<String> markers = new HashSet<>();
 
     /** A request without an answer may have taken effect, or may yet. */
     enum Step {
@@ -40,7 +40,7 @@ final class QueueHistory {
 
     private record Event(Step step, Call call) {}
 
-    private record Life(String queue, String body, List<Event> events) {
+    private record Life(String queue, String shownBody, List<Event> events) {
         List<Call> calls(Step... steps) {
             return events.stream()
                     .filter(e -> List.of(steps).contains(e.step))
@@ -50,7 +50,8 @@ final class QueueHistory {
         }
 
         boolean has(Step... steps) {
-            return !calls(steps).isEmpty();
+            List<Step> wanted = List.of(steps);
+            return events.stream().anyMatch(event -> wanted.contains(event.step));
         }
 
         List<Call> deliveries() {
@@ -63,7 +64,7 @@ final class QueueHistory {
 
         String argument(String title, String conclusion) {
             List<Call> first = calls(Step.values()).stream().limit(STEPS_SHOWN).toList();
-            return Call.argument(title + " of " + queue, first, shown(body) + " " + conclusion);
+            return Call.argument(title + " of " + queue, first, shownBody + " " + conclusion);
         }
     }
 
@@ -72,19 +73,34 @@ final class QueueHistory {
         return start.equals(body) && !body.isEmpty() ? body : "'" + start + "' (" + body.length() + " bytes)";
     }
 
-    synchronized void add(String queue, String body, Step step, Call call) {
-        if (body.startsWith(MARKER)) return;
-        lives.computeIfAbsent(List.of(queue, body), _ -> new Life(queue, body, new ArrayList<>()))
-                .events
-                .add(new Event(step, call));
+    /** Stands for a body, so that the history does not keep large ones. */
+    private static String fingerprint(String body) {
+        return body.length() <= LONGEST_SHOWN ? body : Digests.sha256(body.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** The bodies that were confirmed, and that no consumer has tried to acknowledge. */
-    synchronized Set<String> owed(String queue) {
-        return lives.values().stream()
-                .filter(life -> life.queue.equals(queue) && life.isOwed())
-                .map(Life::body)
-                .collect(Collectors.toCollection(HashSet::new));
+    /** Returns the body of a new marker: a message that probes a queue, and is not judged. */
+    synchronized String newMarker() {
+        String body = "casebook-marker-" + markers.size();
+        markers.add(body);
+        return body;
+    }
+
+    synchronized boolean isMarker(String body) {
+        return markers.contains(body);
+    }
+
+    synchronized void add(String queue, String body, Step step, Call call) {
+        if (isMarker(body)) return;
+        String id = fingerprint(body);
+        Life life = lives.computeIfAbsent(List.of(queue, id), _ -> new Life(queue, shown(body), new ArrayList<>()));
+        boolean wasOwed = life.isOwed();
+        life.events.add(new Event(step, call));
+        if (life.isOwed() != wasOwed) owed.merge(queue, wasOwed ? -1 : 1, Integer::sum);
+    }
+
+    /** The number of messages that were confirmed, and that no consumer has tried to acknowledge. */
+    synchronized int owedCount(String queue) {
+        return owed.getOrDefault(queue, 0);
     }
 
     private synchronized List<String> breaking(Predicate<Life> broken, String title, String conclusion) {
@@ -103,9 +119,12 @@ final class QueueHistory {
         return Evidence.ofFinalRead(lives.size(), confirmed, delivered);
     }
 
-    /** To be asked once the queues are drained. */
-    List<String> lost() {
-        return breaking(Life::isOwed, "lost message", "was confirmed and never acknowledged, yet the queue is empty.");
+    /** To be asked once all queues but these are drained. */
+    List<String> lostOutside(Set<String> undrained) {
+        return breaking(
+                life -> life.isOwed() && !undrained.contains(life.queue),
+                "lost message",
+                "was confirmed and never acknowledged, yet the queue is empty.");
     }
 
     List<String> invented() {

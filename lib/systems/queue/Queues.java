@@ -1,24 +1,22 @@
 package systems.queue;
 
-import static kit.FailureKind.liveness;
-import static systems.own.Call.noneAgainst;
-
 import cluster.Node;
 import driver.QueueServer;
-import driver.QueueServer.Feature;
 import driver.QueueServer.Settings;
+import hunt.Round;
 import hunt.Target;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import kit.Case;
-import kit.Patience;
-import kit.Together;
 import systems.own.DrivenCluster;
+import systems.own.SessionLoad;
+import workload.ClientGroup;
+import workload.Generator;
+import workload.LoadShape;
+import workload.WorkloadRunner;
 
 /** A running message queue, its clients, and the judge of what they saw (docs/queues.md). */
 public final class Queues extends DrivenCluster<QueueServer, QueueClient> {
@@ -27,7 +25,14 @@ public final class Queues extends DrivenCluster<QueueServer, QueueClient> {
     /** The queue that {@link #work} only fills, so that old messages meet every fault. */
     public static final String BACKLOG = "backlog";
 
-    private final QueueHistory history = new QueueHistory();
+    /** A backlog that has grown stays for so many rounds, its own included. The next one drains it. */
+    private static final int BACKLOG_ROUNDS = 2;
+
+    final QueueHistory history = new QueueHistory();
+    private final AtomicInteger messages = new AtomicInteger();
+    private int backlogRoundsLeft;
+    /** The workload of the last round, if it has left its backlog. */
+    private Optional<QueueWorkload> undrained = Optional.empty();
 
     private Queues(Case c, List<Enum<?>> needs) {
         super(c, new ThisSystem(), needs);
@@ -43,8 +48,15 @@ public final class Queues extends DrivenCluster<QueueServer, QueueClient> {
     /** Starts the next cluster of a hunt. */
     public static Target huntTarget(Case c, Target.Setup setup) {
         Queues queues = start(c, needsOf(setup));
-        return queues.inRounds(
-                round -> queues.workWith(round.choices().choose("large-values", 0, 0, 20_000)), queues::judge);
+        return queues.inRounds(queues::workloadOf, () -> queues.undrained.ifPresent(queues::drainAndCheck));
+    }
+
+    private QueueWorkload workloadOf(Round round, SessionLoad<QueueClient> load) {
+        backlogRoundsLeft = load.shape() == LoadShape.GROWTH ? BACKLOG_ROUNDS : Math.max(0, backlogRoundsLeft - 1);
+        int largeBytes = round.choices().choose("large-values", 0, 0, 20_000);
+        var workload = new QueueWorkload(this, load, largeBytes, backlogRoundsLeft > 0);
+        undrained = backlogRoundsLeft > 0 ? Optional.of(workload) : Optional.empty();
+        return workload;
     }
 
     @Override
@@ -74,93 +86,60 @@ public final class Queues extends DrivenCluster<QueueServer, QueueClient> {
 
     /** Starts producers and consumers at all nodes. The consumers give each tenth message back. */
     public void work() {
-        workWith(0);
+        declareWorkQueues();
+        steadyWorkload().clients().forEach(this::startWork);
+        carriesOn();
     }
 
-    /** Every seventh message has so many bytes, if that is not 0. */
-    private void workWith(int largeBytes) {
+    private QueueWorkload steadyWorkload() {
+        return new QueueWorkload(this, steadyLoad(), 0, false);
+    }
+
+    void declareWorkQueues() {
         List.of(JOBS, BACKLOG).forEach(this::declare);
-        var turns = new AtomicInteger();
-        var received = new AtomicInteger();
-        work("producers", 3, client -> {
-            int turn = turns.incrementAndGet();
-            client.sendNumbered(turn % 4 == 0 ? BACKLOG : JOBS, turn % 7 == 0 ? largeBytes : 0);
-            return true;
-        });
-        work("consumers", 3, client -> {
-            if (client.poll(JOBS).isEmpty()) return false;
-            if (received.incrementAndGet() % 10 == 0) client.giveBack();
-            else client.ack();
-            return true;
-        });
-        carriesOn();
+    }
+
+    int nextMessageNumber() {
+        return messages.incrementAndGet();
     }
 
     /** Stops the work, drains its queues, and judges the life of each message. */
     public void judge() {
         c.step("the queues are drained, and the history is judged", () -> {
             stopWork();
-            List<String> queues = List.of(JOBS, BACKLOG);
-            boolean proven = Together.atOnce(queues.size(), i -> patiently(client -> drain(client, queues.get(i))))
-                    .contains(Drained.MARKER_OVERTOOK);
-            c.trail().forget();
-            var delivered = noneAgainst("each confirmed message reaches a consumer");
-            c.check("history.none-lost", lostMessages(), proven ? delivered : liveness(delivered));
-            c.requireEvidence("the history of the queues", history.evidence());
-            c.check("history.none-invented", history.invented(), noneAgainst("only messages that were sent"));
-            // a fault may take an acknowledgement, and only a mark tells that repeat from a wrong one
-            if (has(Feature.MARKS_REDELIVERY) || c.faults().isEmpty())
-                c.check("history.none-repeated", history.repeated(), noneAgainst("no unmarked delivery after an ack"));
-            c.check("history.in-order", history.overtaken(BACKLOG), noneAgainst("the order of each producer"));
+            drainAndCheck(steadyWorkload());
         });
     }
 
-    private List<String> lostMessages() {
-        List<String> lost = new ArrayList<>(history.lost());
-        if (lost.isEmpty()) return lost;
+    private void drainAndCheck(QueueWorkload workload) {
+        try (WorkloadRunner runner = steadyRunner()) {
+            workload.drainAll(runner);
+        }
+        c.trail().forget();
+        workload.checkDrained(c);
+    }
+
+    /** Drains these queues side by side. Returns whether that proves that a missing message is lost, and not late. */
+    boolean drain(WorkloadRunner runner, List<String> names) {
+        List<Drain> drains = names.stream().map(name -> new Drain(this, name)).toList();
+        return atAnyNode(node -> {
+            Generator<QueueClient> turn =
+                    caller -> drains.get(caller.number() - 1).resume(caller);
+            List<Integer> at = List.of((node - 1) % nodes().size() + 1);
+            runner.runOnce(ClientGroup.readers("drain", steadyLoad().connector(), at, turn)
+                    .count(drains.size()));
+            drains.forEach(Drain::requireEnded);
+            return drains.stream().anyMatch(Drain::provesLoss);
+        });
+    }
+
+    String fileWarnings() {
         List<Path> logs = processes.nodes().stream().map(Node::log).toList();
-        lost.set(0, lost.getFirst() + FileWarnings.in(logs, c.workspace().dataFolder()));
-        return lost;
+        return FileWarnings.in(logs, c.workspace().dataFolder());
     }
 
     /** Arguments for messages that two consumers had at once; faults may cause that, so a quiet case asks. */
     public List<String> shared() {
         return history.shared();
-    }
-
-    private enum Drained {
-        COMPLETELY,
-        MARKER_OVERTOOK,
-        TIMED_OUT
-    }
-
-    /**
-     * Receives until the queue is empty and owes nothing. A missing message may be held for a dead consumer, so it
-     * gets a whole bound. After that, a marker that passes through the queue proves that it is lost and not slow.
-     */
-    private Drained drain(QueueClient client, String queue) {
-        Set<String> owed = history.owed(queue);
-        Set<String> seen = new HashSet<>();
-        long progressNanos = System.nanoTime();
-        boolean markerArrived = false;
-        Duration limit = deliveryBound().plus(seconds(10));
-        for (var patience = Patience.of(limit); !patience.isOver(); ) {
-            var got = client.receive(queue, seconds(1));
-            if (got.isEmpty()) {
-                if (seen.containsAll(owed)) return Drained.COMPLETELY;
-                if (markerArrived) return Drained.MARKER_OVERTOOK;
-                boolean overdue =
-                        System.nanoTime() - progressNanos > deliveryBound().toNanos();
-                if (overdue) client.offer(queue, QueueHistory.MARKER + System.nanoTime());
-                continue;
-            }
-            client.ack();
-            markerArrived = got.get().body().startsWith(QueueHistory.MARKER);
-            if (!markerArrived && seen.add(got.get().body())) {
-                progressNanos = System.nanoTime();
-                patience = Patience.of(limit);
-            }
-        }
-        return Drained.TIMED_OUT;
     }
 }

@@ -40,6 +40,13 @@ class GrantsTest {
     }
 
     @Test
+    void oneFallingTokenIsFoundAmongThoseOfASaturatedRound() {
+        for (long i = 1; i <= 100_000; i++) grants.token("job", 2 * i, by("c1", 10 * i, 10 * i + 1));
+        grants.token("job", 99_999, by("stale", 500_002, 900_005));
+        assertThat(grants.fallingTokens(), contains(containsString("by stale")));
+    }
+
+    @Test
     void idsMayFallButNotRepeat() {
         grants.id(2, by("c1", 0, 1));
         grants.id(1, by("c2", 2, 3));

@@ -30,8 +30,20 @@ class QueueHistoryTest {
         add("perhaps-sent", PERHAPS_SENT);
         add("unseen", CONFIRMED);
         add("returned", CONFIRMED, DELIVERED, GIVEN_BACK);
-        assertThat(history.lost(), contains(containsString("unseen was"), containsString("returned was")));
-        assertThat(history.owed("q"), is(Set.of("unseen", "returned")));
+        assertThat(
+                history.lostOutside(Set.of()), contains(containsString("unseen was"), containsString("returned was")));
+        assertThat(history.owedCount("q"), is(2));
+        assertThat(history.lostOutside(Set.of("q")), is(List.of()));
+    }
+
+    @Test
+    void aMarkerIsKnownByItsOriginAndALargeBodyByAllItsBytes() {
+        String marker = history.newMarker();
+        add(marker, DELIVERED);
+        add(marker + "x", DELIVERED);
+        add(".".repeat(999) + "a", CONFIRMED, DELIVERED);
+        add(".".repeat(999) + "b", DELIVERED);
+        assertThat(history.invented(), contains(containsString(marker + "x"), containsString("..b")));
     }
 
     @Test
