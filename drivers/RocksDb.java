@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.function.Function;
+import org.rocksdb.Checkpoint;
 import org.rocksdb.ColumnFamilyDescriptor;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.ColumnFamilyOptions;
@@ -155,6 +156,13 @@ public class RocksDb implements Engine {
     @Override
     public void verify() throws RocksDBException {
         db.verifyChecksum();
+    }
+
+    @Override
+    public void backupTo(Path folder) throws RocksDBException {
+        try (var checkpoint = Checkpoint.create(db)) {
+            checkpoint.createCheckpoint(folder.toString());
+        }
     }
 
     @Override

@@ -2,6 +2,8 @@
 //DEPS org.xerial:sqlite-jdbc:3.54.1.0
 
 import driver.JdbcEngine;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.HashMap;
@@ -58,6 +60,12 @@ public class Sqlite extends JdbcEngine {
             statements.put("checkpoint-truncate", "PRAGMA wal_checkpoint(TRUNCATE)");
         }
         return statements;
+    }
+
+    @Override
+    public void backupTo(Path folder) throws Exception {
+        String file = Files.createDirectory(folder).resolve("store.db").toString();
+        executePooled("VACUUM INTO '" + file.replace("'", "''") + "'");
     }
 
     private void set(Connection connection, String pragma, Object value) throws SQLException {

@@ -67,6 +67,14 @@ public interface Engine extends EmbeddedServer {
         throw new UnsupportedOperationException("verify()");
     }
 
+    /**
+     * Optional, with {@link #scan}: copies the store into a folder that does not exist yet, beside writes and
+     * maintenance. A second driver object in the same process then opens that folder.
+     */
+    default void backupTo(Path folder) throws Exception {
+        throw new UnsupportedOperationException("backupTo()");
+    }
+
     /** Optional: tasks that may run beside writes, one at a time, by names of letters, digits and dashes. */
     default Map<String, Task> maintenance() {
         return Map.of();

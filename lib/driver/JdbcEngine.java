@@ -130,11 +130,12 @@ public abstract class JdbcEngine implements Engine {
     @Override
     public Map<String, Task> maintenance() {
         Map<String, Task> tasks = new TreeMap<>();
-        maintenanceStatements().forEach((name, sql) -> tasks.put(name, () -> maintain(sql)));
+        maintenanceStatements().forEach((name, sql) -> tasks.put(name, () -> executePooled(sql)));
         return tasks;
     }
 
-    private void maintain(String sql) throws Exception {
+    /** Runs a statement on a connection of the pool. A conflict with another transaction is no finding. */
+    protected final void executePooled(String sql) throws Exception {
         try (var lease = pool.lease()) {
             execute(lease.connection(), sql);
         } catch (SQLException e) {

@@ -23,11 +23,15 @@ import java.util.stream.Stream;
 
 /** Serves an {@link Engine} by the protocol of docs/engines-any-language.md, until the process is killed. */
 public final class EngineHost {
-    private static final Set<String> OPTIONAL = Set.of("scan", "snapshot", "verify");
+    /** The optional operations, by the names of their methods. */
+    private static final Map<String, String> OPTIONAL =
+            Map.of("scan", "scan", "snapshot", "snapshot", "verify", "verify", "backupTo", "backup");
+
     private static final int MAX_CAUSES = 5;
 
     private final Constructor<? extends Engine> constructor;
     private volatile Engine engine;
+    private volatile Engine.Settings storeSettings;
 
     private EngineHost(String driverClass) throws ReflectiveOperationException {
         constructor = Class.forName(driverClass).asSubclass(Engine.class).getDeclaredConstructor();
@@ -86,6 +90,7 @@ public final class EngineHost {
                 engine = constructor.newInstance();
                 try (var settings = new DrawnSettings(lines)) {
                     engine.open(Path.of(request.get("data")), settings);
+                    storeSettings = settings;
                 }
                 reply.put("operations", optionalOperations());
                 reply.put("maintenance", engine.maintenance().keySet());
@@ -101,6 +106,7 @@ public final class EngineHost {
                     reply.put("second", snapshot.scan(request.get("from"), request.get("to")));
                 }
             }
+            case "backup" -> reply.put("entries", backUpAndRead(request));
             case "verify" -> engine.verify();
             case "maintain" -> engine.maintenance().get(request.get("task")).run();
             default -> throw new UnsupportedOperationException(request.get("op"));
@@ -108,10 +114,21 @@ public final class EngineHost {
         return reply;
     }
 
+    private List<Map.Entry<String, String>> backUpAndRead(Request request) throws Exception {
+        Path folder = Path.of(request.get("folder"));
+        engine.backupTo(folder);
+        Engine copy = constructor.newInstance();
+        copy.open(folder, storeSettings);
+        try (AutoCloseable _ = copy::close) {
+            if (optionalOperations().contains("verify")) copy.verify();
+            return copy.scan(request.get("from"), request.get("to"));
+        }
+    }
+
     private Set<String> optionalOperations() {
-        Set<String> overridden = new HashSet<>(OPTIONAL);
+        Set<String> overridden = new HashSet<>(OPTIONAL.values());
         for (var method : engine.getClass().getMethods())
-            if (method.getDeclaringClass() == Engine.class) overridden.remove(method.getName());
+            if (method.getDeclaringClass() == Engine.class) overridden.remove(OPTIONAL.get(method.getName()));
         return overridden;
     }
 

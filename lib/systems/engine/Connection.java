@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -38,10 +39,19 @@ final class Connection implements AutoCloseable {
         final Clause clause;
 
         RequestFailed(String operation, String error) {
-            super(operation + " failed: " + error);
-            clause = switch (operation) {
+            this(operation, error, clauseOf(operation));
+        }
+
+        RequestFailed(String name, String error, Clause clause) {
+            super(name + " failed: " + error);
+            this.clause = clause;
+        }
+
+        private static Clause clauseOf(String operation) {
+            return switch (operation) {
                 case "open" -> Clause.OPENS;
                 case "verify" -> Clause.INTEGRITY;
+                case "backup" -> Clause.BACKUPS;
                 default -> Clause.REQUESTS;
             };
         }
@@ -51,6 +61,11 @@ final class Connection implements AutoCloseable {
     record Features(List<String> operations, List<String> maintenance) {
         boolean has(String operation) {
             return operations.contains(operation);
+        }
+
+        /** A backup is read by a scan. */
+        boolean hasBackups() {
+            return has("backup") && has("scan");
         }
     }
 
@@ -73,8 +88,9 @@ final class Connection implements AutoCloseable {
             reply = exchange(
                     "open", Map.of("value", node.choose(reply.get("choose").asText(), values)));
         }
-        requireOk("open", reply);
-        return new Features(names(reply, "operations", "scan|snapshot|verify"), names(reply, "maintenance", "[\\w-]+"));
+        requireOk("open", reply, Clause.OPENS);
+        return new Features(
+                names(reply, "operations", "scan|snapshot|verify|backup"), names(reply, "maintenance", "[\\w-]+"));
     }
 
     void closeStore() throws IOException, NotTaken {
@@ -107,28 +123,42 @@ final class Connection implements AutoCloseable {
                 range.index(entries(reply, "second"), Clause.SNAPSHOTS));
     }
 
+    /** Has the host take a backup, open it and scan it. */
+    Map<Integer, String> backup(Path folder, KeyRange range) throws IOException, NotTaken {
+        JsonNode reply = call(
+                "backup",
+                Map.of(
+                        "folder",
+                        folder.toString(),
+                        "from",
+                        KeyRange.name(range.from()),
+                        "to",
+                        KeyRange.name(range.to())));
+        return range.index(entries(reply, "entries"), Clause.BACKUPS);
+    }
+
     void verify() throws IOException, NotTaken {
         call("verify", Map.of());
     }
 
     void maintain(String task) throws IOException, NotTaken {
-        requireOk(task, exchange(task, Map.of("op", "maintain", "task", task)));
+        requireOk(task, exchange(task, Map.of("op", "maintain", "task", task)), Clause.REQUESTS);
     }
 
     private JsonNode call(String operation, Map<String, ?> fields) throws IOException, NotTaken {
         Map<String, Object> request = new HashMap<>(fields);
         request.put("op", operation);
         JsonNode reply = exchange(operation, request);
-        requireOk(operation, reply);
+        requireOk(operation, reply, RequestFailed.clauseOf(operation));
         return reply;
     }
 
-    private static void requireOk(String operation, JsonNode reply) throws NotTaken {
+    private static void requireOk(String operation, JsonNode reply, Clause clause) throws NotTaken {
         String error = reply.path("error").asText("no reason given");
         switch (reply.path("outcome").asText()) {
             case "ok" -> {}
             case "fail" -> throw new NotTaken(error);
-            case "unknown" -> throw new RequestFailed(operation, error);
+            case "unknown" -> throw new RequestFailed(operation, error, clause);
             default -> throw malformed(reply, "outcome must be ok, fail or unknown");
         }
     }

@@ -11,6 +11,7 @@ import driver.Engine;
 import driver.FaultModel;
 import hunt.Counterexamples;
 import hunt.Target;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -39,6 +40,9 @@ public final class EmbeddedStore implements Deployed {
     final EngineProcess process;
     final ExpectedState expected;
     final Set<Guarantee> claims;
+    /** Holds the latest backup, outside the disk that faults act on. */
+    final Path backups;
+
     private final Case c;
     private final Deployment deployment;
     private volatile BooleanSupplier loadEnded = () -> false;
@@ -56,6 +60,7 @@ public final class EmbeddedStore implements Deployed {
         this.c = c;
         OwnServer<EmbeddedServer> driver = ThisSystem.load(c);
         claims = driver.server().guarantees();
+        backups = c.workspace().freshDataFolder("backups");
         deployment = Deployment.local(c).onLossyDisks(lossyDisk);
         OwnNodes nodes = addNode(driver);
         c.closeAtEnd(nodes.process(1)::discard);
@@ -113,7 +118,7 @@ public final class EmbeddedStore implements Deployed {
     private void announceUntested() {
         Stream<String> unclaimed =
                 Stream.of(Guarantee.values()).filter(it -> !claims(it)).map(Choices::word);
-        Stream<String> missing = Stream.of("scan", "snapshot", "verify")
+        Stream<String> missing = Stream.of("scan", "snapshot", "verify", "backup")
                 .filter(it -> !process.features().has(it));
         String untested = Stream.concat(unclaimed, missing).collect(Collectors.joining(", "));
         if (!untested.isEmpty()) c.announce("not tested, since the driver does not claim or offer it: " + untested);

@@ -5,6 +5,7 @@ import driver.NotTaken;
 import history.linear.Outcome;
 import hunt.Counterexamples;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +15,7 @@ import java.util.function.BiConsumer;
 import java.util.function.ObjLongConsumer;
 import java.util.function.ToLongFunction;
 import kit.Case;
+import kit.Leftovers;
 import search.Dice;
 import systems.engine.Connection.Features;
 import systems.engine.model.Clause;
@@ -39,6 +41,7 @@ final class EngineWorkload implements Workload {
     private final ExpectedState expected;
     private final Set<Guarantee> claims;
     private final Features features;
+    private final Path backups;
     private final ObjLongConsumer<String> checked;
 
     /** Crashes and rejections are routine here. They are outcomes, so that no client backs off after them. */
@@ -68,11 +71,12 @@ final class EngineWorkload implements Workload {
         this.openings = openings;
         this.checked = checked;
         expected = store.expected;
+        backups = store.backups;
         claims = store.claims;
         features = store.process.features();
     }
 
-    /** Openings and maintenance count as reads: they go on while the writers are idle. */
+    /** Openings, maintenance and backups count as reads: they go on while the writers are idle. */
     @Override
     public List<ClientGroup<?>> clients() {
         return List.of(
@@ -82,7 +86,8 @@ final class EngineWorkload implements Workload {
                         .count(mix.writers)
                         .restingMs(0),
                 readers("reader", mix.readers, this::read, mix::readGapMs),
-                readers("maintainer", mix.maintainers(), this::maintain, mix.maintenance::drawGapMs));
+                readers("maintainer", mix.maintainers(), this::maintain, mix.maintenance::drawGapMs),
+                readers("backup", mix.backupClients, this::backUp, Mix.Rate.SOMETIMES::drawGapMs));
     }
 
     private ClientGroup<Connection> readers(
@@ -123,6 +128,16 @@ final class EngineWorkload implements Workload {
     private void maintain(Caller<Connection> caller, Opening opening) {
         String task = caller.dice().oneOf(mix.tasks);
         caller.send(new Request(task, false, opening, it -> it.maintain(task)));
+    }
+
+    private void backUp(Caller<Connection> caller, Opening opening) {
+        Leftovers.entries(backups).forEach(Leftovers::deleteTree);
+        KeyRange all = expected.allKeys();
+        caller.send(new Request("backup", false, opening, connection -> {
+            long called = expected.tick();
+            expected.checkBackup(
+                    new Read(all, connection.backup(backups.resolve("latest"), all), called, expected.tick()));
+        }));
     }
 
     private void get(Connection connection, Dice dice) throws IOException, NotTaken {
@@ -170,6 +185,7 @@ final class EngineWorkload implements Workload {
             case DELETES -> claims.contains(Guarantee.DELETES);
             case SCANS -> features.has("scan");
             case SNAPSHOTS -> features.has("snapshot");
+            case BACKUPS -> features.hasBackups();
             case INTEGRITY -> features.has("verify");
             case OPENS, READS, VALUES, REOPEN, REQUESTS -> true;
         };

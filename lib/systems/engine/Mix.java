@@ -43,6 +43,7 @@ final class Mix {
 
     final int writers;
     final int readers;
+    final int backupClients;
     final List<String> tasks;
     final Rate maintenance;
     final Rate reopens;
@@ -60,6 +61,8 @@ final class Mix {
         int factor = load == LoadShape.SATURATED ? SATURATION_FACTOR : 1;
         writers = factor * choices.choose("writers", 2, 1, 4);
         readers = Math.max(load == LoadShape.SLOW_CONSUMERS ? 1 : 0, choices.choose("readers", 1, 1, 2, 0));
+        backupClients =
+                features.hasBackups() && choices.choose("backup", "off", "on").equals("on") ? 1 : 0;
         syncPercent = choices.rotate("sync-percent", List.of(30, 100, 2, 100, 10));
         deletePercent = claims.contains(Guarantee.DELETES) ? choices.choose("delete-percent", 20, 5, 50) : 0;
         maxBatch = claims.contains(Guarantee.ATOMIC_BATCHES) ? choices.choose("batch-keys", 3, 12) : 1;
@@ -86,7 +89,7 @@ final class Mix {
 
     /** The number of clients that need a connection. */
     int clients() {
-        return writers + readers + maintainers();
+        return writers + readers + maintainers() + backupClients;
     }
 
     int readGapMs(Dice dice) {

@@ -82,8 +82,8 @@ class EngineHuntTest {
     void aSoundEnginePassesEachLoadShapeAndACrashInSilence() {
         List<String> lines = new ArrayList<>(List.of("settings keys=60 disk-mode=real"));
         for (String load : List.of("saturated", "hot-key", "slow-consumers", "growth"))
-            lines.addAll(
-                    List.of("round load=" + load, "await 50 writes", "silence", "kill 1", "recover", "await write"));
+            lines.addAll(List.of(
+                    "round backup=on load=" + load, "await 50 writes", "silence", "kill 1", "recover", "await write"));
         Replay replay = Replay.on("LogEngine").attempts(1).steps(lines.toArray(String[]::new));
         Result result = run("LogEngine", "--seed 1", replay.of(EngineHuntTest::hunt));
         assertThat(result.reason(), result.verdict(), is(Verdict.PASS));
@@ -97,6 +97,7 @@ class EngineHuntTest {
         "drops-tombstones, maintenance-rate=constantly readers=0 reopen-rate=never, wait 20, deletes.stay-deleted",
         "scans-in-halves, readers=2, await 200 writes, scans.are-consistent",
         "live-snapshots, readers=2, await 200 writes, snapshots.are-consistent",
+        "backup-skips-log, backup=on reopen-rate=never, await 200 writes; wait 50, backups.are-consistent",
         "stale-lock, reopen-rate=never, kill 1, recovery.opens",
         "stale-count, reopen-rate=never, kill 1, integrity.check-passes",
         "filter-misses-keys, readers=2, await 200 writes, reads.are-current",

@@ -21,6 +21,7 @@ public class FlawedEngine extends LogEngine {
         "drops-tombstones",
         "scans-in-halves",
         "live-snapshots",
+        "backup-skips-log",
         "stale-lock",
         "stale-count",
         "filter-misses-keys",
@@ -109,6 +110,12 @@ public class FlawedEngine extends LogEngine {
     @Override
     public synchronized Snapshot snapshot() {
         return has("live-snapshots") ? this::scan : super.snapshot();
+    }
+
+    @Override
+    public void backupTo(Path folder) throws IOException {
+        super.backupTo(folder);
+        if (has("backup-skips-log")) Files.delete(folder.resolve("log"));
     }
 
     @Override

@@ -18,11 +18,13 @@ public class LogEngine implements Engine {
     protected final NavigableMap<String, String> entries = new TreeMap<>();
     private final StringBuilder unsynced = new StringBuilder();
     private RandomAccessFile log;
+    private Path file;
 
     @Override
     public void open(Path folder, Settings settings) throws Exception {
-        log = new RandomAccessFile(folder.resolve("log").toFile(), "rw");
-        String text = Files.readString(folder.resolve("log"), StandardCharsets.ISO_8859_1);
+        file = folder.resolve("log");
+        log = new RandomAccessFile(file.toFile(), "rw");
+        String text = Files.readString(file, StandardCharsets.ISO_8859_1);
         int valid = 0;
         for (int end = text.indexOf('\n'); end >= 0; end = text.indexOf('\n', valid)) {
             String[] parts = text.substring(valid, end).split(" ", 2);
@@ -90,6 +92,11 @@ public class LogEngine implements Engine {
     public synchronized Snapshot snapshot() {
         var copy = new TreeMap<>(entries);
         return (from, to) -> List.copyOf(copy.subMap(from, to).entrySet());
+    }
+
+    @Override
+    public void backupTo(Path folder) throws IOException {
+        Files.write(Files.createDirectory(folder).resolve("log"), Files.readAllBytes(file));
     }
 
     @Override

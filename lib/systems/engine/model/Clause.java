@@ -13,6 +13,7 @@ public enum Clause {
     READS("reads.are-current", "a read shows all writes that were acknowledged before it"),
     VALUES("values.were-written", "each value is one that was written to its key"),
     REOPEN("reopen.keeps-writes", "a clean close keeps all writes"),
+    BACKUPS("backups.are-consistent", "a backup opens, and has all that a crash at its start would have to keep"),
     REQUESTS("requests.succeed", "no request fails on a healthy disk");
 
     private final String check;

@@ -151,6 +151,16 @@ public final class ExpectedState {
             exercise(Clause.SUFFIX);
     }
 
+    /** Checks the contents of a backup. It may lack unsynced writes, as a recovered store may. */
+    public synchronized void checkBackup(Read read) {
+        Predicate<Write> required = acknowledgedBefore(read).and(Write::isDurable);
+        checkCut(read, required, Rule.PER_KEY, "wrong value in a backup", Clause.BACKUPS);
+        checkCut(read, required, Rule.ATOMIC, "partial batch in a backup", Clause.BACKUPS);
+        if (claims.contains(Guarantee.ORDERED_RECOVERY))
+            checkCut(read, required, Rule.ORDERED, "hole in a backup", Clause.BACKUPS);
+        countRead(read, required, Clause.BACKUPS);
+    }
+
     private static Predicate<Write> acknowledgedBefore(Read read) {
         return write -> write.acknowledged < read.called;
     }

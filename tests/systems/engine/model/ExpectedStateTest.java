@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import kit.Unchecked;
@@ -56,6 +57,26 @@ class ExpectedStateTest {
 
     private Violation recoveryOf(Map<Integer, String> values) {
         return assertThrows(Violation.class, () -> state.checkRecovery(read(values)));
+    }
+
+    @Test
+    void aBackupMayLackOnlyASuffixOfUnsyncedOrConcurrentWrites() {
+        Write synced = acknowledged(true, put(0));
+        acknowledged(false, put(1));
+        long called = state.tick();
+        Write concurrent = acknowledged(true, put(0), put(2));
+        Consumer<Map<Integer, String>> backup =
+                values -> state.checkBackup(new Read(state.allKeys(), values, called, state.tick()));
+        backup.accept(synced.changes);
+        Map<String, Map<Integer, String>> wrong = Map.of(
+                "wrong value",
+                Map.of(),
+                "partial batch",
+                Map.of(0, concurrent.changes.get(0)),
+                "hole",
+                concurrent.changes);
+        wrong.forEach((anomaly, values) -> assertThat(
+                assertThrows(Violation.class, () -> backup.accept(values)).getMessage(), containsString(anomaly)));
     }
 
     @Test
