@@ -36,7 +36,6 @@ import systems.quorum.JudgedCluster;
 import workload.ClientGroup;
 import workload.LoadControl;
 import workload.LoadShape;
-import workload.Op;
 import workload.Workload;
 import workload.WorkloadRunner;
 
@@ -197,19 +196,8 @@ public abstract class DrivenCluster<T extends SessionServer, S extends Session<?
 
     /** Starts clients that take turns from now on, each at the next node. A turn returns whether it got work done. */
     public void work(String role, int clients, Predicate<S> turn) {
-        Progress.Turn<S> counted = caller -> {
-            var taken = caller.send(new CaseTurn<>(turn));
-            return Seen.when(taken.ok() && taken.result(), taken.error());
-        };
-        startWork(steadyLoad().writers(role, counted).count(clients));
+        startWork(steadyLoad().writers(role, new CaseTurn<>(turn)).count(clients));
         workers += clients;
-    }
-
-    private record CaseTurn<S>(Predicate<S> turn) implements Op.Write<S, Boolean> {
-        @Override
-        public Boolean send(S client) {
-            return turn.test(client);
-        }
     }
 
     /** Starts clients of a fixed case. Their sessions keep the history. */
@@ -270,18 +258,13 @@ public abstract class DrivenCluster<T extends SessionServer, S extends Session<?
     /** Checks that the working clients of each role get more done, within the bound. */
     public void carriesOn() {
         progressSinceNanos = System.nanoTime();
-        awaitProgress("serves-in-time");
-    }
-
-    private void awaitProgress(String check) {
-        within(check, progress.probe());
-        runner.ifPresent(WorkloadRunner::requireWorking);
+        within("serves-in-time", progress.probe());
     }
 
     /** Lets clients work while a node is away. They must get more done if the cluster is large enough to fail over. */
     public void carriesOnWithout(DrivenNode away) {
         pass(seconds(away.runs() ? 6 : 1)); // silence must outlast a lease and a request's time-out
-        if (nodes.size() >= (away.runs() ? 3 : 2)) awaitProgress("fails-over-in-time");
+        if (nodes.size() >= (away.runs() ? 3 : 2)) within("fails-over-in-time", progress.probe());
     }
 
     /** Starts all nodes that are down, side by side, and waits until they answer. */

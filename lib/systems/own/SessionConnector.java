@@ -18,7 +18,7 @@ record SessionConnector<S extends Session<?>>(DrivenCluster<?, S> cluster) imple
         return NO_LIMIT;
     }
 
-    /** A session wraps each failure of its driver, so any other exception comes from the case. */
+    /** A session wraps each failure of its driver, so any other exception is a programming error. */
     @Override
     public boolean isFatal(Throwable error) {
         return cluster.hasUnfinishedDriver() || !(error instanceof SetupError || error instanceof NotTaken);
