@@ -137,6 +137,11 @@ final class CopyWorkload implements Workload {
     }
 
     @Override
+    public void beforeFaults() {
+        log.round().await("a worker commits", () -> Seen.when(commits.get() > 0, "no commit"));
+    }
+
+    @Override
     public void afterFaults() {
         healed = true;
         long before = commits.get();

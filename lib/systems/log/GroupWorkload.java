@@ -26,6 +26,7 @@ import workload.Caller;
 import workload.ClientGroup;
 import workload.Connector;
 import workload.Event;
+import workload.LoadShape;
 import workload.Op;
 import workload.OpHistory;
 import workload.Workload;
@@ -105,18 +106,23 @@ final class GroupWorkload implements Workload {
         if (!polled.ok() || polled.result().isEmpty() || !caller.isConnected()) return;
         for (Batch batch : polled.result())
             progress.merge(log.topic().partition(batch.partition()), batch.end(), Math::max);
-        if (dice.chance(COMMIT_PERCENT)) {
-            Event<CommitOffsets, Receipt> commit = caller.send(new CommitOffsets(polled.result()));
-            if (commit.ok() && healed) hasCommitted = true;
-        }
+        if (dice.chance(COMMIT_PERCENT)
+                && caller.send(new CommitOffsets(polled.result())).ok()) hasCommitted = true;
         if (healed || !dice.chance(LEAVE_PERCENT)) return;
         caller.send(new Leave(dice.chance(CRASH_PERCENT_OF_LEAVES)));
         caller.disconnect();
     }
 
     @Override
+    public void beforeFaults() {
+        if (log.round().load() == LoadShape.GROWTH) return; // the members start after the heal
+        log.round().await("a member commits", () -> Seen.when(hasCommitted, "no commit"));
+    }
+
+    @Override
     public void afterFaults() {
         healed = true;
+        hasCommitted = false;
         Map<String, Long> ends = log.appends().all().stream()
                 .filter(Append::acked)
                 .collect(Collectors.toMap(Append::partition, append -> append.offset() + 1, Math::max));

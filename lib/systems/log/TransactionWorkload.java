@@ -2,6 +2,7 @@ package systems.log;
 
 import static hunt.Counterexamples.noneAgainst;
 
+import cluster.Wait.Seen;
 import hunt.Round;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -45,6 +46,8 @@ final class TransactionWorkload implements Workload {
     private static final int FENCED_PERCENT = 4;
     private static final int COMMITTED_PERCENT = 60;
     private static final int LATE_ONE_IN = 6;
+    /** Long enough for a client to reconnect, and to get some transactions further. */
+    private static final Duration MAX_DELAY = Duration.ofSeconds(3);
 
     private final LogRound log;
     private final Round round;
@@ -54,6 +57,7 @@ final class TransactionWorkload implements Workload {
     private Optional<LateRequests> late = Optional.empty();
     private List<Delivery> finalRead = List.of();
     private boolean settled;
+    private volatile boolean hasCommitted;
 
     /** A step of a transaction. Only a commit counts as a write. */
     sealed interface Step<R> extends Op<TransactionalProducer, R> {
@@ -129,8 +133,7 @@ final class TransactionWorkload implements Workload {
         if (!round.has("late-requests")) return;
         List<String> brokers =
                 log.cluster().nodes().stream().map(LogNode::address).toList();
-        late = Optional.of(clients.closedAtEnd(
-                new LateRequests(brokers, LATE_ONE_IN, Duration.ofMillis(MAX_OPEN_MS), round.seed())));
+        late = Optional.of(clients.closedAtEnd(new LateRequests(brokers, LATE_ONE_IN, MAX_DELAY, round.seed())));
     }
 
     @Override
@@ -165,8 +168,8 @@ final class TransactionWorkload implements Workload {
         if (dice.chance(ABANDONED_PERCENT)) caller.disconnect();
         else if (dice.chance(FENCED_PERCENT)) {
             if (succeeds(caller, new Fence(name, id))) caller.send(new Commit(name));
-        } else if (dice.chance(COMMITTED_PERCENT)) caller.send(new Commit(name));
-        else caller.send(new Abort(name));
+        } else if (!dice.chance(COMMITTED_PERCENT)) caller.send(new Abort(name));
+        else if (caller.send(new Commit(name)).ok()) hasCommitted = true;
     }
 
     private static <R> boolean succeeds(Caller<TransactionalProducer> caller, Step<R> step) {
@@ -178,6 +181,11 @@ final class TransactionWorkload implements Workload {
         topics.forEach(topic -> all.addAll(topic.topicPartitions()));
         Collections.shuffle(all.subList(round.load() == LoadShape.HOT_KEY ? 1 : 0, all.size()), dice.random());
         return List.copyOf(all.subList(0, dice.between(1, all.size())));
+    }
+
+    @Override
+    public void beforeFaults() {
+        round.await("a transaction commits", () -> Seen.when(hasCommitted, "no commit"));
     }
 
     @Override
