@@ -9,6 +9,8 @@
 //DEPS org.slf4j:slf4j-api:2.0.17
 //DEPS org.slf4j:slf4j-simple:2.0.17
 //SOURCES nodes/ZooKeeperSettings.java
+//SOURCES nodes/ZooKeeperTree.java
+//SOURCES nodes/ZooKeeperWatches.java
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -17,6 +19,9 @@ import driver.KeyValueServer;
 import driver.Place;
 import driver.Tls;
 import driver.Told;
+import driver.kv.Range;
+import driver.kv.Transaction;
+import driver.kv.WatchSession;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.Socket;
@@ -285,10 +290,10 @@ public class ApacheZooKeeper implements KeyValueServer {
     @Override
     public Client connect(Place node) throws Exception {
         if (secured) requireAdmission(node);
-        return new Session(open(node));
+        return new Session(open(node), address(node));
     }
 
-    private record Session(ZooKeeper zk) implements Client {
+    private record Session(ZooKeeper zk, String address) implements Client {
         private static String path(String key) {
             return "/" + URLEncoder.encode("k" + key, StandardCharsets.UTF_8);
         }
@@ -396,6 +401,21 @@ public class ApacheZooKeeper implements KeyValueServer {
             } catch (KeeperException.NoNodeException absent) {
                 return false;
             }
+        }
+
+        @Override
+        public Transaction.Result transact(Transaction transaction) throws Exception {
+            return new ZooKeeperTree(zk).transact(transaction);
+        }
+
+        @Override
+        public Range.Result readRange(Range range) throws Exception {
+            return new ZooKeeperTree(zk).read(range);
+        }
+
+        @Override
+        public WatchSession openWatchSession() throws IOException {
+            return new ZooKeeperWatches(address);
         }
 
         @Override

@@ -1,6 +1,10 @@
 package driver;
 
+import driver.kv.Range;
+import driver.kv.Transaction;
+import driver.kv.WatchSession;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -123,6 +127,41 @@ public interface KeyValueServer extends Server {
         /** Optional: all keys with this prefix that the node itself has applied. It makes the rounds of a hunt shorter. */
         default Map<String, Versioned> scanLocally(String prefix) throws Exception {
             throw new UnsupportedOperationException("scanLocally()");
+        }
+
+        /** Optional, and needed by all methods below: applies a transaction (docs/watches.md). */
+        default Transaction.Result transact(Transaction transaction) throws Exception {
+            throw new UnsupportedOperationException("transact()");
+        }
+
+        /** Optional: reads a range. A compacted revision is {@link Refused}, and past ones may be unsupported. */
+        default Range.Result readRange(Range range) throws Exception {
+            throw new UnsupportedOperationException("readRange()");
+        }
+
+        /** Optional: drops the history before this revision, and waits until it is gone. */
+        default void compactRevisions(long revision) throws Exception {
+            throw new UnsupportedOperationException("compactRevisions()");
+        }
+
+        /** Optional: opens a further connection to this client's node, which outlives the client. */
+        default WatchSession openWatchSession() throws Exception {
+            throw new UnsupportedOperationException("openWatchSession()");
+        }
+
+        /** Optional, with the next two: returns the id of a new lease that lasts at least so long. */
+        default String grantLease(Duration ttl) throws Exception {
+            throw new UnsupportedOperationException("grantLease()");
+        }
+
+        /** Starts the time of a lease again. Returns false if the lease has ended. */
+        default boolean renewLease(String lease) throws Exception {
+            throw new UnsupportedOperationException("renewLease()");
+        }
+
+        /** Ends a lease, and deletes its keys. */
+        default void revokeLease(String lease) throws Exception {
+            throw new UnsupportedOperationException("revokeLease()");
         }
     }
 }

@@ -3,7 +3,12 @@ package driver.yaml;
 import com.fasterxml.jackson.databind.JsonNode;
 import driver.KeyValueServer;
 import driver.Place;
+import driver.kv.Range;
+import driver.kv.Transaction;
+import driver.kv.WatchSession;
 import java.io.IOException;
+import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,7 +27,27 @@ final class YamlKeyValue extends YamlServer implements KeyValueServer {
                 "join",
                 "compact",
                 "transfer-leader",
-                "membership");
+                "membership",
+                "transactions",
+                "ranges",
+                "past-reads",
+                "compact-revisions",
+                "key-watches",
+                "recursive-watches",
+                "one-shot-watches",
+                "resumable-watches",
+                "watch-progress",
+                "leases");
+        requireFor(
+                "transactions", "ranges", "compact-revisions", "key-watches", "recursive-watches", "one-shot-watches");
+        requireFor("ranges", "past-reads", "leases");
+    }
+
+    /** Without the needed feature, a hunt would silently leave the others out. */
+    private void requireFor(String needed, String... features) throws IOException {
+        for (String feature : features)
+            if (has(feature) && !has(needed))
+                throw new IOException("the feature " + feature + " needs the feature " + needed);
     }
 
     @Override
@@ -66,8 +91,11 @@ final class YamlKeyValue extends YamlServer implements KeyValueServer {
     }
 
     private final class StoreClient extends ProgramClient implements Client {
+        private final Place node;
+
         StoreClient(Place node) {
             super(YamlKeyValue.this, node);
+            this.node = node;
         }
 
         @Override
@@ -123,6 +151,64 @@ final class YamlKeyValue extends YamlServer implements KeyValueServer {
         public void append(String key, String suffix) throws Exception {
             require("append");
             call("append", Map.of("key", key, "value", suffix));
+        }
+
+        @Override
+        public Transaction.Result transact(Transaction transaction) throws Exception {
+            require("transactions");
+            Map<String, Object> fields =
+                    new HashMap<>(Map.of("expected", transaction.expected(), "changes", transaction.changes()));
+            fields.put("lease", transaction.lease());
+            Reply reply = call("transact", fields);
+            return new Transaction.Result(reply.flag("committed"), reply.number("revision"));
+        }
+
+        @Override
+        public Range.Result readRange(Range range) throws Exception {
+            require(range.revision() == 0 ? "ranges" : "past-reads");
+            Reply reply = call(
+                    "read-range",
+                    Map.of(
+                            "from",
+                            range.from(),
+                            "to",
+                            range.to(),
+                            "limit",
+                            range.limit(),
+                            "revision",
+                            range.revision()));
+            return new Range.Result(YamlWatchSession.changes(reply, "entries", true), reply.number("revision"));
+        }
+
+        @Override
+        public void compactRevisions(long revision) throws Exception {
+            require("compact-revisions");
+            call("compact-revisions", Map.of("revision", revision));
+        }
+
+        @Override
+        public WatchSession openWatchSession() throws Exception {
+            var session = new YamlWatchSession(YamlKeyValue.this, node);
+            if (session.kinds().isEmpty()) throw new UnsupportedOperationException("watches");
+            return ProgramClient.open(session, Map.of());
+        }
+
+        @Override
+        public String grantLease(Duration ttl) throws Exception {
+            require("leases");
+            return call("grant-lease", Map.of("ttl_ms", ttl.toMillis()))
+                    .field("lease", "a string", JsonNode::isTextual)
+                    .asText();
+        }
+
+        @Override
+        public boolean renewLease(String lease) throws Exception {
+            return call("renew-lease", Map.of("lease", lease)).flag("renewed");
+        }
+
+        @Override
+        public void revokeLease(String lease) throws Exception {
+            call("revoke-lease", Map.of("lease", lease));
         }
     }
 }

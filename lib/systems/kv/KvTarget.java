@@ -11,25 +11,33 @@ import hunt.AdminAction;
 import hunt.Round;
 import hunt.Target;
 import hunt.UnavailableAction;
+import hunt.keys.KeyAccess;
 import hunt.keys.KeyWorkload;
+import hunt.keys.RevisionWorkloads;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import systems.quorum.LeaderSampler;
+import workload.Workload;
 
 /** A key-value cluster in a hunt. */
 final class KvTarget implements Target {
     private final KvCluster cluster;
     private final Driver driver;
     private final LeaderSampler sampler;
-    private final KeyWorkload workload;
+    private final KeyWorkload keys;
+    private final RevisionWorkloads revisions;
     private final Map<String, AdminAction> actions;
 
     KvTarget(KvCluster cluster, Driver driver, LeaderSampler sampler) {
         this.cluster = cluster;
         this.driver = driver;
         this.sampler = sampler;
-        workload = new KeyWorkload(cluster.c, cluster.deployment(), List.copyOf(cluster.ids()), driver.keyAccess());
+        List<Integer> nodes = List.copyOf(cluster.ids());
+        KeyAccess access = driver.keyAccess();
+        keys = new KeyWorkload(cluster.c, cluster.deployment(), nodes, access);
+        revisions = new RevisionWorkloads(cluster.c, nodes, access);
         actions = new TreeMap<>(driver.actions());
         if (cluster.deployment().site().isLocal())
             driver.reconfiguration()
@@ -40,7 +48,9 @@ final class KvTarget implements Target {
 
     @Override
     public void run(Round round) throws Exception {
-        workload.run(round);
+        List<Workload> workloads = new ArrayList<>(List.of(keys.in(round)));
+        workloads.addAll(revisions.in(round));
+        round.run(workloads);
         var leaders = new LogHistory(List.of(), List.of(), sampler.all(), Map.of(), Map.of(), Map.of(), Map.of());
         if (driver.tellsTerms() && round.damagedNodes().isEmpty())
             cluster.c.check("k23.one-leader-per-term", LogRule.R1.violations(leaders), safety(empty()));

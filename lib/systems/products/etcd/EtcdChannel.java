@@ -5,6 +5,7 @@ import driver.NotTaken;
 import http.GrpcChannels;
 import io.grpc.CallOptions;
 import io.grpc.ManagedChannel;
+import io.grpc.ManagedChannelBuilder;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
@@ -14,7 +15,7 @@ import java.io.InputStream;
 import java.net.ConnectException;
 import kit.Unchecked;
 
-/** One gRPC connection to a node, which all clients of a hunt share. It never retries a call. */
+/** One gRPC connection to a node, which clients can share. It never retries a call. */
 record EtcdChannel(ManagedChannel channel) implements AutoCloseable {
     private static final MethodDescriptor.Marshaller<Proto> MARSHALLER = new MethodDescriptor.Marshaller<>() {
         @Override
@@ -29,8 +30,16 @@ record EtcdChannel(ManagedChannel channel) implements AutoCloseable {
     };
 
     static EtcdChannel to(String address) {
-        return new EtcdChannel(GrpcChannels.to(address)
-                .usePlaintext()
+        return open(GrpcChannels.to(address));
+    }
+
+    /** The server can send only so many bytes that were not read. */
+    static EtcdChannel withWindow(String address, int bytes) {
+        return open(GrpcChannels.to(address).flowControlWindow(bytes));
+    }
+
+    private static EtcdChannel open(ManagedChannelBuilder<?> builder) {
+        return new EtcdChannel(builder.usePlaintext()
                 .disableRetry()
                 .maxInboundMessageSize(Integer.MAX_VALUE)
                 .build());

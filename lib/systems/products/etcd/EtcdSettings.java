@@ -44,6 +44,7 @@ final class EtcdSettings {
         draw("compaction-batch-limit", 1000, 10);
         draw("max-snapshots", 5, 2);
         draw("max-wals", 5, 1);
+        draw("watch-progress-notify-interval", "10m", "200ms");
         return flags;
     }
 

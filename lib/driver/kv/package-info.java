@@ -1,0 +1,2 @@
+/** Requests and answers of key-value stores with revisions, watches and leases (docs/watches.md). */
+package driver.kv;
