@@ -67,3 +67,33 @@ rows:
     link: https://github.com/etcd-io/etcd/issues/21966
     reproduce: ./jbang run_all.java 248 --target etcd --faults replace-member
     sometimes: true
+  - check: 248/lease.renewal-extends-it
+    clause: K42
+    seen: "A leader that was paused past a lease's first deadline revokes it on waking, although its successor has renewed it. The fix of issue 15247 leaves this race."
+    got: "early expiry in lease {text}"
+    since: 3.5.33
+    kind: bug
+    link: https://github.com/etcd-io/etcd/issues/15247
+    reproduce: ./jbang run_all.java 248 --target etcd --faults pause --choose leases=on
+    sometimes: true
+  # The next rows cover Debian's etcd 3.4. Early releases of 3.5 have these bugs, too, and a hunt reports them there.
+  - check: 248/watch.is-complete
+    clause: K50
+    seen: "A watch that begins at the revision of a compaction misses the deletions of that revision."
+    got: "missed deletion in {text}"
+    since: 3.4.23
+    releases: "<3.4.34"
+    kind: bug
+    link: https://github.com/etcd-io/etcd/issues/18089
+    reproduce: ./jbang run_all.java 248 --target etcd --choose watches=on
+    sometimes: true
+  - check: 248/watch.progress-is-true
+    clause: K53
+    seen: "A requested progress notification overtakes events, or passes a deletion that a compaction has dropped."
+    got: "undelivered change in {text}"
+    since: 3.4.23
+    releases: "<3.4.34"
+    kind: bug
+    link: https://github.com/etcd-io/etcd/issues/15220
+    reproduce: ./jbang run_all.java 248 --target etcd --choose watches=on --choose progress-requests=50
+    sometimes: true

@@ -52,6 +52,9 @@ final class WatchWorkload implements Workload {
     private static final Clause PROGRESS = new Clause("watch.progress-is-true", "progress only after its events");
 
     private static final int WRITERS = 3;
+    /** Each write becomes many events, which the history keeps. */
+    private static final int MAX_FAST_WRITES = 4000;
+
     private static final int KEYS_PER_WRITER = 3;
     private static final int WATCHERS = 5;
     private static final int MAX_WATCHES = 6;
@@ -155,6 +158,7 @@ final class WatchWorkload implements Workload {
         return List.of(
                 ClientGroup.writers("changer", store.impatient(), store.nodes(), Generator.perClient(Writer::new))
                         .count(WRITERS)
+                        .lightWhen(() -> revisions.size() > MAX_FAST_WRITES)
                         .roaming(),
                 ClientGroup.consumers("watcher", keeping(this::open), store.nodes(), Generator.perClient(Watcher::new))
                         .count(WATCHERS)

@@ -246,8 +246,8 @@ final class FlawedRevisions implements KeyAccess, Client {
             if (first.revision() < watch.revision() && shows("starts-early")) return List.of(all);
             if (shows("repeats")) return List.of(all, all);
             if (spans && shows("reorders")) return List.of(notification(watch, changes.reversed()));
-            if (spans && first.deletes() && first.revision() == compacted && shows("compacts-deletions"))
-                return List.of(rest);
+            boolean atEdge = watch.revision() == compacted && first.revision() == compacted;
+            if (spans && atEdge && first.deletes() && shows("compacts-deletions")) return List.of(rest);
             if (!spans && changes.size() > 1 && shows("splits"))
                 return List.of(notification(watch, List.of(first)), rest);
             if (owesProgress && shows("boasts")) return List.of(Notification.ofProgress(watch.id(), revision()), all);
