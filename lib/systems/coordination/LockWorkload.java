@@ -19,7 +19,7 @@ import workload.Op;
 import workload.OpHistory;
 import workload.Workload;
 
-/** Clients compete for locks, permits and ids. Tokens and ids outlive a round, so the checks span the cluster's life. */
+/** Clients compete for locks, permits and ids. The checks span all rounds of a cluster. */
 final class LockWorkload implements Workload {
     private static final List<String> LOCKS = IntStream.range(0, 500)
             .mapToObj(i -> i == 0 ? "job" : "spare-job-" + i)

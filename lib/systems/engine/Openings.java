@@ -18,7 +18,7 @@ import workload.Connector;
 import workload.Generator;
 import workload.LoadControl;
 
-/** Keeps a store open for one round. After each crash or close it opens the store and checks all keys, before any write. */
+/** Keeps a store open for one round. After each crash or close it checks all keys, before any write. */
 final class Openings implements Connector<Connection> {
     /** It sorts after the keys of the workload. */
     static final String MARKER = "marker";

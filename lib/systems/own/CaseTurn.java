@@ -7,7 +7,7 @@ import kit.SetupError;
 import workload.Caller;
 import workload.Op;
 
-/** A turn that a case has written, as one operation. An exception of its own reaches the verdict, and ends its turns. */
+/** The turn of a case, as one operation. An exception of its own reaches the verdict, and ends its turns. */
 final class CaseTurn<S> implements Op.Write<S, Boolean>, Progress.Turn<S> {
     private final Predicate<S> turn;
     private volatile boolean broken;

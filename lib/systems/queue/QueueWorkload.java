@@ -25,7 +25,7 @@ import workload.OpHistory;
 import workload.Workload;
 import workload.WorkloadRunner;
 
-/** Producers fill two queues, and consumers empty one. Messages outlive a round, so the checks span the cluster's life. */
+/** Producers fill two queues, and consumers empty one. The checks span all rounds of a cluster. */
 final class QueueWorkload implements Workload {
     private static final int CLIENTS = 3;
     private static final int MANY_CLIENTS = 12;
