@@ -3,6 +3,7 @@ package systems.database;
 import static hunt.Counterexamples.noneAgainst;
 import static org.hamcrest.Matchers.is;
 
+import cluster.Wait.Seen;
 import deploy.Deployment;
 import history.transactions.Ending;
 import history.transactions.Level;
@@ -33,7 +34,9 @@ final class BackupWorkload implements Workload {
     private final StoredLists earlier;
     /** Null until a backup is complete. */
     private volatile Event<Backup, Void> taken;
-    /** Null until that backup is restored. */
+    /** The last attempt that failed, or null. */
+    private volatile Event<Backup, Void> failed;
+    /** Null until the backup is restored. */
     private Restored restored;
 
     private record Restored(StoredLists lists, Outcome write) {}
@@ -69,8 +72,25 @@ final class BackupWorkload implements Workload {
         if (taken != null) return;
         Path folder = c.workspace().freshDataFolder("restored");
         var sent = caller.send(new Backup(backups, folder));
-        if (sent.ok()) taken = sent;
-        else Leftovers.deleteTree(folder);
+        if (sent.ok()) {
+            taken = sent;
+        } else {
+            failed = sent;
+            Leftovers.deleteTree(folder);
+        }
+    }
+
+    /** The faults may have ended every attempt. One that fails without them may lack a tool, and is no finding. */
+    @Override
+    public void afterFaults() {
+        long healed = System.nanoTime();
+        access.round()
+                .await(
+                        "a backup ends after the faults",
+                        () -> Seen.when(
+                                taken != null || (failed != null && failed.callNanos() > healed),
+                                "it is still running"));
+        if (taken == null) c.announce("no backup in this round: " + failed.error());
     }
 
     /** The restored server has a deployment of its own, so that no later fault looks for it. */

@@ -13,7 +13,6 @@ final class PostgresSettings {
             Map.entry("wal_buffers", List.of("1MB", "32kB")),
             Map.entry("max_wal_size", List.of("64MB", "2MB")),
             Map.entry("wal_compression", List.of("off", "on")),
-            Map.entry("wal_level", List.of("replica", "logical", "logical")),
             Map.entry("wal_sync_method", List.of("fsync", "open_datasync")),
             Map.entry("commit_delay", List.of("0", "1000")),
             Map.entry("autovacuum_naptime", List.of("60", "1")),
@@ -28,6 +27,8 @@ final class PostgresSettings {
                 Map.of("deadlock_timeout", "20ms", "min_wal_size", "2MB", "max_prepared_transactions", "50"));
         OFFERED.forEach(
                 (name, values) -> settings.put(name, deployment.choices().chooseFrom(name, values)));
+        // a short hunt has few servers, and only a logical log offers all workloads
+        settings.put("wal_level", deployment.choices().rotate("wal_level", List.of("logical", "logical", "replica")));
         settings.put(
                 "synchronous_commit",
                 deployment.choices().rotate("synchronous_commit", List.of("on", "on", "on", "off")));
