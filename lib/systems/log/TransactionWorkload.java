@@ -130,7 +130,7 @@ final class TransactionWorkload implements Workload {
         int nodes = log.nodes().size();
         topics.add(log.topics().createUnchecked(REPLICATED_PARTITIONS, nodes));
         if (nodes > 1 && !round.hasFailingDisk()) topics.add(log.topics().createUnchecked(nodes, 1));
-        if (!round.has("late-requests")) return;
+        if (round.choices().choose("late-requests", "off", "on", "on").equals("off")) return;
         List<String> brokers =
                 log.cluster().nodes().stream().map(LogNode::address).toList();
         late = Optional.of(clients.closedAtEnd(new LateRequests(brokers, LATE_ONE_IN, MAX_DELAY, round.seed())));
