@@ -40,7 +40,11 @@ final class LogTarget implements Target {
         boolean hasGroups = driver.capabilities().contains(Capability.CONSUMER_GROUPS);
         boolean hasTransactions = driver.capabilities().contains(Capability.TRANSACTIONS);
         List<Workload> workloads = new ArrayList<>(List.of(new AppendWorkload(log, clients)));
-        if (hasTransactions && round.has("transactions")) workloads.add(new TransactionWorkload(log, clients));
+        // in most rounds, since slow restarts leave a hunt only a few
+        if (hasTransactions
+                && round.choices()
+                        .choose("transactions", "off", "on", "on", "on")
+                        .equals("on")) workloads.add(new TransactionWorkload(log, clients));
         if (hasGroups && round.has("groups")) workloads.add(new GroupWorkload(log));
         if (hasGroups && hasTransactions && round.has("copies")) workloads.add(new CopyWorkload(log));
         try {
