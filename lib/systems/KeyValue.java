@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import kit.Case;
@@ -72,7 +73,10 @@ public final class KeyValue {
         Topology topology = topology(c);
         if (topology.hasSingleLeader()) wanted.nodes(setup.choices().rotate("nodes", huntedSizes(c, topology.nodes())));
         if (setup.links() && wanted.ids.size() > 1) wanted.links();
-        return (setup.lossyDisks() ? wanted.onLossyDisks() : wanted).start().huntTarget();
+        var restores = new AtomicInteger();
+        return (setup.lossyDisks() ? wanted.onLossyDisks() : wanted).start().huntTarget(backup ->
+            cluster(c).named(setup.name() + "-restored" + restores.incrementAndGet()).anyTopology()
+                .nodes(wanted.ids.size()).restoredFrom(backup).start());
     }
 
     /** A driver need not support a single node. */

@@ -2,13 +2,16 @@ package systems.kv;
 
 import cluster.Wait.Seen;
 import hunt.Target;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import kit.Case;
 import kit.SetupError;
@@ -65,7 +68,12 @@ public final class KvCluster extends ElectingCluster<KvNode> {
     public String readiness(Set<Integer> voters) { return readiness.ready(voters).words(); }
 
     /** This cluster with the workload of a hunt. */
-    public Target huntTarget() { return new KvTarget(this, driver, sampler); }
+    public Target huntTarget() { return new KvTarget(this, driver, sampler, Optional.empty()); }
+
+    /** As {@link #huntTarget()}, with backups. The function starts a new cluster from one. */
+    public Target huntTarget(Function<Path, KvCluster> restore) {
+        return new KvTarget(this, driver, sampler, Optional.of(new KvBackups(this, driver, restore)));
+    }
 
     public KvConfig config() { return config; }
 

@@ -17,6 +17,7 @@ import hunt.keys.RevisionWorkloads;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import systems.quorum.LeaderSampler;
 import workload.Workload;
@@ -26,16 +27,19 @@ final class KvTarget implements Target {
     private final KvCluster cluster;
     private final Driver driver;
     private final LeaderSampler sampler;
+    private final Optional<KvBackups> backups;
+    private final KeyAccess access;
     private final KeyWorkload keys;
     private final RevisionWorkloads revisions;
     private final Map<String, AdminAction> actions;
 
-    KvTarget(KvCluster cluster, Driver driver, LeaderSampler sampler) {
+    KvTarget(KvCluster cluster, Driver driver, LeaderSampler sampler, Optional<KvBackups> backups) {
+        this.backups = backups;
         this.cluster = cluster;
         this.driver = driver;
         this.sampler = sampler;
         List<Integer> nodes = List.copyOf(cluster.ids());
-        KeyAccess access = driver.keyAccess();
+        access = driver.keyAccess();
         keys = new KeyWorkload(cluster.c, cluster.deployment(), nodes, access);
         revisions = new RevisionWorkloads(cluster.c, nodes, access);
         actions = new TreeMap<>(driver.actions());
@@ -50,6 +54,7 @@ final class KvTarget implements Target {
     public void run(Round round) throws Exception {
         List<Workload> workloads = new ArrayList<>(List.of(keys.in(round)));
         workloads.addAll(revisions.in(round));
+        backups.flatMap(it -> it.in(round, access)).ifPresent(workloads::add);
         round.run(workloads);
         var leaders = new LogHistory(List.of(), List.of(), sampler.all(), Map.of(), Map.of(), Map.of(), Map.of());
         if (driver.tellsTerms() && round.damagedNodes().isEmpty())
