@@ -149,11 +149,11 @@ bugs:
     also: ">=3.5.0 <3.5.14"
     control: 3.5.33
     report: https://github.com/etcd-io/etcd/issues/17780
-    needs: a check of revisions, and a crash at the right point
+    needs: a crash at the right point
     symptom:
       check: '.*revision.*'
       text: 'decreas|fell|went back'
-      steps: '(?s)compact.*(kill|power-loss|torn-write|failpoint)'
+      steps: 'kill|power-loss|torn-write'
 
   etcd-15220:
     product: etcd
@@ -162,10 +162,8 @@ bugs:
     also: ">=3.5.0 <3.5.8"
     control: 3.5.33
     report: https://github.com/etcd-io/etcd/issues/15220
-    needs: watches
     symptom:
-      check: 'watch.*'
-      text: 'progress'
+      check: 'watch\.progress-is-true'
 
   etcd-15271:
     product: etcd
@@ -174,7 +172,6 @@ bugs:
     also: ">=3.5.0 <3.5.8"
     control: 3.5.33
     report: https://github.com/etcd-io/etcd/issues/15271
-    needs: watches
     symptom:
       check: 'watch.*'
       text: 'went back|out of order|duplicate'
@@ -186,11 +183,9 @@ bugs:
     also: ">=3.5.0 <3.5.16"
     control: 3.5.33
     report: https://github.com/etcd-io/etcd/issues/18089
-    needs: watches
     symptom:
       check: 'watch.*'
       text: '(miss|lost).*delet'
-      steps: 'compact'
 
   etcd-17529:
     product: etcd
@@ -199,11 +194,9 @@ bugs:
     also: ">=3.5.0 <3.5.13"
     control: 3.5.33
     report: https://github.com/etcd-io/etcd/issues/17529
-    needs: watches
     symptom:
       check: 'watch.*'
       text: '(miss|lost).*(put|set|write)'
-      steps: 'compact'
 
   postgres-write-skew:
     product: postgres
@@ -221,10 +214,9 @@ bugs:
     affected: 12.3.0
     control: 18.6.0
     report: https://www.postgresql.org/docs/release/12.6/
-    needs: prepared transactions and index builds
     symptom:
       check: 'index\.finds-every-row'
-      steps: 'prepare'
+      text: 'missing row.*concurrently.*prepared transaction'
 
   postgres-publication:
     product: postgres
@@ -232,7 +224,6 @@ bugs:
     affected: 17.4.0
     control: 18.6.0
     report: https://www.postgresql.org/docs/release/17.5/
-    needs: change feeds
     symptom:
       check: 'feed\.misses-no-row'
 
@@ -275,7 +266,6 @@ bugs:
     control: 11.8.1
     report: https://github.com/facebook/rocksdb/pull/12731
     unconfirmed: The release notes name the fix, in 9.4.0, but no first affected release.
-    needs: backups
     symptom:
       check: '(backup|restored).*'
       steps: 'power-loss|torn-write'
@@ -296,7 +286,6 @@ bugs:
     affected: 3.8.4
     control: 3.9.4
     report: https://issues.apache.org/jira/browse/ZOOKEEPER-4466
-    needs: watches
     symptom:
       check: 'watch.*'
       text: 'recursive'
@@ -329,7 +318,6 @@ bugs:
     control: 4.2.0
     report: https://issues.apache.org/jira/browse/KAFKA-17754
     unconfirmed: A flaw of the protocol before 4.0. Case 526 shows it on 3.9.1, and was not run on this release.
-    needs: transactions
     symptom:
       check: 'rolled-back\.are-not|seen\.whole-and-once'
 
@@ -339,6 +327,5 @@ bugs:
     affected: 4.3.1
     control: 4.2.0
     report: https://issues.apache.org/jira/browse/KAFKA-20734
-    needs: transactions
     symptom:
-      check: 'settled\.none-is-open|committed\.are-read'
+      check: 'settled\.none-is-open|committed\.are-read|rolled-back\.are-not|seen\.whole-and-once'

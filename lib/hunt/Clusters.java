@@ -96,7 +96,6 @@ final class Clusters {
 
     private HuntedCluster start(ClusterRun run, boolean wantsLossyDisks) throws Exception {
         c.context().bind(Choices.class, run.settings());
-        c.closeAtEnd(run.coverage().requests);
         if (!links) c.context().bind(LoopbackOnly.class, new LoopbackOnly());
         var assertions = new AssertionFiles(c);
         c.context().bind(AssertionFiles.class, assertions);

@@ -4,16 +4,14 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import kit.Case;
 import kit.text.Json;
 import org.HdrHistogram.IntCountsHistogram;
 
 /** Counts the requests of a hunt's clients, by operation and over time. Its memory does not grow with the hunt. */
-public final class Requests implements AutoCloseable {
+public final class Requests {
     private static final int MAX_SLICES = 400;
     private static final long MAX_MICROS = 60_000_000;
 
@@ -30,11 +28,6 @@ public final class Requests implements AutoCloseable {
         final IntCountsHistogram micros = new IntCountsHistogram(MAX_MICROS, 1);
         final Set<String> faults = new TreeSet<>();
         long failed;
-    }
-
-    /** That of the running hunt. */
-    public static Optional<Requests> of(Case c) {
-        return c.open(Requests.class).stream().findFirst();
     }
 
     /** Records a request that has just ended. A successful write shows that the cluster serves. */
@@ -120,10 +113,5 @@ public final class Requests implements AutoCloseable {
             json.withArray("faults").add(String.join(", ", slice.faults));
         }
         return json;
-    }
-
-    @Override
-    public void close() {
-        // clients find it for as long as the case has it open
     }
 }

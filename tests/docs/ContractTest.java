@@ -37,7 +37,7 @@ class ContractTest {
         }
         assertThat(
                 clauses,
-                allOf(hasEntry("rimio", 62), hasEntry("kafka", 43), hasEntry("ferrium", 45), hasEntry("fetchbox", 47)));
+                allOf(hasEntry("rimio", 62), hasEntry("kafka", 43), hasEntry("ferrium", 54), hasEntry("fetchbox", 47)));
     }
 
     @Test

@@ -13,7 +13,8 @@ import org.junit.jupiter.api.Test;
 @Tag("long")
 class PastRunsTest {
     private static final String QUICK = "c.check(\"it.holds\", 1, is(1));";
-    private static final String SLOW = "Thread.sleep(700); " + QUICK;
+    /** Longer than the start of a cold JVM on a busy machine, which the first case pays for. */
+    private static final String SLOW = "Thread.sleep(4000); " + QUICK;
     private static final String FAILS = "c.check(\"it.holds\", 2, is(1));";
 
     @Test void theLongestComesFirstInTheNextRun() throws Exception {

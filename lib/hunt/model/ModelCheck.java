@@ -2,6 +2,7 @@ package hunt.model;
 
 import static history.linear.Linearizable.linearizable;
 
+import history.linear.GuardedModel;
 import history.linear.Invocation;
 import history.linear.Judgement;
 import history.linear.Model;

@@ -57,7 +57,7 @@ final class QueueWorkload implements Workload {
     }
 
     /** A client library may answer these by itself, so that they do not prove that the server takes writes. */
-    private interface ConsumerOp<R> extends Op<QueueClient, R> {
+    interface ConsumerOp<R> extends Op<QueueClient, R> {
         @Override
         default boolean writes() {
             return false;

@@ -106,12 +106,21 @@ abstract class EtcdProcesses extends HttpDriver {
         return words;
     }
 
-    /** Runs the etcdutl beside the server, or before 3.5 its etcdctl; etcd-3.5.5 has etcdutl-3.5.5. */
-    @Override public void restore(int id, Path file) {
-        List<Path> tools = Stream.of("etcdutl", "etcdctl")
+    /** The etcdutl beside the server, or before 3.5 its etcdctl; etcd-3.5.5 has etcdutl-3.5.5. */
+    private List<Path> restoreTools() {
+        return Stream.of("etcdutl", "etcdctl")
             .map(tool -> binary.resolveSibling(binary.getFileName().toString().replaceFirst("etcd", tool))).toList();
-        Path tool = tools.stream().filter(found -> !found.equals(binary) && Files.isExecutable(found)).findFirst()
-            .orElseThrow(() -> new Skipped("restoring a backup needs one of " + tools + ", and none was found"));
+    }
+
+    private Optional<Path> restoreTool() {
+        return restoreTools().stream().filter(found -> !found.equals(binary) && Files.isExecutable(found)).findFirst();
+    }
+
+    @Override public boolean canRestore() { return restoreTool().isPresent(); }
+
+    @Override public void restore(int id, Path file) {
+        Path tool = restoreTool().orElseThrow(
+            () -> new Skipped("restoring a backup needs one of " + restoreTools() + ", and none was found"));
         List<String> line = new ArrayList<>(List.of(tool.toString(), "snapshot", "restore", file.toString()));
         List<String> server = process(id).command();
         for (String flag : IDENTITY) line.addAll(List.of(flag, server.get(server.indexOf(flag) + 1)));

@@ -1,11 +1,5 @@
-package hunt.model;
+package history.linear;
 
-import history.linear.Budget;
-import history.linear.Effect;
-import history.linear.Invocation;
-import history.linear.Invocations;
-import history.linear.Judgement;
-import history.linear.Model;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -19,7 +13,7 @@ import org.apache.commons.lang3.StringUtils;
 import org.apache.commons.lang3.Validate;
 
 /** Turns a crash or a hang of a user's model into an error. The checker alone would call the history undecided. */
-final class GuardedModel<S, A, R> implements Model<S, A, R> {
+public final class GuardedModel<S, A, R> implements Model<S, A, R> {
     private static final Duration POLL = Duration.ofMillis(100);
 
     private final String name;
@@ -31,14 +25,14 @@ final class GuardedModel<S, A, R> implements Model<S, A, R> {
 
     private record Pending(Object subject, long sinceNanos) {}
 
-    GuardedModel(String check, Model<S, A, R> model, Duration longestStep) {
+    public GuardedModel(String check, Model<S, A, R> model, Duration longestStep) {
         this.model = model;
         this.longestStep = longestStep;
         name = StringUtils.normalizeSpace("the model " + model.getClass().getSimpleName() + " of " + check);
     }
 
     /** Searches on another thread, since an endless loop cannot be interrupted. */
-    Judgement judge(List<Invocation<A, R>> invocations) {
+    public Judgement judge(List<Invocation<A, R>> invocations) {
         Thread search = Thread.ofPlatform()
                 .daemon()
                 .name("model-check")

@@ -1,14 +1,10 @@
-package hunt.model;
+package history.linear;
 
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.allOf;
 import static org.hamcrest.Matchers.containsString;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import history.linear.Effect;
-import history.linear.Invocation;
-import history.linear.Model;
-import history.linear.Outcome;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
