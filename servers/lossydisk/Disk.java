@@ -55,6 +55,8 @@ public final class Disk {
      */
     private final Map<Name, Entry> hidden = new HashMap<>();
 
+    private final Orphans orphans;
+
     private boolean dark;
     private boolean stalled;
     private final IoErrors errors = new IoErrors();
@@ -73,6 +75,7 @@ public final class Disk {
     Disk(Path folder, LongSupplier nanoTime) throws IOException {
         this.nanoTime = nanoTime;
         kept = new Kept(folder);
+        orphans = new Orphans(nanoTime);
         load();
     }
 
@@ -112,6 +115,7 @@ public final class Disk {
                 cuts++;
                 moments.cancel();
                 hidden.clear();
+                orphans.clear();
                 errors.disarm();
                 stalled = false;
                 load();
@@ -178,6 +182,7 @@ public final class Disk {
 
     /** Does what ext4's timers have done since the last call. They stop when the witness of a power loss is written. */
     synchronized void runTimers() throws IOException {
+        orphans.expire();
         if (ext4 == null || dark || stalled || root.names.containsKey(POWER_PROBE)) return;
         if (ext4.isDue()) ext4.commit();
         while (!dirty.isEmpty() && ext4.hasExpired(dirty.getFirst())) {
@@ -435,6 +440,7 @@ public final class Disk {
         Entry entry = root;
         for (String name : path.split("/", -1)) {
             if (!name.isEmpty()) entry = entry.names.get(name);
+            if (entry == null) entry = orphans.find(name);
             if (entry == null) throw new Refused(Refused.NO_ENTRY);
         }
         return entry;
@@ -474,6 +480,7 @@ public final class Disk {
     synchronized void delete(String path) throws IOException {
         Entry entry = find(path);
         Name from = name(path);
+        if (!entry.places.contains(from)) throw new Refused(Refused.NO_ENTRY); // an orphan
         if (!entry.names.isEmpty()) throw new Refused(Refused.NOT_EMPTY);
         at(
                 "delete",
@@ -481,6 +488,10 @@ public final class Disk {
                 () -> {
                     release(entry, from);
                     hidden.values().remove(entry);
+                    if (Kept.isDeleted(from.name())) {
+                        kept.pin(entry);
+                        orphans.add(from.name(), entry);
+                    }
                     from.folder().names.remove(from.name());
                     from.folder().written = Instant.now();
                     kept.differs(from.folder());

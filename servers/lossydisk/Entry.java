@@ -73,6 +73,8 @@ final class Entry {
     long valid;
     /** To its kept file, while it is open. */
     FileChannel channel;
+    /** Keeps the bytes of an orphan readable after its kept file is deleted. */
+    FileChannel pinned;
 
     Entry(int mode, int uid, int gid) {
         this.mode = mode;

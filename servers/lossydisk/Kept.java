@@ -283,12 +283,22 @@ final class Kept {
 
     private FileChannel channel(Entry file) throws IOException {
         if (file.channel != null) return file.channel;
+        if (file.pinned != null && file.kept.isEmpty()) return file.pinned;
         Path path = path(file);
         return file.channel = FileChannel.open(
                 path,
                 Files.isWritable(path)
                         ? Set.of(StandardOpenOption.READ, StandardOpenOption.WRITE)
                         : Set.of(StandardOpenOption.READ));
+    }
+
+    void pin(Entry file) throws IOException {
+        if (file.isFile() && file.pinned == null && !file.kept.isEmpty()) file.pinned = FileChannel.open(path(file));
+    }
+
+    static void unpin(Entry file) throws IOException {
+        if (file.pinned != null) file.pinned.close();
+        file.pinned = null;
     }
 
     /** It is opened again when somebody reads or stores it. */

@@ -1,5 +1,6 @@
 package lossydisk;
 
+import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.DSYNC;
 import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
@@ -19,7 +20,13 @@ import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import kit.Case;
 import kit.ChildProcess;
 import kit.Result;
@@ -31,6 +38,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Behaviour in which the kernel has a part: mapped files, flags of open files, sockets and FIFOs. */
 class MountedDiskTest {
+    private static final int REPLACEMENTS = 500;
+
     @TempDir
     private Path temp;
 
@@ -104,6 +113,39 @@ class MountedDiskTest {
                 c.check("open.keeps-pages", firstPage.isLoaded(), is(true));
             }
         });
+    }
+
+    @Test
+    void aReaderNeverMissesAFileThatIsReplaced() {
+        run(c -> {
+            Path file = Files.writeString(mount(c).folder().resolve("current"), "data");
+            try (var threads = Executors.newCachedThreadPool()) {
+                Future<?> writer = threads.submit(() -> {
+                    for (int i = 0; i < REPLACEMENTS; i++) {
+                        Path next = Files.writeString(file.resolveSibling("next"), "data", CREATE, WRITE, DSYNC);
+                        Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
+                    }
+                    return null;
+                });
+                Callable<Set<String>> reader = () -> readUntil(writer, file);
+                for (var seen : threads.invokeAll(List.of(reader, reader, reader)))
+                    c.check("replaced.is-readable", seen.get(), is(Set.of("data")));
+                writer.get();
+            }
+        });
+    }
+
+    private static Set<String> readUntil(Future<?> done, Path file) {
+        Set<String> seen = new HashSet<>();
+        while (!done.isDone()) {
+            try {
+                seen.add(Files.readString(file));
+            } catch (IOException e) {
+                // a known difference (docs/faults.md#the-ext4-mode)
+                if (!e.toString().contains("Stale file handle")) seen.add(e.toString());
+            }
+        }
+        return seen;
     }
 
     private static String shell(LossyDisk disk, String script) throws IOException {
