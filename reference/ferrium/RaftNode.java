@@ -63,6 +63,7 @@ final class RaftNode {
     /** Binds the Raft port and takes up what is on disk. */
     static RaftNode start(Config config, Parameters parameters, Defects defects) throws IOException {
         TermFile.mendIfEmpty(config.dataDir());
+        TornTail.truncate(config.dataDir());
         var portFile = config.dataDir().resolve(PORT_FILE);
         var wanted = config.raftAddr();
         if (wanted == null) wanted = Files.exists(portFile) ? Address.named(Files.readString(portFile).strip()) : new Address(config.http().host(), 0);
