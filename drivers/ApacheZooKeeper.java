@@ -282,9 +282,8 @@ public class ApacheZooKeeper implements KeyValueServer {
     /** A server begins with the newest snapshot in its folder; the name tells the number of its last transaction. */
     @Override
     public void restore(Place node, Path file) throws Exception {
-        Files.copy(
-                file,
-                Files.createDirectories(node.folder().resolve("version-2")).resolve("snapshot.0"));
+        Path folder = Files.createDirectories(node.folder().resolve("version-2"));
+        Files.copy(file, folder.resolve("snapshot.0" + ZooKeeperSettings.snapshotSuffix(node)));
     }
 
     @Override

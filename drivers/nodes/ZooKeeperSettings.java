@@ -34,6 +34,11 @@ final class ZooKeeperSettings {
         return settings;
     }
 
+    /** ZooKeeper tells a snapshot's compression by its file name. */
+    static String snapshotSuffix(Place node) {
+        return "gz".equals(drawn(node).get("snapshot.compression.method")) ? ".gz" : "";
+    }
+
     static FaultModel faultModel(Place node) {
         return "no".equals(drawn(node).get("forceSync")) ? FaultModel.STANDARD.withoutPowerLoss() : FaultModel.STANDARD;
     }
