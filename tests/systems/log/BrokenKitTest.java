@@ -152,12 +152,15 @@ class BrokenKitTest {
                 .filter(id -> !id.matches("999/([rk]\\d+|cluster|leftover)\\..*"))
                 .collect(Collectors.toCollection(TreeSet::new));
         assertThat(never, hasItems("999/double-kill.throws", "999/rules.replicas-differ", "999/closed.nothing-runs"));
+        var reasons = new StringBuilder();
         for (Kit broken : Kit.values()) {
             if (broken == Kit.SOUND) continue;
-            Set<String> red = red(judged(broken));
+            Result result = judged(broken);
+            reasons.append(broken + ": " + result.reason() + "\n");
+            Set<String> red = red(result);
             assertThat(broken + " is noticed", red, is(not(empty())));
             never.removeAll(red);
         }
-        assertThat(never, is(empty()));
+        assertThat(reasons.toString(), never, is(empty()));
     }
 }

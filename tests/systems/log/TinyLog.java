@@ -61,15 +61,16 @@ final class TinyLog implements Driver {
             for (int from : config.ids())
                 for (int to : config.ids())
                     if (from != to) {
-                        try (Port near = Port.free()) {
-                            wanted.add(Link.of(
-                                    "" + from,
-                                    "" + to,
-                                    "ctl",
-                                    near.address(),
-                                    "127.0.0.1:" + far.getLocalPort(),
-                                    Question.HTTP));
-                        }
+                        Port near = Port.free();
+                        open.add(near); // its claim keeps other links and tests from drawing the same number
+                        near.release();
+                        wanted.add(Link.of(
+                                "" + from,
+                                "" + to,
+                                "ctl",
+                                near.address(),
+                                "127.0.0.1:" + far.getLocalPort(),
+                                Question.HTTP));
                     }
             Links opened = Links.open(c, wanted);
             for (Link link : wanted)
