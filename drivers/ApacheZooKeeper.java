@@ -234,6 +234,9 @@ public class ApacheZooKeeper implements KeyValueServer {
                 .toURL()
                 .openConnection();
         connection.setRequestProperty("Authorization", "digest casebook:casebook");
+        // before 3.9 there is no such command, and the error comes with status 200
+        if (connection.getHeaderField("last_zxid") == null)
+            throw new IOException("no snapshot was taken: " + connection.getHeaderField(0));
         return connection.getInputStream();
     }
 
