@@ -20,3 +20,12 @@ rows:
     link: https://zookeeper.apache.org/doc/current/zookeeperAdmin.html
     reproduce: ./jbang cases/222_kv_edge_data.java --driver drivers/ApacheZooKeeper.java
     unless: ZOOKEEPER_LARGEST
+  - check: 248/cluster.no-node-ends-by-itself
+    clause: K41
+    seen: "A power loss leaves an unsynced transaction log empty, and the server does not start."
+    got: "{text}EOFException{text}FileHeader.deserialize{text}FileTxnLog{text}"
+    since: 3.9.5
+    kind: bug
+    link: https://issues.apache.org/jira/browse/ZOOKEEPER-1621
+    reproduce: ./jbang run_all.java 248 --target zookeeper-kv --faults kill,power-loss,power-loss-at --minutes 10
+    sometimes: true
