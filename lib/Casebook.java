@@ -8,6 +8,7 @@
 //FILES META-INF/services/kit.DriverInspector=META-INF/services/kit.DriverInspector
 //FILES cluster/=cluster/*.txt
 //FILES history/TraceReplay.tla=history/TraceReplay.tla history/pictures.css=history/pictures.css
+//FILES probe/agent-sources/=probe/agent/*.java
 //FILES report/=report/report.*
 //FILES deploy/remote/host.sh=deploy/remote/host.sh
 //FILES systems/names.properties=systems/names.properties
@@ -41,6 +42,8 @@
 //DEPS org.postgresql:postgresql:42.7.14
 //DEPS org.mariadb.jdbc:mariadb-java-client:3.5.6
 //DEPS us.bpsm:edn-java:0.7.1
+//DEPS net.fornwall:jelf:0.12.0
+//DEPS org.ow2.asm:asm:9.11.1
 //DEPS org.junit.jupiter:junit-jupiter-api:5.14.4
 
 /** Marks the jar that {@code //DEPS ../lib/Casebook.java} puts on a script's class path. */

@@ -28,6 +28,7 @@ import kit.os.Namespaces;
 import kit.os.OperatingSystem;
 import kit.os.ProcessTable;
 import kit.os.Sockets;
+import probe.NodeProbe;
 
 /** One server process of a cluster: it can be started, stopped, killed, paused and started again, always on the same ports. */
 public class Node implements AutoCloseable, Running, Wait.Server {
@@ -55,6 +56,7 @@ public class Node implements AutoCloseable, Running, Wait.Server {
     private volatile Trail trail;
     private volatile ServerProcess process;
     private volatile Supplier<Map<String, String>> variablesOfStart = Map::of;
+    private volatile Optional<NodeProbe> probe = Optional.empty();
     private volatile boolean wanted;
     private volatile boolean ignoresInterrupts;
     private boolean paused;
@@ -150,11 +152,21 @@ public class Node implements AutoCloseable, Running, Wait.Server {
 
     protected synchronized List<ProcessHandle> processes() { return process == null ? List.of() : process.family(); }
 
+    /** All its further starts are probed. */
+    public void probeBy(NodeProbe given) {
+        probe = Optional.of(given);
+        afterClose(given::close);
+    }
+
+    public Optional<NodeProbe> probe() { return probe; }
+
     /** The time of day that it reads. */
     public NodeClock clock() { return clock; }
 
     /** What the system says of a process that the node had, by its {@link #pid}: a letter, or {@link kit.os.ProcessTable#GONE}. */
-    public String state(long formerPid) { return ProcessTable.state(formerPid); }
+    public String state(long formerPid) {
+        return probe.filter(it -> it.isPaused(formerPid)).isPresent() ? "T" : ProcessTable.state(formerPid);
+    }
 
     @Override public List<String> whereabouts() {
         return List.of(id + "  http://" + address() + "  " + (isAlive() ? "pid " + pid() + (paused ? ", paused" : "") : "not running"), "    log  " + log);
@@ -208,7 +220,7 @@ public class Node implements AutoCloseable, Running, Wait.Server {
         beforeStart.forEach(Runnable::run);
         ports.forEach(Port::release);
         LossyDisks.startsNow(id);
-        process = spawn(command, folder, log);
+        process = spawn(command, folder, log, probe);
         clock.nodeStarted();
         wanted = true;
         paused = false;
@@ -264,7 +276,7 @@ public class Node implements AutoCloseable, Running, Wait.Server {
         if (!isAlive()) ports.forEach(Port::release);
         Path output = log.resolveSibling(id + ".run-" + ++runs + ".log");
         var said = new ServerLog(output);
-        ServerProcess once = spawn(line, folder, output);
+        ServerProcess once = spawn(line, folder, output, Optional.empty());
         try {
             return Unchecked.get("cannot read " + output, () -> {
                 boolean ended = once.endsOrSays(limit, () -> settled.test(said));
@@ -281,7 +293,7 @@ public class Node implements AutoCloseable, Running, Wait.Server {
     }
 
     /** @param folder its working directory; null for that of this process */
-    private ServerProcess spawn(List<String> line, Path folder, Path log) {
+    private ServerProcess spawn(List<String> line, Path folder, Path log, Optional<NodeProbe> probedBy) {
         var builder = ChildProcess.of(line).redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
         if (folder != null) builder.directory(folder.toFile());
         builder.environment().putAll(variablesOfStart.get());
@@ -294,7 +306,7 @@ public class Node implements AutoCloseable, Running, Wait.Server {
             Stream.of(enterHost, Namespaces.withoutCapabilities(), builder.command()).flatMap(List::stream).toList());
         return Unchecked.get("cannot start " + id, () -> {
             Files.createDirectories(log.getParent());
-            return ServerProcess.start(builder, ports);
+            return ServerProcess.start(builder, ports, probedBy);
         });
     }
 

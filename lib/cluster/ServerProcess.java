@@ -15,6 +15,8 @@ import kit.Unchecked;
 import kit.cleanup.Lifeline;
 import kit.os.ProcessTable;
 import kit.os.Sockets;
+import probe.NodeProbe;
+import probe.TracedProcess;
 
 /**
  * What one start of a server's program leads to. Mostly that is one process. Where the program is a script that starts the server
@@ -50,10 +52,12 @@ final class ServerProcess {
     }
 
     /** @param ports on which the server is going to listen */
-    static ServerProcess start(ProcessBuilder builder, List<Port> ports) throws IOException {
+    static ServerProcess start(ProcessBuilder builder, List<Port> ports, Optional<NodeProbe> probe) throws IOException {
         String mark = Lifeline.get().tag() + "." + STARTS.incrementAndGet();
         builder.environment().put(Lifeline.TAG_VARIABLE, mark);
-        return new ServerProcess(Lifeline.get().start(builder), Lifeline.TAG_VARIABLE + "=" + mark + "\0", ports);
+        Process started =
+                probe.isPresent() ? probe.get().start(builder) : Lifeline.get().start(builder);
+        return new ServerProcess(started, Lifeline.TAG_VARIABLE + "=" + mark + "\0", ports);
     }
 
     boolean isAlive() {
@@ -71,6 +75,7 @@ final class ServerProcess {
     private List<ProcessHandle> marked() {
         return ProcessTable.startedWith(mark).stream()
                 .filter(p -> !ProcessTable.isGone(p))
+                .filter(p -> !(first instanceof TracedProcess traced && traced.isWrapper(p)))
                 .toList();
     }
 

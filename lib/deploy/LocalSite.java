@@ -11,10 +11,12 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import kit.Case;
+import kit.Leftovers;
 import kit.Trail;
 import links.Link;
 import links.Links;
 import links.Question;
+import probe.Probes;
 import wire.Wire;
 
 /** Runs the nodes of one deployment as child processes, on loopback or on a private network. */
@@ -93,8 +95,16 @@ public final class LocalSite implements Site {
         c.context()
                 .find(AssertionFiles.class)
                 .ifPresent(files -> node.setsAtEachStart(() -> files.forNextStart(node.id())));
+        c.context().find(Probes.class).ifPresent(probes -> addProbe(c, probes, node, launch));
         context.servesAt(node.address());
         return new Placed(context, node);
+    }
+
+    private static void addProbe(Case c, Probes probes, Node node, Launch launch) {
+        Path folder = c.workspace().freshDataFolder(node.id() + "-probe");
+        node.probeBy(probes.forNode(folder));
+        node.afterClose(() -> Leftovers.deleteTree(folder));
+        if (launch.refusesRoot()) new UnprivilegedUser(folder).own(folder);
     }
 
     private static Optional<WorkingFolder> workingFolder(Case c, LocalContext context, Launch launch) {

@@ -46,6 +46,7 @@ class ArchitectureTest {
             List.of("deploy", "driver"),
             List.of("fault", "search", "netns", "links", "toxiproxy", "wire"),
             List.of("cluster", "compile"),
+            List.of("probe"),
             List.of("kit", "http", "tls"));
 
     private final JavaClasses kit = Bytecode.of(TestedSystems.kit());

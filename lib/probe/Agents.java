@@ -1,0 +1,99 @@
+package probe;
+
+import java.io.IOException;
+import java.net.URL;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import kit.Leftovers;
+import kit.Unchecked;
+import probe.agent.SharedFiles;
+
+/** The JVM back end. Each JVM that a node starts loads the agent, also behind a script. */
+final class Agents implements Backend {
+    private static final String OPTIONS = "JAVA_TOOL_OPTIONS";
+
+    private final Path folder;
+    private final JvmClasses classes;
+    private final Consumer<String> calls;
+    private final ByteBuffer control;
+    private final List<AgentSession> sessions = new ArrayList<>();
+    private Optional<Breakpoint> breakpoint = Optional.empty();
+
+    Agents(Path cache, Path folder, JvmClasses classes, Consumer<String> calls) throws IOException {
+        this.folder = folder;
+        this.classes = classes;
+        this.calls = calls;
+        AgentJar.install(cache, folder);
+        URL kit = Agents.class.getProtectionDomain().getCodeSource().getLocation();
+        Files.write(folder.resolve(SharedFiles.SKIPPED), List.of(OwnCode.JVM_LIBRARIES.pattern(), kit.toString()));
+        Files.createFile(folder.resolve(SharedFiles.WANTED));
+        control = SharedFiles.map(folder.resolve(SharedFiles.CONTROL).toFile(), SharedFiles.CONTROL_BYTES);
+    }
+
+    void addTo(ProcessBuilder builder) {
+        String option = "\"-javaagent:" + folder.resolve("agent.jar") + "=" + folder + "\"";
+        builder.environment().merge(OPTIONS, option, (given, agent) -> given + " " + agent);
+    }
+
+    /** For a node whose JVMs have ended. */
+    void endSessions() {
+        poll();
+        sessions.forEach(AgentSession::close);
+        sessions.clear();
+    }
+
+    @Override
+    public Set<FunctionTable> tables() {
+        return sessions.stream().anyMatch(AgentSession::hasFunctions) ? Set.of(classes) : Set.of();
+    }
+
+    @Override
+    public void watch(List<String> functions) {
+        sessions.forEach(session -> functions.forEach(session::watch));
+    }
+
+    /** The agent reports a class before it reads the wanted names, so one side or the other arms each method. */
+    @Override
+    public void arm(Breakpoint current, String function) {
+        if (breakpoint.isEmpty()) control.putInt(SharedFiles.CALLS_LEFT, current.call);
+        breakpoint = Optional.of(current);
+        Unchecked.run(() -> {
+            Files.writeString(folder.resolve(SharedFiles.WANTED), function + "\n", StandardOpenOption.APPEND);
+            readEvents();
+        });
+        sessions.forEach(session -> session.setArmed(function, true));
+    }
+
+    @Override
+    public void poll() {
+        Unchecked.run("cannot read the files of the JVM agent", () -> {
+            if (breakpoint.filter(Breakpoint::isReleased).isPresent()) release(breakpoint.orElseThrow());
+            readEvents();
+        });
+        sessions.forEach(session -> session.reportCalls(calls));
+    }
+
+    private void readEvents() throws IOException {
+        for (Path file : Leftovers.entries(folder))
+            if (file.toString().endsWith(SharedFiles.EVENTS)) sessions.add(new AgentSession(file, classes));
+        for (AgentSession session : sessions)
+            session.readEvents(control.getInt(SharedFiles.GENERATION))
+                    .ifPresent(function -> breakpoint.ifPresent(it -> it.hitAt(function)));
+    }
+
+    private void release(Breakpoint ended) throws IOException {
+        breakpoint = Optional.empty();
+        control.putInt(SharedFiles.CALLS_LEFT, 0);
+        Files.writeString(folder.resolve(SharedFiles.WANTED), "");
+        readEvents();
+        sessions.forEach(session -> ended.functions.forEach(function -> session.setArmed(function, false)));
+        control.putInt(SharedFiles.GENERATION, control.getInt(SharedFiles.GENERATION) + 1);
+    }
+}

@@ -1,0 +1,15 @@
+package probe;
+
+import java.util.Map;
+import java.util.Optional;
+
+/** The functions of one program, library or jar. Overloads share a name, and a name has no white space. */
+interface FunctionTable {
+    /** The names of the server's own functions, each with its package. It may be slow at first. */
+    Map<String, String> ownFunctions();
+
+    boolean has(String function);
+
+    /** The place as {@code file:line}, where the table has it. */
+    Optional<String> source(String function);
+}

@@ -1,0 +1,137 @@
+package probe;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+import kit.Case;
+import kit.UsageError;
+import kit.cleanup.Lifeline;
+import org.apache.commons.lang3.SystemUtils;
+
+/** Sees which functions a node runs, and holds one of its threads at a breakpoint, whatever its language. */
+public final class NodeProbe {
+    /** Stands for a function that is drawn from those that run. */
+    public static final String ANY = "any";
+
+    private final Case c;
+    private final Catalog catalog;
+    private final FunctionStatistics statistics;
+    private final Agents agents;
+    private final Set<String> called = ConcurrentHashMap.newKeySet();
+    private volatile Optional<Tracer> tracer = Optional.empty();
+    private volatile String obstacle = "it runs neither a native program nor a JVM of its own";
+    private Optional<Breakpoint> breakpoint = Optional.empty();
+    private Optional<FunctionDraw> draw = Optional.empty();
+    private boolean hasFunctions;
+
+    NodeProbe(Case c, Catalog catalog, FunctionStatistics statistics, Path folder) throws IOException {
+        this.c = c;
+        this.catalog = catalog;
+        this.statistics = statistics;
+        agents = new Agents(c.repository().cache(), folder, catalog.classes, this::noteCall);
+    }
+
+    /** Starts the node's process. A breakpoint that is set holds from its first instruction on. */
+    public synchronized Process start(ProcessBuilder builder) throws IOException {
+        agents.endSessions();
+        agents.addTo(builder);
+        if (!SystemUtils.IS_OS_LINUX || !SystemUtils.OS_ARCH.equals("amd64")) {
+            obstacle = "native programs are probed only on Linux x86-64";
+            return Lifeline.get().start(builder);
+        }
+        var fresh = new Tracer(c, catalog, this::noteCall, reason -> obstacle = reason);
+        tracer = Optional.of(fresh);
+        breakpoint.ifPresent(it -> it.functions.forEach(function -> fresh.arm(it, function)));
+        return TracedProcess.start(builder, fresh);
+    }
+
+    private void noteCall(String function) {
+        catalog.reached.add(function);
+        called.add(function);
+    }
+
+    private List<Backend> backends() {
+        return Stream.<Backend>concat(tracer.stream(), Stream.of(agents)).toList();
+    }
+
+    /** Takes stock of the code that the node has loaded, and of its calls. */
+    public synchronized void refresh() {
+        for (Backend backend : backends()) {
+            backend.poll();
+            Set<FunctionTable> loaded = backend.tables();
+            hasFunctions |= !loaded.isEmpty();
+            catalog.tables.addAll(loaded);
+        }
+    }
+
+    /** The reason for which a node that has started cannot have breakpoints. */
+    public synchronized Optional<String> unavailable() {
+        if (!hasFunctions) refresh();
+        return hasFunctions ? Optional.empty() : Optional.of("the node cannot be probed: " + obstacle);
+    }
+
+    /** Throws a usage error with the nearest names if the server has no such function. */
+    public void require(String function) {
+        if (function.equals(ANY)) return;
+        refresh();
+        catalog.require(function);
+    }
+
+    /** The name with its file and line, where the program has them. */
+    public String describe(String function) {
+        return catalog.describe(function);
+    }
+
+    /** The thread that makes this call of the function, counted from now, is held until {@link #release}. */
+    public synchronized void breakAt(String function, int call) {
+        if (breakpoint.isPresent()) throw new UsageError("a node can have one failpoint at a time");
+        breakpoint = Optional.of(new Breakpoint(call));
+        if (function.equals(ANY)) draw = Optional.of(new FunctionDraw(this, statistics, catalog.reached));
+        else add(function);
+    }
+
+    /** Returns the function at which a thread is held. A draw advances only while this is called. */
+    public synchronized Optional<String> pollHit() {
+        agents.poll();
+        Optional<String> hit = breakpoint.flatMap(Breakpoint::hit);
+        if (hit.isEmpty()) draw.ifPresent(FunctionDraw::advance);
+        return hit;
+    }
+
+    /** Ends the breakpoint, and lets its thread continue. */
+    public synchronized void release() {
+        breakpoint.ifPresent(Breakpoint::release);
+        breakpoint.flatMap(Breakpoint::hit).ifPresent(statistics::tried);
+        breakpoint = Optional.empty();
+        draw = Optional.empty();
+        agents.poll();
+    }
+
+    void add(String function) {
+        Breakpoint current = breakpoint.orElseThrow();
+        if (current.functions.add(function)) backends().forEach(backend -> backend.arm(current, function));
+    }
+
+    void watch(List<String> functions) {
+        called.clear();
+        backends().forEach(backend -> backend.watch(functions));
+    }
+
+    Set<String> calledSinceWatch() {
+        return Set.copyOf(called);
+    }
+
+    /** Whether a signal has stopped this traced process. */
+    public boolean isPaused(long pid) {
+        return tracer.filter(it -> it.isPaused(pid)).isPresent();
+    }
+
+    /** For a node that has ended for good. */
+    public synchronized void close() {
+        agents.endSessions();
+    }
+}

@@ -1,0 +1,58 @@
+package probe;
+
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.apache.commons.lang3.StringUtils;
+
+/** Tells a server's own code from runtimes, tools and general libraries, which are neither drawn nor counted. */
+final class OwnCode {
+    /** Matches the start of a class name. The agent leaves these classes unchanged. */
+    static final Pattern JVM_LIBRARIES = Pattern.compile("(java|javax|jakarta|jdk|sun|com\\.sun|scala|kotlinx?|clojure"
+            + "|groovy|probe\\.agent|picocli|joptsimple|okhttp3|okio|ch\\.qos|io\\.(netty|grpc|micrometer"
+            + "|prometheus|opentelemetry)|com\\.(google|fasterxml|codahale|yammer)|org\\.(slf4j|yaml|objectweb|jacoco"
+            + "|bouncycastle|springframework|eclipse\\.jetty|apache\\.(commons|logging|log4j))"
+            + "|.*\\.(shaded|thirdparty))\\.");
+
+    private static final Pattern GO_LIBRARIES = Pattern.compile("(archive|bufio|bytes|cmp|compress|container|context"
+            + "|crypto|database|debug|embed|encoding|errors|expvar|flag|fmt|go|hash|html|internal|io|iter|log|maps|math"
+            + "|mime|net|os|path|reflect|regexp|runtime|slices|sort|strconv|strings|sync|syscall|testing|text|time"
+            + "|unicode|unique|vendor|weak|golang\\.org|google\\.golang\\.org|go\\.uber\\.org|go\\.opentelemetry\\.io"
+            + "|gopkg\\.in|sigs\\.k8s\\.io|github\\.com/(golang|gogo|prometheus|grpc-ecosystem|spf13|sirupsen"
+            + "|json-iterator|modern-go))(/.*)?");
+
+    private static final Pattern NAMESPACES = Pattern.compile("_.*|std|core|alloc|boost|absl|google|gimli|addr2line"
+            + "|object|miniz_oxide|rustc_\\w+|hashbrown|(tokio|futures|serde|tracing|hyper|tower|axum|clap|regex|http"
+            + "|rustls|prost|parking_lot)(_\\w+)?|mio|h2|tonic|bytes|log|ring|reqwest");
+
+    private static final Pattern FILES = Pattern.compile("(ba|da|z|k|a)?sh|busybox|env|setpriv|nsenter|timeout|sleep"
+        + "|tee|cat|(lib)?(python|ruby|perl|node)[\\d.]*(so.*)?|.*\\.cpython-.*|beam\\.smp|ld-.*|lib(c|m|dl|rt|util"
+        + "|pthread|resolv|nss_\\w+|gcc_s|stdc\\+\\+|c\\+\\+\\w*|ssl|crypto?|gcrypt|gpg-error|gnutls|z|zstd|lz4|lzma"
+        + "|bz2|icu\\w+|xml2|expat|pcre.*|selinux|systemd|cap.*|tinfo|ffi|krb5\\w*|gssapi\\w*|\\w*malloc)\\.so.*");
+
+    /** The first path of a C++ or Rust name. That of {@code <Type as Trait>::method} is the type's. */
+    private static final Pattern NAMESPACE = Pattern.compile("(\\w+)::");
+
+    private OwnCode() {}
+
+    static boolean isOwnFile(Path file) {
+        return !FILES.matcher(file.getFileName().toString()).matches();
+    }
+
+    /** The package of a Go function, if it is the server's own. */
+    static Optional<String> goPackage(String function) {
+        String plain = StringUtils.substringBefore(function, "[");
+        int dot = plain.indexOf('.', plain.lastIndexOf('/') + 1);
+        if (dot < 0 || plain.contains(":")) return Optional.empty(); // made by the compiler
+        return Optional.of(plain.substring(0, dot))
+                .filter(GO_LIBRARIES.asMatchPredicate().negate());
+    }
+
+    /** The crate or namespace of a function, or else its file, if it is the server's own. */
+    static Optional<String> namespace(String function, Path file) {
+        Matcher path = NAMESPACE.matcher(function.replaceAll("(?<=\\W)(mut|dyn)_|_as_", "<"));
+        if (!path.find()) return Optional.of(file.getFileName().toString());
+        return Optional.of(path.group(1)).filter(NAMESPACES.asMatchPredicate().negate());
+    }
+}

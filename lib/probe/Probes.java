@@ -1,0 +1,34 @@
+package probe;
+
+import java.nio.file.Path;
+import kit.Case;
+import kit.Unchecked;
+
+/** The probes of a case. They share their knowledge of the server's functions (docs/failpoints.md). */
+public final class Probes {
+    private final Case c;
+    private final Catalog catalog = new Catalog();
+    private final FunctionStatistics statistics;
+
+    public Probes(Case c) {
+        this.c = c;
+        statistics = new FunctionStatistics(c.seed());
+    }
+
+    /** Gives a probe to each local node of the clusters that the case creates from now on. */
+    public static Probes enable(Case c) {
+        var probes = new Probes(c);
+        c.context().bind(Probes.class, probes);
+        return probes;
+    }
+
+    /** The probe keeps its files in this empty folder. */
+    public NodeProbe forNode(Path folder) {
+        return Unchecked.get("cannot prepare a probe", () -> new NodeProbe(c, catalog, statistics, folder));
+    }
+
+    /** The coverage as of the last {@link NodeProbe#refresh} of each node. */
+    public FunctionCoverage coverage() {
+        return FunctionCoverage.of(catalog.ownFunctions(), catalog.reached);
+    }
+}

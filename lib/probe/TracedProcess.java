@@ -1,0 +1,119 @@
+package probe;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import kit.cleanup.Lifeline;
+import kit.os.ProcessTable;
+
+/**
+ * A server that runs as the child of a shell, and is presented without it. The JDK would mistake each ptrace stop of
+ * its own child for that child's end. The server is still a descendant of its tracer, as Yama demands.
+ */
+public final class TracedProcess extends Process {
+    /** The subshell waits for its tracer. The shell's own messages, such as "Killed", stay out of the log. */
+    private static final String SCRIPT =
+            "exec 3>&2 2>/dev/null; (read -r CASEBOOK_TRACED && exec \"$@\" 2>&3 3>&-); exit $?";
+
+    private static final Duration FORK_POLL = Duration.ofNanos(200_000);
+
+    private final Process shell;
+    private final ProcessHandle server;
+
+    private TracedProcess(Process shell, ProcessHandle server) {
+        this.shell = shell;
+        this.server = server;
+    }
+
+    static TracedProcess start(ProcessBuilder builder, Tracer tracer) throws IOException {
+        List<String> line = new ArrayList<>(List.of("sh", "-c", SCRIPT, "sh"));
+        // a shell drops the variables whose names it cannot use
+        builder.environment().forEach((name, value) -> {
+            if (!name.matches("[A-Za-z_]\\w*")) line.addAll(List.of("env", "--", name + "=" + value));
+        });
+        line.addAll(builder.command());
+        Process shell = Lifeline.get().start(builder.command(line));
+        var traced = new TracedProcess(shell, awaitChild(shell));
+        Lifeline.get().watch(traced);
+        tracer.attach(traced.pid());
+        shell.getOutputStream().write('\n');
+        shell.getOutputStream().flush();
+        return traced;
+    }
+
+    private static ProcessHandle awaitChild(Process shell) throws IOException {
+        while (shell.isAlive()) {
+            List<ProcessHandle> family = ProcessTable.withDescendants(shell.toHandle());
+            if (family.size() > 1) return family.get(1);
+            LockSupport.parkNanos(FORK_POLL.toNanos());
+        }
+        throw new IOException("the shell exited with code " + shell.exitValue());
+    }
+
+    /** Whether this is the shell, which must get none of the server's signals. */
+    public boolean isWrapper(ProcessHandle process) {
+        return process.pid() == shell.pid();
+    }
+
+    @Override
+    public ProcessHandle toHandle() {
+        return server;
+    }
+
+    @Override
+    public void destroy() {
+        server.destroy();
+    }
+
+    @Override
+    public Process destroyForcibly() {
+        server.destroyForcibly();
+        return this;
+    }
+
+    @Override
+    public boolean isAlive() {
+        return shell.isAlive();
+    }
+
+    @Override
+    public int exitValue() {
+        return shell.exitValue();
+    }
+
+    @Override
+    public int waitFor() throws InterruptedException {
+        return shell.waitFor();
+    }
+
+    @Override
+    public boolean waitFor(long timeout, TimeUnit unit) throws InterruptedException {
+        return shell.waitFor(timeout, unit);
+    }
+
+    @Override
+    public CompletableFuture<Process> onExit() {
+        return shell.onExit().thenApply(_ -> this);
+    }
+
+    @Override
+    public OutputStream getOutputStream() {
+        return shell.getOutputStream();
+    }
+
+    @Override
+    public InputStream getInputStream() {
+        return shell.getInputStream();
+    }
+
+    @Override
+    public InputStream getErrorStream() {
+        return shell.getErrorStream();
+    }
+}

@@ -1,0 +1,62 @@
+package probe.agent;
+
+import java.io.File;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.concurrent.locks.LockSupport;
+
+/** Is called at the start of each instrumented method. */
+public final class Hook {
+    /** Both flags of a function that was seen and is not armed. */
+    private static final short QUIET = 0x0100;
+
+    private static final long POLL_NANOS = 500_000;
+
+    private static ByteBuffer flags;
+    private static ByteBuffer control;
+    private static OutputStream events;
+
+    private Hook() {}
+
+    static void open(File folder) throws IOException {
+        String name = Long.toString(System.nanoTime());
+        control = SharedFiles.map(new File(folder, SharedFiles.CONTROL), SharedFiles.CONTROL_BYTES);
+        flags = SharedFiles.map(new File(folder, name + SharedFiles.FLAGS), 2 * SharedFiles.MAX_FUNCTIONS);
+        events = new FileOutputStream(new File(folder, name + SharedFiles.EVENTS), true);
+    }
+
+    public static void enter(int function) {
+        if (flags.getShort(2 * function) != QUIET) notice(function);
+    }
+
+    private static void notice(int function) {
+        flags.put(2 * function + SharedFiles.SEEN, (byte) 1);
+        int generation = control.getInt(SharedFiles.GENERATION);
+        if (flags.get(2 * function + SharedFiles.ARMED) == 0 || !isLastCall()) return;
+        if (!report("hit " + function + " " + generation + "\n")) return;
+        while (control.getInt(SharedFiles.GENERATION) == generation) LockSupport.parkNanos(POLL_NANOS);
+        LockSupport.unpark(Thread.currentThread()); // the wait may have consumed a permit of the server's
+    }
+
+    private static synchronized boolean isLastCall() {
+        int left = control.getInt(SharedFiles.CALLS_LEFT);
+        if (left > 0) control.putInt(SharedFiles.CALLS_LEFT, left - 1);
+        return left == 1;
+    }
+
+    static void arm(int function) {
+        flags.put(2 * function + SharedFiles.ARMED, (byte) 1);
+    }
+
+    static boolean report(String lines) {
+        try {
+            events.write(lines.getBytes(StandardCharsets.UTF_8));
+            return true;
+        } catch (IOException e) {
+            return false;
+        }
+    }
+}

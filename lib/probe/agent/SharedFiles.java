@@ -1,0 +1,39 @@
+package probe.agent;
+
+import java.io.File;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+
+/** The files through which agents and Casebook talk. Unlike a socket, they are not cut off by a partition. */
+public final class SharedFiles {
+    /** The classes that stay unchanged: a regular expression for the start of their names, and the URL of the kit. */
+    public static final String SKIPPED = "skipped";
+    /** The functions of the breakpoint, one on each line, for classes that are loaded later. */
+    public static final String WANTED = "wanted";
+    /** Two numbers, for all JVMs of the node. */
+    public static final String CONTROL = "control";
+
+    public static final int CALLS_LEFT = 0;
+    /** Changes when the breakpoint is released. */
+    public static final int GENERATION = 4;
+
+    public static final int CONTROL_BYTES = 8;
+    /** The suffix of one JVM's flags: two bytes for each function, by its id. */
+    public static final String FLAGS = ".flags";
+
+    public static final int SEEN = 0;
+    public static final int ARMED = 1;
+    public static final int MAX_FUNCTIONS = 1 << 20;
+    /** The suffix of one JVM's events. Each line is "code URL", "function NAME SOURCE" or "hit ID GENERATION". */
+    public static final String EVENTS = ".events";
+
+    private SharedFiles() {}
+
+    public static ByteBuffer map(File file, int bytes) throws IOException {
+        try (RandomAccessFile opened = new RandomAccessFile(file, "rw")) {
+            return opened.getChannel().map(FileChannel.MapMode.READ_WRITE, 0, bytes);
+        }
+    }
+}
