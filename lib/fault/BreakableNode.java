@@ -63,6 +63,21 @@ public class BreakableNode {
         endBy(new Kill(process, answers));
     }
 
+    /** Holds the next thread that calls this function, and kills the node after that time (docs/failpoints.md). */
+    public void killAt(String function, Duration hold) {
+        new Failpoint(process, function, 1, hold, this::kill).await(c);
+    }
+
+    /** Holds the next thread that calls this function for that time. Returns when it continues. */
+    public void delayAt(String function, Duration hold) {
+        new Failpoint(process, function, 1, hold, () -> {}).await(c);
+    }
+
+    /** Takes an action, such as a partition, while the next thread that calls this function is held. */
+    public void whenAt(String function, Runnable action) {
+        new Failpoint(process, function, 1, Duration.ZERO, action).await(c);
+    }
+
     /** Its machine loses power: the process is gone at once, and with it what it did not fsync. Of a cluster on {@link LossyDisks}. */
     public void losePower() {
         endBy(new PowerLoss(process, lossyDisk(), answers));
