@@ -72,7 +72,7 @@ public record FaultModel(boolean standard, Set<String> added, Set<String> remove
 
     /** For a server that acknowledges writes before it has fsynced them. */
     public FaultModel withoutPowerLoss() {
-        return without("power-loss", "power-loss-at", "torn-write");
+        return without("power-loss", "power-loss-at", "torn-write", "power-off-at");
     }
 
     public FaultModel withoutNetworkFaults() {

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Collectors;
 import kit.Case;
 import kit.Observation;
 import search.Choices;
@@ -84,8 +85,21 @@ final class ClusterRun {
             return false;
         keepEvidence();
         if (!inRound) c.announce("that was outside a round, with the settings " + settings.chosen());
+        announceFailpoints();
         if (DiskSetting.losesPower(script())) c.announce(DiskSetting.ext4Verdict(script()));
         return true;
+    }
+
+    /** Names the places at which threads were held in the last round. */
+    private void announceFailpoints() {
+        if (rounds.isEmpty()) return;
+        String places = rounds.getLast().steps().stream()
+                .flatMap(taken -> taken.failpoints().stream())
+                .flatMap(failpoint -> failpoint.place().stream())
+                .map(place -> "\n    " + place)
+                .distinct()
+                .collect(Collectors.joining());
+        if (!places.isEmpty()) c.announce("the failpoints of that round:" + places);
     }
 
     /** A missed deadline may be a rare bug, so that no repetition makes up for it. Any other gap lacks only evidence. */

@@ -21,6 +21,9 @@ import kit.Observation;
 import kit.SetupError;
 import kit.Skipped;
 import kit.os.Namespaces;
+import nemesis.kinds.FailpointKind;
+import probe.FunctionCoverage;
+import probe.Probes;
 import search.Choices;
 
 /** Starts and ends the clusters of a hunt. It does without the faults that the server or the machine cannot have. */
@@ -30,10 +33,12 @@ final class Clusters {
     private final Case c;
     private final Target.Factory factory;
     private final Findings findings;
+    private final Probes probes;
     private Optional<ClusterRun> previous = Optional.empty();
     private volatile Optional<HuntedCluster> running = Optional.empty();
     private boolean links = true;
     private boolean lossyDisks;
+    private boolean probed;
     private boolean served;
     private int started;
 
@@ -44,6 +49,8 @@ final class Clusters {
         Optional<String> noDisks = LossyDisks.unavailable(c);
         noDisks.ifPresent(reason -> c.announce("no disk faults: " + reason));
         lossyDisks = noDisks.isEmpty();
+        probes = new Probes(c);
+        probed = c.options().hunt().faults().stream().anyMatch(FailpointKind::isNamed);
     }
 
     /** Runs work on a new cluster, and ends the cluster. The function makes its settings from the fixed ones. */
@@ -97,6 +104,7 @@ final class Clusters {
     private HuntedCluster start(ClusterRun run, boolean wantsLossyDisks) throws Exception {
         c.context().bind(Choices.class, run.settings());
         if (!links) c.context().bind(LoopbackOnly.class, new LoopbackOnly());
+        if (probed) c.context().bind(Probes.class, probes);
         var assertions = new AssertionFiles(c);
         c.context().bind(AssertionFiles.class, assertions);
         Target target = launch(new Target.Setup(run.name(), links, lossyDisks && wantsLossyDisks, run.settings()));
@@ -128,6 +136,9 @@ final class Clusters {
 
     /** Runs a script on a new cluster, up to the first round that does not pass. */
     ClusterRun replay(Script script, Coverage coverage) {
+        probed |= script.steps().stream()
+                .anyMatch(
+                        step -> FailpointKind.isNamed(OptionalSteps.unwrap(step).name()));
         return use(script.settings(), Choices::fixed, coverage, cluster -> {
             coverage.clusterStarted(cluster.target(), new Repertoire(List.of(), Map.of()));
             script.rounds().forEach(round -> round.steps().forEach(new StepSyntax(cluster.target())::require));
@@ -159,6 +170,10 @@ final class Clusters {
             break;
         }
         return runs.getLast();
+    }
+
+    FunctionCoverage functionCoverage() {
+        return probes.coverage();
     }
 
     void interrupted() {

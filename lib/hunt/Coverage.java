@@ -13,6 +13,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import kit.text.Json;
 import kit.verdict.PassRule;
+import probe.FunctionCoverage;
 import search.Choices;
 
 /** What a hunt has done, and what it never reached. */
@@ -32,6 +33,7 @@ final class Coverage {
     /** The faults that hit in a decided round. */
     private final Set<String> tested = new HashSet<>();
 
+    private String functions = "";
     private boolean shrinking;
     private boolean embedded;
     private int clusters;
@@ -97,6 +99,10 @@ final class Coverage {
     /** An assertion of the server that has to be reached at some time. */
     synchronized void assertionSeen(String message, boolean satisfied) {
         assertions.merge(message, satisfied, Boolean::logicalOr);
+    }
+
+    synchronized void functionsRan(FunctionCoverage coverage) {
+        functions = coverage.summary();
     }
 
     synchronized int rounds() {
@@ -165,6 +171,7 @@ final class Coverage {
         lines.put("operations", counts(requests.served()) + "; " + requests.failed() + " requests failed");
         lines.put("checked", counts(requests.checked()));
         lines.put("faults", counts(faults));
+        lines.put("functions", functions);
         lines.put("settings", String.join(" ", settings(true)));
         lines.put("never reached", String.join(", ", neverReached()));
         Map<String, String> byReason = new LinkedHashMap<>();

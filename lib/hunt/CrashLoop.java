@@ -3,6 +3,7 @@ package hunt;
 import deploy.Deployment;
 import java.util.ArrayList;
 import java.util.List;
+import nemesis.kinds.FailpointKind;
 import nemesis.kinds.FaultKind;
 import nemesis.kinds.FaultKinds;
 import search.Dice;
@@ -61,7 +62,7 @@ final class CrashLoop {
     private void crash(FaultKind kind) {
         steps.addAll(kind.draw(dice, deployment, deployment.ids()));
         if (!kind.endsProcessAtOnce()) {
-            add("await crash");
+            add(kind instanceof FailpointKind ? "await failpoint" : "await crash");
             plannedMs += restartMs;
         }
         add("recover");

@@ -15,12 +15,15 @@ import java.util.Set;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
 import kit.Case;
 import kit.Skipped;
 import kit.UsageError;
+import kit.text.Json;
 import kit.text.ResultFile;
 import kit.text.Secrets;
 import kit.verdict.PassRule;
+import probe.FunctionCoverage;
 import search.Choices;
 import search.Dice;
 import search.FaultSchedule;
@@ -186,8 +189,12 @@ public final class Hunt {
     }
 
     private void runRound(HuntedCluster cluster, Repertoire repertoire) {
-        boolean calibrates = coverage.rounds() == 0 && repertoire.names().contains("kill");
-        List<String> kinds = calibrates ? List.of("kill") : nextKinds(repertoire);
+        List<String> kill = Stream.of("kill", "kill-at")
+                .filter(repertoire.names()::contains)
+                .limit(1)
+                .toList();
+        boolean calibrates = coverage.rounds() == 0 && !kill.isEmpty();
+        List<String> kinds = calibrates ? kill : nextKinds(repertoire);
         long seed = dice.random().nextLong();
         var choices = Choices.drawn(c.options().hunt().choices(), c.seed(), coverage.rounds());
         if (cluster.run(seed, choices, drawSteps(cluster.target(), new Dice(seed), kinds, calibrates)))
@@ -227,11 +234,22 @@ public final class Hunt {
 
     /** The figures are those at the end of the rounds. Shrinking may add findings. */
     private synchronized void saveSummary() {
-        if (!summarized.get()) figures = coverage.json();
+        if (!summarized.get()) {
+            saveFunctions();
+            figures = coverage.json();
+        }
         ObjectNode json = figures.deepCopy();
         findings.addTo(json);
         ResultFile.keep(
                 c.workspace().file("hunt.json"), Secrets.mask(json.toString()).getBytes(UTF_8));
+    }
+
+    private void saveFunctions() {
+        FunctionCoverage functions = clusters.functionCoverage();
+        coverage.functionsRan(functions);
+        if (!functions.packages().isEmpty())
+            ResultFile.keep(
+                    c.workspace().file("functions.json"), Json.line(functions).getBytes(UTF_8));
     }
 
     private void shrink(Duration allowed) {

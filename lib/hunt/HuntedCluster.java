@@ -11,6 +11,7 @@ import kit.Case;
 import kit.FailureKind;
 import kit.Observation;
 import kit.SetupError;
+import probe.NodeProbe;
 import search.Choices;
 import search.ScheduleStep;
 import workload.LoadShape;
@@ -97,6 +98,7 @@ final class HuntedCluster {
         // only the first of a series counts, or a cluster under --choose load=growth would grow without end
         if (grows && !grew) leastRounds = number + ROUNDS_AFTER_GROWTH;
         grew = grows;
+        processes().forEach(node -> node.probe().ifPresent(NodeProbe::refresh));
         passed = judge(round, seen);
         coverage.roundEnded(round, !run.isUndecided(), run.settings());
         usable = passed && runner.damaged().isEmpty() && target.isReusable();

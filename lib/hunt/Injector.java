@@ -1,6 +1,7 @@
 package hunt;
 
 import deploy.Deployment;
+import fault.Failpoint;
 import fault.MissedFaults;
 import java.util.List;
 import java.util.Optional;
@@ -12,6 +13,7 @@ import java.util.stream.Collectors;
 import kit.Case;
 import kit.Skipped;
 import kit.Together;
+import nemesis.kinds.FailpointKind;
 import nemesis.kinds.FaultKind;
 import search.ScheduleStep;
 
@@ -62,6 +64,7 @@ final class Injector implements AutoCloseable {
         try {
             Runnable undo = kind.apply(c, deployment, step);
             origin.begin();
+            if (undo instanceof FailpointKind.Armed armed) origin.add(armed.failpoint());
             active.add(new Active(kind, step, origin, sinceMs, missed.get(), undo));
         } catch (Skipped e) {
             origin.refuse(e);
@@ -148,6 +151,15 @@ final class Injector implements AutoCloseable {
     boolean silences(int node) {
         return active.stream()
                 .anyMatch(it -> it.kind.silencesNode() && it.nodes().contains(node));
+    }
+
+    /** Whether each active failpoint holds a thread, or has ended its node if it is to. */
+    boolean failpointsAreReached() {
+        return active.stream()
+                .allMatch(it -> !(it.undo instanceof FailpointKind.Armed(Failpoint point, Runnable _))
+                        || (it.kind.disablesNode()
+                                ? point.isOver()
+                                : point.hit().isPresent()));
     }
 
     boolean isHealed() {

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import nemesis.kinds.FailpointKind;
 import nemesis.kinds.FaultDraws;
 import nemesis.kinds.FaultKind;
 import nemesis.kinds.FaultKinds;
@@ -38,7 +39,7 @@ record Repertoire(List<String> names, Map<String, String> leftOut) {
             String name = kind.name();
             boolean modelled = model.includes(name, kind.isDefault());
             Optional<String> reason = asked.contains(name) || (standard && modelled)
-                    ? new FaultDraws(deployment).unavailable(kind)
+                    ? outsideModel(kind, model, asked).or(() -> new FaultDraws(deployment).unavailable(kind))
                     : Optional.of(standard ? "outside the fault model; --faults adds them" : "not in --faults");
             reason.ifPresentOrElse(why -> repertoire.leftOut.put(name, why), () -> repertoire.names.add(name));
         }
@@ -48,6 +49,14 @@ record Repertoire(List<String> names, Map<String, String> leftOut) {
             else repertoire.names.add(name);
         });
         return repertoire;
+    }
+
+    /** Naming a failpoint asks for a better aim, and not for a fault that the server does not promise to survive. */
+    private static Optional<String> outsideModel(FaultKind kind, FaultModel model, List<String> asked) {
+        if (!(kind instanceof FailpointKind failpoint)) return Optional.empty();
+        return Optional.of(failpoint.plainKind())
+                .filter(plain -> !model.includes(plain, true) && !asked.contains(plain))
+                .map(plain -> plain + " is outside the fault model; --faults adds it");
     }
 
     static boolean includesStandard(List<String> asked) {

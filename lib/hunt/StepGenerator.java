@@ -4,6 +4,7 @@ import deploy.Deployment;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import nemesis.kinds.FailpointKind;
 import nemesis.kinds.FaultKind;
 import nemesis.kinds.FaultKinds;
 import search.Dice;
@@ -13,6 +14,7 @@ import search.ScheduleStep;
 final class StepGenerator {
     private static final int MAX_PACE_WITHOUT_ELECTIONS_MS = 1500;
     private static final int ROUND_MS = 2500;
+    private static final int FAILPOINT_MS = 250;
     private static final int SILENT_ROUNDS_PERCENT = 15;
     private static final int MAX_SILENCE_MS = 10_000;
     private static final List<Role> ANY = List.of(
@@ -43,7 +45,13 @@ final class StepGenerator {
     /** A short first round, which measures the failover time. */
     List<ScheduleStep> calibration() {
         steps.add(ScheduleStep.waiting(200));
-        fault(failsOver() ? Role.LEADER : Role.ALL);
+        Role role = failsOver() ? Role.LEADER : Role.ALL;
+        if (FailpointKind.isNamed(kinds.getFirst())) {
+            add(kinds.getFirst() + " " + role + " any 1 1");
+            add("await failpoint");
+        } else {
+            fault(role);
+        }
         if (!failsOver()) add("recover");
         add("await write");
         return steps;
@@ -247,6 +255,10 @@ final class StepGenerator {
                                 : Role.LEADER));
         });
         steps.add(new ScheduleStep(name, arguments));
+        if (FailpointKind.isNamed(name)) {
+            add("await failpoint");
+            plannedMs += FAILPOINT_MS;
+        }
     }
 
     private String aim(Role role) {

@@ -39,6 +39,8 @@ final class StepRunner implements AutoCloseable {
 
     /** The time that a crash point needs to be reached and to end its process. */
     private static final int CRASH_POINT_MS = 70;
+    /** The time that a failpoint needs to be drawn, reached and held. */
+    private static final long FAILPOINT_MS = 1000;
     /** In failover times. */
     private static final int LONGEST_AWAIT = 3;
 
@@ -117,6 +119,8 @@ final class StepRunner implements AutoCloseable {
                 else if (step.arguments().contains("writes"))
                     awaitWrites(Integer.parseInt(step.arguments().getFirst()));
                 else if (step.arguments().contains("actions")) await(longestAwaitMs(), this::actionsAreDone);
+                else if (step.arguments().contains("failpoint"))
+                    await(FAILPOINT_MS + failoverMs(), injector::failpointsAreReached);
                 else if (step.arguments().contains("crash"))
                     await(coverage.pace.measuredMs() * 3 / 2 + CRASH_POINT_MS, this::anyNodeIsDown);
                 else await(longestAwaitMs(), this::hasLeader);
@@ -136,6 +140,9 @@ final class StepRunner implements AutoCloseable {
 
     /** Without elections, a restart stands in for a failover. A leader that is stopped may hand over. */
     private boolean beganOutage(ScheduleStep step, Set<Integer> disabledBefore) {
+        // an election may begin during a hold, so only the calibration counts, which has almost none
+        if (step.name().equals("await") && step.arguments().contains("failpoint"))
+            return outageBegan && !coverage.pace.isMeasured() && injector.failpointsAreReached();
         if (!target.hasLeader() || deployment.ids().size() < 3)
             return (target.isEmbedded() || !coverage.pace.isMeasured())
                     && !disabledBefore.isEmpty()

@@ -25,8 +25,8 @@ record StepSyntax(Target target) {
             case "await" ->
                 require(
                         step,
-                        rest.matches("write|leader|actions|crash|\\d{1,8} writes"),
-                        "await write|leader|actions|crash|N writes");
+                        rest.matches("write|leader|actions|crash|failpoint|\\d{1,8} writes"),
+                        "await write|leader|actions|crash|failpoint|N writes");
             case "idle", "silence" -> require(step, rest.isEmpty(), step.name());
             case "recover" ->
                 requireWithNodes(
@@ -50,7 +50,8 @@ record StepSyntax(Target target) {
 
     private void requireFault(ScheduleStep step, FaultKind kind) {
         List<Integer> numbers = new ArrayList<>();
-        for (String word : step.arguments()) {
+        for (String given : step.arguments()) {
+            String word = kind.takesNameAt(numbers.size()) ? "1" : given;
             boolean isNode =
                     numbers.size() < kind.aim().nodeCount(step.arguments().size());
             requireWithNodes(step, isNode ? namesNodes(word) : word.matches("-?\\d{1,9}"), kind.syntax());

@@ -1,12 +1,18 @@
 package hunt;
 
+import fault.Failpoint;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import kit.Skipped;
+import nemesis.kinds.FailpointKind;
 import search.ScheduleStep;
 
 /** A step of a round, and whether it hit the server. A step on several nodes has hit if it hit one of them. */
 final class TakenStep {
     private final ScheduleStep step;
+    private final List<Failpoint> failpoints = new CopyOnWriteArrayList<>();
     private int begun;
     private int missed;
     private boolean hit;
@@ -22,6 +28,14 @@ final class TakenStep {
 
     synchronized void begin() {
         begun++;
+    }
+
+    void add(Failpoint failpoint) {
+        failpoints.add(failpoint);
+    }
+
+    List<Failpoint> failpoints() {
+        return List.copyOf(failpoints);
     }
 
     synchronized void end(boolean hitServer) {
@@ -49,6 +63,16 @@ final class TakenStep {
 
     /** The step for a schedule. A fault that missed here need not hit in a replay. */
     synchronized ScheduleStep saved() {
-        return StepSyntax.isFault(step) && missed == begun ? OptionalSteps.wrap(step) : step;
+        return StepSyntax.isFault(step) && missed == begun ? OptionalSteps.wrap(step) : withDrawnFunction();
+    }
+
+    /** A step on several nodes keeps the function of the first. */
+    private ScheduleStep withDrawnFunction() {
+        List<String> arguments = new ArrayList<>(step.arguments());
+        failpoints.stream()
+                .flatMap(failpoint -> failpoint.hit().stream())
+                .findFirst()
+                .ifPresent(function -> arguments.set(FailpointKind.FUNCTION, function));
+        return new ScheduleStep(step.name(), arguments);
     }
 }

@@ -25,7 +25,7 @@ final class ActiveFaults {
         if (step.isWait()) return step.number(0) > 0;
         if (FaultKinds.isUndo(step)) return undoSteps().contains(step);
         FaultKind kind = kindOf(step);
-        if (!kind.accepts(step.numbers()))
+        if (!kind.accepts(kind.numbers(step)))
             throw new UsageError("'" + step + "' is not a schedule step: write " + kind.syntax());
         if (!nodes.containsAll(kind.nodes(step)) || (kind.isRepeatable() ? active : taken).contains(step)) return false;
         return kind.scope() == Scope.NETWORK || !occupies(step.number(0));

@@ -37,7 +37,7 @@ final class HuntSection {
                 .properties()
                 .forEach(line -> page.append("<dt>" + html(line.getKey()) + "</dt><dd class=\"plain\">"
                         + html(line.getValue().asText()) + "</dd>"));
-        return page.append("</dl>").toString();
+        return page.append("</dl>").append(FunctionSection.of(folder)).toString();
     }
 
     private static String throughput(JsonNode slices) {

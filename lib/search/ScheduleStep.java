@@ -31,13 +31,17 @@ public record ScheduleStep(String name, List<String> arguments) {
     }
 
     public int number(int index) {
-        return numbers().get(index);
+        return parseNumber(arguments.get(index));
     }
 
     /** @throws UsageError if an argument is no whole number */
     public List<Integer> numbers() {
+        return arguments.stream().map(this::parseNumber).toList();
+    }
+
+    private int parseNumber(String word) {
         try {
-            return arguments.stream().map(Integer::valueOf).toList();
+            return Integer.parseInt(word);
         } catch (NumberFormatException e) {
             throw new UsageError("'" + this + "' is not a schedule step: its arguments must be whole numbers");
         }

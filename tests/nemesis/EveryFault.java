@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 import kit.Case;
 import kit.Result;
 import kit.Verdict;
+import nemesis.kinds.FailpointKind;
 import nemesis.kinds.FaultDraws;
 import nemesis.kinds.FaultKind;
 import nemesis.kinds.FaultKinds;
@@ -39,7 +40,7 @@ final class EveryFault {
                         kind.name() + ".is-unavailable",
                         new FaultDraws(cluster.deployment()).unavailable(kind).isPresent(),
                         is(true));
-            else if (!List.of(excused).contains(kind.name()) && !kind.damagesNode())
+            else if (!List.of(excused).contains(kind.name()) && !kind.damagesNode() && !(kind instanceof FailpointKind))
                 c.step(
                         kind.name(),
                         () -> c.check(kind.name() + ".hits", hit(c, cluster.deployment(), kind), is("hit")));

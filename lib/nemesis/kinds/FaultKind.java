@@ -4,6 +4,7 @@ import deploy.Deployment;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 import kit.Case;
 import search.Dice;
 import search.ScheduleStep;
@@ -45,7 +46,7 @@ public interface FaultKind {
         return Aim.NODE;
     }
 
-    /** The names of the numbers that follow the nodes in its step. */
+    /** The names of the arguments that follow the nodes in its step. */
     default List<String> parameters() {
         return List.of();
     }
@@ -115,6 +116,18 @@ public interface FaultKind {
         return true;
     }
 
+    /** Whether the argument at this position of a step is a name, and no number. */
+    default boolean takesNameAt(int argument) {
+        return false;
+    }
+
+    /** The arguments of a step for {@link #accepts}, with 1 in place of a name. */
+    default List<Integer> numbers(ScheduleStep step) {
+        return IntStream.range(0, step.arguments().size())
+                .mapToObj(i -> takesNameAt(i) ? 1 : step.number(i))
+                .toList();
+    }
+
     /** Whether the arguments fit the syntax. */
     default boolean accepts(List<Integer> arguments) {
         return arguments.size()
@@ -124,7 +137,7 @@ public interface FaultKind {
 
     /** The nodes that a step names. */
     default List<Integer> nodes(ScheduleStep step) {
-        return step.numbers().stream()
+        return numbers(step).stream()
                 .limit(aim().nodeCount(step.arguments().size()))
                 .toList();
     }

@@ -31,7 +31,10 @@ public final class FaultKinds {
             new DiskDamageKind(DiskDamage.Type.TRUNCATE_FILE),
             new DiskDamageKind(DiskDamage.Type.WIPE_DISK),
             new ClockSkewKind(),
-            new UpgradeKind());
+            new UpgradeKind(),
+            new FailpointKind(FailpointKind.Effect.KILL),
+            new FailpointKind(FailpointKind.Effect.POWER_OFF),
+            new FailpointKind(FailpointKind.Effect.DELAY));
 
     private FaultKinds() {}
 

@@ -1,0 +1,136 @@
+package nemesis.kinds;
+
+import deploy.Deployment;
+import fault.BreakableNode;
+import fault.Failpoint;
+import fault.Injected;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import kit.Case;
+import kit.Patience;
+import probe.NodeProbe;
+import search.Choices;
+import search.Dice;
+import search.ScheduleStep;
+
+/** A thread is held at a function. Then its node is killed or loses power, or the thread continues. */
+public record FailpointKind(Effect effect) implements FaultKind {
+    /** The position of the function among the arguments of a step. */
+    public static final int FUNCTION = 1;
+
+    private static final int CALL = 2;
+    private static final int HOLD = 3;
+    private static final List<Integer> HOLDS_MS = List.of(1, 30, 150, 150, 150, 300);
+    /** A shrunk schedule may recover at once, and would then hit only by luck. */
+    private static final Duration MIN_ARMED = Duration.ofMillis(300);
+
+    public enum Effect {
+        KILL,
+        POWER_OFF,
+        DELAY
+    }
+
+    /** Undoes a failpoint, and lets its progress be seen until then. */
+    public record Armed(Failpoint failpoint, Runnable undo) implements Runnable {
+        @Override
+        public void run() {
+            undo.run();
+        }
+    }
+
+    public static boolean isNamed(String name) {
+        return FaultKinds.find(name).filter(FailpointKind.class::isInstance).isPresent();
+    }
+
+    @Override
+    public String name() {
+        return Choices.word(effect) + "-at";
+    }
+
+    @Override
+    public List<String> parameters() {
+        return List.of("FUNCTION", "CALL", "MS");
+    }
+
+    @Override
+    public boolean takesNameAt(int argument) {
+        return argument == FUNCTION;
+    }
+
+    @Override
+    public String label() {
+        return FaultKinds.named(plainKind()).label();
+    }
+
+    /** The fault that does the same at a random time. */
+    public String plainKind() {
+        return switch (effect) {
+            case KILL -> "kill";
+            case POWER_OFF -> "power-loss";
+            case DELAY -> "pause";
+        };
+    }
+
+    /** A result lists the failpoint under its own name, and its kill or power loss as an ordinary one. */
+    @Override
+    public Set<String> faultNames() {
+        return Set.of();
+    }
+
+    @Override
+    public boolean isDefault() {
+        return false;
+    }
+
+    @Override
+    public boolean disablesNode() {
+        return effect != Effect.DELAY;
+    }
+
+    @Override
+    public boolean needsLossyDisk() {
+        return effect == Effect.POWER_OFF;
+    }
+
+    @Override
+    public Optional<String> unavailable(Deployment deployment, ScheduleStep step) {
+        return Failpoint.unavailable(deployment.node(step.number(0)).process())
+                .or(() -> needsLossyDisk() ? new PowerLossKind().unavailable(deployment, step) : Optional.empty());
+    }
+
+    @Override
+    public List<ScheduleStep> draw(Dice dice, Deployment deployment, List<Integer> targets) {
+        return List.of(new ScheduleStep(
+                name(), List.of("" + dice.oneOf(targets), NodeProbe.ANY, "1", "" + dice.oneOf(HOLDS_MS))));
+    }
+
+    @Override
+    public Armed apply(Case c, Deployment deployment, ScheduleStep step) {
+        if (needsLossyDisk()) PowerLossKind.requireOwnDisk(deployment, step);
+        BreakableNode node = deployment.node(step.number(0));
+        Duration hold = Duration.ofMillis(step.number(HOLD));
+        var failpoint = new Failpoint(
+                node.process(), step.arguments().get(FUNCTION), step.number(CALL), hold, () -> strike(node));
+        Injected injected = failpoint.in(c);
+        var armed = Patience.of(MIN_ARMED);
+        return new Armed(failpoint, () -> {
+            Patience.lastWhile(Optional::isEmpty, armed::isOver, failpoint::hit);
+            injected.undo();
+            node.process().requireAlive(); // a crash during the hold is a finding
+            if (!node.runs()) node.launch();
+        });
+    }
+
+    private void strike(BreakableNode node) {
+        if (!node.runs()) return;
+        if (effect == Effect.KILL) node.kill();
+        if (effect == Effect.POWER_OFF) node.losePower();
+    }
+
+    @Override
+    public String undoneBy() {
+        return disablesNode() ? "restart" : "resume";
+    }
+}
