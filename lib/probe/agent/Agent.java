@@ -6,10 +6,12 @@ import java.lang.instrument.ClassFileTransformer;
 import java.lang.instrument.Instrumentation;
 import java.net.URL;
 import java.net.URLClassLoader;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.ProtectionDomain;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -31,7 +33,7 @@ public final class Agent implements ClassFileTransformer {
     @SuppressWarnings("unchecked")
     private Agent(Path folder) throws IOException, ReflectiveOperationException {
         this.folder = folder;
-        List<String> lines = Files.readAllLines(folder.resolve(SharedFiles.SKIPPED));
+        List<String> lines = readLines(SharedFiles.SKIPPED);
         skipped = Pattern.compile(lines.get(0));
         kitLocation = lines.get(1);
         URL[] jars = {
@@ -42,6 +44,12 @@ public final class Agent implements ClassFileTransformer {
                 .loadClass("probe.agent.Instrumenter")
                 .getConstructor()
                 .newInstance();
+    }
+
+    /** A line that is still being written may end within a character, which must not throw. */
+    private List<String> readLines(String file) throws IOException {
+        String text = new String(Files.readAllBytes(folder.resolve(file)), StandardCharsets.UTF_8);
+        return Arrays.asList(text.split("\n", -1));
     }
 
     public static void premain(String folder, Instrumentation jvm) {
@@ -79,7 +87,7 @@ public final class Agent implements ClassFileTransformer {
         for (String function : functions.subList(first, functions.size()))
             events.append("function ").append(function).append('\n');
         Hook.report(events.toString());
-        List<String> wanted = Files.readAllLines(folder.resolve(SharedFiles.WANTED));
+        List<String> wanted = readLines(SharedFiles.WANTED);
         for (int id = first; id < functions.size(); id++)
             if (wanted.contains(functions.get(id).split(" ", 2)[0])) Hook.arm(id);
         return changed;
