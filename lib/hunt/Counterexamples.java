@@ -3,6 +3,7 @@ package hunt;
 import static kit.FailureKind.safety;
 
 import java.util.List;
+import kit.Case;
 import org.hamcrest.CustomTypeSafeMatcher;
 import org.hamcrest.Description;
 import org.hamcrest.Matcher;
@@ -17,6 +18,11 @@ public final class Counterexamples extends CustomTypeSafeMatcher<List<String>> {
 
     public static Matcher<List<String>> noneAgainst(String promise) {
         return safety(new Counterexamples(promise));
+    }
+
+    /** Records no check that had nothing to examine, so that a result does not list it as passed. */
+    public static void check(Case c, String id, long examined, List<String> found, String promise) {
+        if (examined > 0 || !found.isEmpty()) c.check(id, found, noneAgainst(promise));
     }
 
     @Override

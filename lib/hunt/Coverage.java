@@ -136,6 +136,7 @@ final class Coverage {
         undecided.forEach((cluster, reason) -> {
             if (!settled.contains(cluster)) rule.undecided(reason);
         });
+        requests.missingEvidence().ifPresent(rule::lacksEvidence);
         tested.forEach(rule::faultHit);
         for (String name : named)
             if (leftOut.containsKey(name)) rule.requireFault(name, "no " + name + ": " + leftOut.get(name));

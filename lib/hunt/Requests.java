@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -18,6 +19,7 @@ public final class Requests {
     private final long startNanos = System.nanoTime();
     private final Map<String, Long> served = new TreeMap<>();
     private final Map<String, Long> checked = new TreeMap<>();
+    private final Map<String, String> expected = new TreeMap<>();
     private List<Slice> slices = new ArrayList<>();
     private long sliceMs = 200;
     private long failed;
@@ -82,6 +84,18 @@ public final class Requests {
 
     synchronized void checked(String what, long count) {
         checked.merge(what, count, Long::sum);
+    }
+
+    synchronized void expect(String workload, String evidence) {
+        expected.put(workload, evidence);
+    }
+
+    /** Names a workload that the user has asked for, and that has had nothing to check. */
+    synchronized Optional<String> missingEvidence() {
+        return expected.entrySet().stream()
+                .filter(it -> checked.getOrDefault(it.getValue(), 0L) == 0)
+                .map(it -> it.getKey() + "=on was chosen, but no " + it.getValue() + " were checked")
+                .findFirst();
     }
 
     synchronized Map<String, Long> checked() {

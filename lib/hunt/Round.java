@@ -106,6 +106,17 @@ public final class Round implements LoadControl {
         return choices.choose(workload, "off", "on").equals("on");
     }
 
+    /** The same. If {@code --choose} turns it on, the hunt passes only once it has {@link #checked} this evidence. */
+    public boolean has(String workload, String evidence) {
+        expect(workload, evidence);
+        return has(workload);
+    }
+
+    /** As {@link #has(String, String)}, for a workload that is drawn in another way. */
+    public void expect(String workload, String evidence) {
+        if ("on".equals(c.options().hunt().choices().get(workload))) requests.expect(workload, evidence);
+    }
+
     /** Runs the clients of these workloads side by side, applies the faults, and has each check the history. */
     public void run(List<? extends Workload> workloads) throws Exception {
         new WorkloadRound(c, this, workloads).run();

@@ -1,8 +1,10 @@
 package hunt;
 
 import static org.hamcrest.MatcherAssert.assertThat;
+import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.hasItems;
 import static org.hamcrest.Matchers.is;
+import static org.hamcrest.Matchers.not;
 
 import deploy.Deployment;
 import java.nio.file.Path;
@@ -50,6 +52,23 @@ class HuntEndTest {
         assertThat(verdictWith(c -> c.check("backlog.is-whole", 1, is(1))), is(Verdict.PASS));
         assertThat(verdictWith(c -> c.check("backlog.is-whole", 0, is(1))), is(Verdict.FAIL));
         assertThat(verdictWith(c -> c.untested("nothing was read")), is(Verdict.INCONCLUSIVE));
+    }
+
+    private Result withBackups(int restored) {
+        return hunt.run("--minutes 0 --faults kill --choose backup=on", FakeHunt.checking((c, _, round) -> {
+            if (round.has("backup", "restored backups")) round.checked("restored backups", restored);
+            Counterexamples.check(c, "restored.has-the-data", restored, List.of(), "each key");
+        }));
+    }
+
+    @Test
+    void aChosenWorkloadMustHaveCheckedSomething() {
+        Result without = withBackups(0);
+        assertThat(without.reason(), containsString("backup=on was chosen, but no restored backups were checked"));
+        assertThat(without.checksWith(Verdict.PASS).toString(), not(containsString("restored.has-the-data")));
+        Result with = withBackups(1);
+        assertThat(with.verdict(), is(Verdict.PASS));
+        assertThat(with.checksWith(Verdict.PASS).toString(), containsString("restored.has-the-data"));
     }
 
     private Set<String> optionsUsedBy(Case.Body body) {

@@ -80,11 +80,12 @@ public final class RevisionWorkloads {
         if (offered == null) offered = probe(round);
         var store = new RevisionedStore(round, access, nodes, new Compactor(offered.compacts()));
         List<Workload> drawn = new ArrayList<>();
-        if (offered.watches().isPresent() && round.has("watches"))
+        if (offered.watches().isPresent() && round.has("watches", "watch events"))
             drawn.add(new WatchWorkload(round, store, offered.watches().get()));
-        if (offered.ranges() && round.has("transactions"))
+        if (offered.ranges() && round.has("transactions", "range reads"))
             drawn.add(new TransactionWorkload(round, store, offered.past(), highestRevision));
-        if (offered.ranges() && offered.leases() && round.has("leases")) drawn.add(new LeaseWorkload(round, store));
+        if (offered.ranges() && offered.leases() && round.has("leases", "leases"))
+            drawn.add(new LeaseWorkload(round, store));
         return drawn;
     }
 

@@ -18,6 +18,7 @@ public final class PassRule {
     private final Map<String, String> requiredFaults = new LinkedHashMap<>();
     private final Set<String> hitFaults = new LinkedHashSet<>();
     private final List<String> undecided = new ArrayList<>();
+    private Optional<String> missingEvidence = Optional.empty();
     private boolean requiresAnyFault;
     private int decided;
 
@@ -43,6 +44,11 @@ public final class PassRule {
 
     public synchronized void faultHit(String fault) {
         hitFaults.add(fault);
+    }
+
+    /** Something else that the user has asked for was never tested. */
+    public synchronized void lacksEvidence(String reason) {
+        missingEvidence = Optional.of(reason);
     }
 
     /** An attempt ran to its end, and was checked. */
@@ -72,6 +78,6 @@ public final class PassRule {
                 .map(Map.Entry::getValue)
                 .toList();
         if (!misses.isEmpty()) return Optional.of(String.join("; ", misses));
-        return requiresAnyFault && hitFaults.isEmpty() ? Optional.of("no fault hit the server") : Optional.empty();
+        return requiresAnyFault && hitFaults.isEmpty() ? Optional.of("no fault hit the server") : missingEvidence;
     }
 }

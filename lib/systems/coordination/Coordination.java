@@ -1,9 +1,8 @@
 package systems.coordination;
 
-import static systems.own.Call.noneAgainst;
-
 import driver.CoordinationServer;
 import driver.CoordinationServer.Feature;
+import hunt.Counterexamples;
 import hunt.Target;
 import java.time.Duration;
 import java.util.List;
@@ -84,10 +83,12 @@ public final class Coordination extends DrivenCluster<CoordinationServer, Partic
         step(
                 Feature.FENCING_TOKENS,
                 "fencing tokens are compared",
-                () -> c.check(
+                () -> Counterexamples.check(
+                        c,
                         "history.tokens-grow",
+                        grants.tokenCount(),
                         grants.fallingTokens(),
-                        noneAgainst("tokens that grow with each grant")));
+                        "tokens that grow with each grant"));
     }
 
     /** A client at this node, with this lease. */

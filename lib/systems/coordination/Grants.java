@@ -45,6 +45,18 @@ final class Grants {
                 grantNanos.size(), grantNanos.size(), grantNanos.stream().mapToLong(Long::longValue));
     }
 
+    synchronized int holdCount(String name) {
+        return holds.getOrDefault(name, List.of()).size();
+    }
+
+    synchronized int tokenCount() {
+        return tokens.values().stream().mapToInt(List::size).sum();
+    }
+
+    synchronized int idCount() {
+        return ids.size();
+    }
+
     synchronized List<String> moreHoldersThan(int permits, String name) {
         List<String> arguments = new ArrayList<>();
         List<Hold> open = new ArrayList<>();

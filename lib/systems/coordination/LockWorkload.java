@@ -4,6 +4,7 @@ import static systems.own.Call.noneAgainst;
 
 import cluster.Wait.Seen;
 import driver.CoordinationServer.Feature;
+import hunt.Counterexamples;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -180,13 +181,16 @@ final class LockWorkload implements Workload {
         cluster.step(
                 Feature.SEMAPHORES,
                 "permits are counted",
-                () -> c.check(
+                () -> Counterexamples.check(
+                        c,
                         "history.permits-suffice",
+                        grants.holdCount(SEMAPHORE),
                         grants.moreHoldersThan(PERMITS, SEMAPHORE),
-                        noneAgainst("no more holders than permits")));
+                        "no more holders than permits"));
         cluster.step(
                 Feature.IDS,
                 "ids are compared",
-                () -> c.check("history.ids-differ", grants.repeatedIds(), noneAgainst("each id once")));
+                () -> Counterexamples.check(
+                        c, "history.ids-differ", grants.idCount(), grants.repeatedIds(), "each id once"));
     }
 }

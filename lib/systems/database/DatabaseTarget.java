@@ -47,11 +47,11 @@ final class DatabaseTarget implements Target {
         var store = new SingleStore(access, durable);
         var lists = ListWorkload.of(store, round, level);
         List<Workload> workloads = new ArrayList<>(List.of(lists));
-        if (round.has("schema-changes")) workloads.add(new SchemaWorkload(access));
-        if (round.has("change-feed"))
+        if (round.has("schema-changes", "schema changes")) workloads.add(new SchemaWorkload(access));
+        if (round.has("change-feed", "feed changes"))
             driver.feed(round.name() + "_feed").ifPresent(feed -> workloads.add(new FeedWorkload(access, feed)));
         // a copy of damaged files need not be restorable
-        if (round.has("backup") && !round.hasFailingDisk())
+        if (round.has("backup", "restored backups") && !round.hasFailingDisk())
             driver.fileBackups()
                     .ifPresent(backups -> workloads.add(new BackupWorkload(access, backups, lists, durable)));
         round.run(workloads);

@@ -1,9 +1,8 @@
 package systems.database;
 
-import static hunt.Counterexamples.noneAgainst;
-
 import cluster.Wait.Seen;
 import driver.NotTaken;
+import hunt.Counterexamples;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -123,16 +122,18 @@ final class FeedWorkload implements Workload {
     @Override
     public void check(Case c, OpHistory history) {
         var found = new Checker(name, tables.getFirst(), history);
-        c.check("feed.misses-no-row", found.missed, noneAgainst("each committed change of a published table"));
-        c.check("feed.has-nothing-else", found.foreign, noneAgainst("only committed changes of published tables"));
-        c.check("feed.repeats-nothing", found.repeated, noneAgainst("each change once after a confirmed position"));
-        c.check("feed.has-whole-transactions", found.split, noneAgainst("each transaction in one piece"));
-        c.check("feed.is-in-commit-order", found.reordered, noneAgainst("changes in the order of their commits"));
+        long changes = found.delivered.values().stream().mapToLong(Set::size).sum();
+        Counterexamples.check(
+                c, "feed.misses-no-row", changes, found.missed, "each committed change of a published table");
+        Counterexamples.check(
+                c, "feed.has-nothing-else", changes, found.foreign, "only committed changes of published tables");
+        Counterexamples.check(
+                c, "feed.repeats-nothing", changes, found.repeated, "each change once after a confirmed position");
+        Counterexamples.check(c, "feed.has-whole-transactions", changes, found.split, "each transaction in one piece");
+        Counterexamples.check(
+                c, "feed.is-in-commit-order", changes, found.reordered, "changes in the order of their commits");
         rows.check(c, history);
-        access.round()
-                .checked(
-                        "feed changes",
-                        found.delivered.values().stream().mapToLong(Set::size).sum());
+        access.round().checked("feed changes", changes);
     }
 
     /** Compares the feed with the transactions of the writers. */

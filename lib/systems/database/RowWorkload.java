@@ -1,9 +1,8 @@
 package systems.database;
 
-import static hunt.Counterexamples.noneAgainst;
-
 import cluster.Wait.Seen;
 import driver.NotTaken;
+import hunt.Counterexamples;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -246,11 +245,18 @@ final class RowWorkload implements Workload {
     @Override
     public void check(Case c, OpHistory history) {
         var rows = new RowHistory(name, history);
-        c.check("rows.are-as-committed", rows.wrongRows(false), noneAgainst("each row as its last commit left it"));
-        c.check(
+        Counterexamples.check(
+                c,
+                "rows.are-as-committed",
+                rows.acknowledged(false),
+                rows.wrongRows(false),
+                "each row as its last commit left it");
+        Counterexamples.check(
+                c,
                 "prepared.end-as-decided",
+                rows.acknowledged(true),
                 rows.wrongRows(true),
-                noneAgainst("each prepared transaction committed or rolled back as decided"));
+                "each prepared transaction committed or rolled back as decided");
         access.round().checked("row transactions", rows.acknowledged(false));
         access.round().checked("prepared transactions", rows.acknowledged(true));
     }

@@ -1,11 +1,10 @@
 package systems.database;
 
-import static hunt.Counterexamples.noneAgainst;
-
 import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Multisets;
 import driver.NotTaken;
 import history.transactions.Ending;
+import hunt.Counterexamples;
 import java.sql.SQLException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -191,23 +190,30 @@ final class SchemaWorkload implements Workload {
 
     @Override
     public void check(Case c, OpHistory history) {
-        c.check(
+        long entries = history.ok(CompareIndex.class).stream()
+                .mapToLong(it -> it.result().rows())
+                .sum();
+        Counterexamples.check(
+                c,
                 "index.finds-every-row",
+                entries,
                 wrongEntries(table, history, "missing row", Comparison::missing),
-                noneAgainst("each row of the table in its indexes"));
-        c.check(
+                "each row of the table in its indexes");
+        Counterexamples.check(
+                c,
                 "index.finds-nothing-else",
+                entries,
                 wrongEntries(table, history, "extra row", Comparison::extra),
-                noneAgainst("only the rows of the table in its indexes, each once"));
-        c.check("columns.are-the-new-ones", wrongColumns(history), noneAgainst("each column as it was defined"));
+                "only the rows of the table in its indexes, each once");
+        Counterexamples.check(
+                c,
+                "columns.are-the-new-ones",
+                history.ok(ReadColumn.class).size(),
+                wrongColumns(history),
+                "each column as it was defined");
         rows.check(c, history);
         access.round().checked("schema changes", history.ok(Alter.class).size());
-        access.round()
-                .checked(
-                        "index entries",
-                        history.ok(CompareIndex.class).stream()
-                                .mapToLong(it -> it.result().rows())
-                                .sum());
+        access.round().checked("index entries", entries);
     }
 
     static List<String> wrongEntries(

@@ -1,8 +1,7 @@
 package systems.log;
 
-import static hunt.Counterexamples.noneAgainst;
-
 import cluster.Wait.Seen;
+import hunt.Counterexamples;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -176,14 +175,20 @@ final class CopyWorkload implements Workload {
     /** The output must have exactly the inputs below the group's final offsets. */
     record Checker(List<Delivery> copies, Map<Integer, Long> offsets) {
         void check(Case c, OpHistory history) {
-            c.check("workers.copied-once", notCopiedOnce(), noneAgainst("one copy of each input below " + offsets));
+            Counterexamples.check(
+                    c,
+                    "workers.copied-once",
+                    copies.size(),
+                    notCopiedOnce(),
+                    "one copy of each input below " + offsets);
             List<String> lost = history.ok(CommitCopy.class).stream()
                     .filter(commit -> commit.op().inputs().stream()
                             .anyMatch(batch -> batch.end() > offsets.get(batch.partition())))
                     .map(commit -> OpHistory.counterexample(
                             "lost commit of offsets", List.of(commit), "The group ends at " + offsets + "."))
                     .toList();
-            c.check("workers.offset-is-kept", lost, noneAgainst("offsets that cover every committed transaction"));
+            Counterexamples.check(
+                    c, "workers.offset-is-kept", copies.size(), lost, "offsets that cover every committed transaction");
         }
 
         private List<String> notCopiedOnce() {

@@ -40,13 +40,14 @@ final class LogTarget implements Target {
         boolean hasGroups = driver.capabilities().contains(Capability.CONSUMER_GROUPS);
         boolean hasTransactions = driver.capabilities().contains(Capability.TRANSACTIONS);
         List<Workload> workloads = new ArrayList<>(List.of(new AppendWorkload(log, clients)));
+        round.expect("transactions", "committed transactions");
         // in most rounds, since slow restarts leave a hunt only a few
         if (hasTransactions
                 && round.choices()
                         .choose("transactions", "off", "on", "on", "on")
                         .equals("on")) workloads.add(new TransactionWorkload(log, clients));
-        if (hasGroups && round.has("groups")) workloads.add(new GroupWorkload(log));
-        if (hasGroups && hasTransactions && round.has("copies")) workloads.add(new CopyWorkload(log));
+        if (hasGroups && round.has("groups", "offset commits")) workloads.add(new GroupWorkload(log));
+        if (hasGroups && hasTransactions && round.has("copies", "copied records")) workloads.add(new CopyWorkload(log));
         try {
             round.run(workloads);
         } finally {

@@ -3,6 +3,7 @@ package systems.log;
 import static hunt.Counterexamples.noneAgainst;
 
 import cluster.Wait.Seen;
+import hunt.Counterexamples;
 import hunt.Round;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -242,13 +243,20 @@ final class TransactionWorkload implements Workload {
                     noneAgainst("no record without a commit"));
             Stream<String> zombies = names(history.ok(Fence.class)).stream()
                     .filter(name -> committed.contains(name) || everRead.containsKey(name));
-            c.check(
+            Counterexamples.check(
+                    c,
                     "zombie.is-refused",
+                    history.ok(Fence.class).size(),
                     describe("fenced commit", zombies),
-                    noneAgainst("no commit of a fenced producer"));
+                    "no commit of a fenced producer");
             if (!settled) return;
             Stream<String> lost = committed.stream().filter(name -> !readAtEnd.containsKey(name));
-            c.check("committed.are-read", describe("lost commit", lost), noneAgainst("every committed transaction"));
+            Counterexamples.check(
+                    c,
+                    "committed.are-read",
+                    committed.size(),
+                    describe("lost commit", lost),
+                    "every committed transaction");
             Stream<String> repeated = everRead.keySet().stream()
                     .filter(name -> partitions(everRead.get(name)).size()
                             < everRead.get(name).size());
@@ -259,10 +267,12 @@ final class TransactionWorkload implements Workload {
                     .distinct();
             List<String> wrong = new ArrayList<>(describe("repeated record", repeated));
             wrong.addAll(describe("partial read", partial));
-            c.check(
+            Counterexamples.check(
+                    c,
                     "seen.whole-and-once",
+                    everRead.size(),
                     wrong,
-                    noneAgainst("one record in each partition of a transaction, or none"));
+                    "one record in each partition of a transaction, or none");
         }
 
         private static Set<String> names(List<? extends Event<? extends Step<?>, ?>> events) {
