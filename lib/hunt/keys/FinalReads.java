@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -151,7 +152,16 @@ final class FinalReads {
         int readers = round.load() == LoadShape.LIGHT ? READERS : store.saturatingClients() / 2;
         runner.runOnce(ClientGroup.readers("final-reader", store.connector(), nodes, reader)
                 .count(readers));
+        if (abilities.scans() && locally && readable.size() > 1)
+            RevisionWorkloads.lastingRanges(round).forEach(this::compareRange);
         return differences;
+    }
+
+    private void compareRange(String parent) {
+        if (!differences.isEmpty()) return;
+        var comparison = new RangeComparison(runner, store, readable);
+        Patience.lastWhile(Optional::isPresent, SETTLING, () -> comparison.difference(parent))
+                .ifPresent(differences::add);
     }
 
     private void scan(Caller<Client> caller) {

@@ -9,6 +9,7 @@ import driver.kv.WatchSession;
 import hunt.Round;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -98,5 +99,22 @@ public final class RevisionWorkloads {
                 return probe.ok() ? Seen.done(probe.result()) : Seen.notYet(probe.error());
             });
         }
+    }
+
+    static String rangedParent(Round round) {
+        return "ranged-" + round.name();
+    }
+
+    static String watchedParent(Round round) {
+        return "watched-" + round.name();
+    }
+
+    /** The parents of the keys that the round's drawn workloads leave behind. Leased keys go on expiring. */
+    static List<String> lastingRanges(Round round) {
+        Map<String, String> chosen = round.choices().chosen();
+        List<String> parents = new ArrayList<>();
+        if ("on".equals(chosen.get("transactions"))) parents.add(rangedParent(round));
+        if ("on".equals(chosen.get("watches"))) parents.add(watchedParent(round));
+        return parents;
     }
 }

@@ -81,7 +81,7 @@ final class TransactionWorkload implements Workload {
         this.readsPast = readsPast;
         this.highest = highest;
         highestBefore = highest.get();
-        all = Range.below("ranged-" + round.name());
+        all = Range.below(RevisionWorkloads.rangedParent(round));
         keys = IntStream.range(0, round.load() == LoadShape.HOT_KEY ? HOT_KEYS : KEYS)
                 .mapToObj(i -> all.from() + "k" + i)
                 .toList();

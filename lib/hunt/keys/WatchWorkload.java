@@ -134,7 +134,7 @@ final class WatchWorkload implements Workload {
         this.round = round;
         this.store = store;
         this.support = support;
-        root = "watched-" + round.name();
+        root = RevisionWorkloads.watchedParent(round);
         parents = List.of(root, root + "/a", root + "/b");
         int bytes = round.choices().choose("watched-values", 0, 1000, 1000);
         padding = bytes == 0 ? "" : "~" + bytes;
