@@ -76,13 +76,14 @@ rows:
     link: https://github.com/etcd-io/etcd/issues/15247
     reproduce: ./jbang run_all.java 248 --target etcd --faults pause --choose leases=on
     sometimes: true
-  # The next rows cover Debian's etcd 3.4. Early releases of 3.5 have these bugs, too, and a hunt reports them there.
+  # The next rows cover Debian's etcd 3.4, and the releases of 3.5 whose data loss they would hide by ending the hunt.
+  # Some later releases have these bugs, too, and a hunt fails on them there.
   - check: 248/watch.is-complete
     clause: K50
     seen: "A watch that begins at the revision of a compaction misses the deletions of that revision."
     got: "missed deletion in {text}"
     since: 3.4.23
-    releases: "<3.4.34"
+    releases: "<3.4.34, >=3.5 <3.5.5"
     kind: bug
     link: https://github.com/etcd-io/etcd/issues/18089
     reproduce: ./jbang run_all.java 248 --target etcd --choose watches=on
@@ -92,7 +93,7 @@ rows:
     seen: "A requested progress notification overtakes events, or passes a deletion that a compaction has dropped."
     got: "undelivered change in {text}"
     since: 3.4.23
-    releases: "<3.4.34"
+    releases: "<3.4.34, >=3.5 <3.5.5"
     kind: bug
     link: https://github.com/etcd-io/etcd/issues/15220
     reproduce: ./jbang run_all.java 248 --target etcd --choose watches=on --choose progress-requests=50
