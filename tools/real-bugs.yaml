@@ -51,7 +51,7 @@ bugs:
     symptom:
       check: 'history\..*|replicas\.agree'
       text: 'lost acknowledged write|acknowledged then gone|lost append|diverged replicas'
-      steps: 'cut|blackhole|pause'
+      steps: 'cut|blackhole|pause|delay-at'
 
   jgroups-raft-snapshot:
     product: jgroups-raft
@@ -63,7 +63,7 @@ bugs:
     symptom:
       check: 'cluster\..*'
       text: '(?s)EOFException.*initStateMachineFromLog'
-      steps: 'power-loss|torn-write'
+      steps: 'power-loss|power-off|torn-write'
 
   badger-2286:
     product: badger
@@ -91,7 +91,7 @@ bugs:
     symptom:
       check: 'history\.none-lost'
       text: 'AMQ222285: File address\.txt'
-      steps: 'power-loss|torn-write'
+      steps: 'power-loss|power-off|torn-write'
 
   etcd-14370:
     product: etcd
@@ -103,7 +103,7 @@ bugs:
     symptom:
       check: 'history\..*'
       text: 'lost acknowledged write|acknowledged then gone|lost append'
-      steps: 'kill|power-loss|torn-write'
+      steps: 'kill|power-loss|power-off|torn-write'
       nodes: 1
 
   etcd-13766:
@@ -116,7 +116,7 @@ bugs:
     symptom:
       check: 'replicas\.agree'
       text: 'diverged replicas'
-      steps: 'kill|power-loss|torn-write'
+      steps: 'kill|power-loss|power-off|torn-write'
 
   etcd-14685:
     product: etcd
@@ -128,7 +128,7 @@ bugs:
     symptom:
       check: 'history\.versions-match-writes'
       text: 'duplicate write|changed version'
-      steps: '(?s)defrag.*(kill|power-loss|torn-write)'
+      steps: '(?s)defrag.*(kill|power-loss|power-off|torn-write)'
 
   etcd-20418:
     product: etcd
@@ -140,7 +140,7 @@ bugs:
     symptom:
       check: 'history\.(is-linearizable|appends-apply-once)'
       text: 'stale read'
-      steps: 'pause'
+      steps: 'pause|delay-at'
 
   etcd-17780:
     product: etcd
@@ -153,7 +153,7 @@ bugs:
     symptom:
       check: '.*revision.*'
       text: 'decreas|fell|went back'
-      steps: 'kill|power-loss|torn-write'
+      steps: 'kill|power-loss|power-off|torn-write'
 
   etcd-15220:
     product: etcd
@@ -246,7 +246,7 @@ bugs:
     symptom:
       check: 'recovery\.opens'
       text: 'CURRENT|MANIFEST.*No such file|No such file.*MANIFEST'
-      steps: 'power-loss|torn-write'
+      steps: 'power-loss|power-off|torn-write'
 
   rocksdb-10257:
     product: rocksdb
@@ -268,7 +268,7 @@ bugs:
     unconfirmed: The release notes name the fix, in 9.4.0, but no first affected release.
     symptom:
       check: '(backup|restored).*'
-      steps: 'power-loss|torn-write'
+      steps: 'power-loss|power-off|torn-write'
 
   zookeeper-4925:
     product: zookeeper
@@ -299,7 +299,7 @@ bugs:
     symptom:
       check: 'cluster\..*|r9\.acked-is-readable'
       text: 'stream not found|No matching streams'
-      steps: 'kill|power-loss|torn-write'
+      steps: 'kill|power-loss|power-off|torn-write'
 
   kafka-15489:
     product: kafka

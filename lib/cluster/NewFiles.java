@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.Consumer;
+import kit.KeptFolder;
 import kit.Leftovers;
 import kit.SetupError;
 import kit.Unchecked;

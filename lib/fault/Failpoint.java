@@ -2,6 +2,8 @@ package fault;
 
 import cluster.Node;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
@@ -20,6 +22,7 @@ import probe.NodeProbe;
  */
 public final class Failpoint implements Fault {
     private static final Duration POLL = Duration.ofMillis(3);
+    private static final Duration SHORT_HOLD = Duration.ofMillis(300);
     private static final Duration HIT_LIMIT = Duration.ofSeconds(30);
 
     private final Node node;
@@ -75,12 +78,19 @@ public final class Failpoint implements Fault {
     private String run() throws InterruptedException {
         try {
             while (!poll()) if (undone.await(POLL.toNanos(), TimeUnit.NANOSECONDS)) return "it was not reached";
-            Thread.sleep(hold);
+            hold();
             action.run();
             return "a thread was held at " + hit.orElseThrow();
         } finally {
             probe.release();
         }
+    }
+
+    /** A long hold ends when it is undone, or the time would count against the server's recovery. */
+    private void hold() throws InterruptedException {
+        Duration certain = Collections.min(List.of(hold, SHORT_HOLD));
+        Thread.sleep(certain);
+        var _ = undone.await(hold.minus(certain).toNanos(), TimeUnit.NANOSECONDS);
     }
 
     private synchronized boolean poll() {
@@ -95,10 +105,11 @@ public final class Failpoint implements Fault {
     /** Injects it, and returns after its action. The case is INCONCLUSIVE unless it is reached within 30 s. */
     public void await(Case c) {
         try (var _ = in(c)) {
-            Patience.lastWhile(over -> !over, c.options().requestTimeout(HIT_LIMIT), () -> {
-                node.requireAlive();
-                return isOver();
-            });
+            Patience.lastWhile(
+                    over -> !over, c.options().requestTimeout(HIT_LIMIT).plus(hold), () -> {
+                        node.requireAlive();
+                        return isOver();
+                    });
         }
         if (hit.isEmpty()) throw new NoWitness(node.id() + " did not reach " + function);
     }

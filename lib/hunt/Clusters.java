@@ -21,7 +21,6 @@ import kit.Observation;
 import kit.SetupError;
 import kit.Skipped;
 import kit.os.Namespaces;
-import nemesis.kinds.FailpointKind;
 import probe.FunctionCoverage;
 import probe.Probes;
 import search.Choices;
@@ -50,7 +49,7 @@ final class Clusters {
         noDisks.ifPresent(reason -> c.announce("no disk faults: " + reason));
         lossyDisks = noDisks.isEmpty();
         probes = new Probes(c);
-        probed = c.options().hunt().faults().stream().anyMatch(FailpointKind::isNamed);
+        probed = c.options().hunt().usesProbes();
     }
 
     /** Runs work on a new cluster, and ends the cluster. The function makes its settings from the fixed ones. */
@@ -58,13 +57,14 @@ final class Clusters {
             Map<String, String> fixed,
             Function<Map<String, String>, Choices> settings,
             Coverage coverage,
+            boolean wantsProbes,
             Consumer<HuntedCluster> work) {
         while (true) {
             previous.ifPresent(run -> run.files().deleteIfSpent());
             var run = new ClusterRun(c, "c" + ++started, settings.apply(fixed), coverage, findings);
             previous = Optional.of(run);
             try {
-                useOnce(run, fixed, work);
+                useOnce(run, fixed, wantsProbes, work);
                 return run;
             } catch (Skipped | SetupError e) {
                 if (served || !doWithLess(e)) throw e;
@@ -74,15 +74,27 @@ final class Clusters {
 
     private boolean doWithLess(RuntimeException failure) {
         boolean skipped = failure instanceof Skipped;
-        if (skipped && lossyDisks && failure.getMessage().startsWith(LossyDisks.CANNOT_MOUNT)) lossyDisks = false;
-        else if (links && (skipped || Namespaces.isInside())) links = false;
-        else return false;
-        c.announce("trying without " + (links ? "disk" : "network") + " faults: " + failure.getMessage());
+        String dropped;
+        if (skipped && lossyDisks && failure.getMessage().startsWith(LossyDisks.CANNOT_MOUNT)) {
+            lossyDisks = false;
+            dropped = "disk faults";
+        } else if (links && (skipped || Namespaces.isInside())) {
+            links = false;
+            dropped = "network faults";
+        } else if (probed && !skipped && probes.wereUsed()) {
+            probed = false;
+            links = true; // doing without them has not helped
+            dropped = "probes";
+        } else {
+            return false;
+        }
+        c.announce("trying without " + dropped + ": " + failure.getMessage());
         return true;
     }
 
-    private void useOnce(ClusterRun run, Map<String, String> fixed, Consumer<HuntedCluster> work) {
+    private void useOnce(ClusterRun run, Map<String, String> fixed, boolean wantsProbes, Consumer<HuntedCluster> work) {
         Observation seen = c.observe(() -> c.scoped(() -> {
+            if (probed && wantsProbes) c.context().bind(Probes.class, probes);
             HuntedCluster cluster = start(run, DiskSetting.select(c, fixed, run.settings()));
             running = Optional.of(cluster);
             try {
@@ -104,7 +116,6 @@ final class Clusters {
     private HuntedCluster start(ClusterRun run, boolean wantsLossyDisks) throws Exception {
         c.context().bind(Choices.class, run.settings());
         if (!links) c.context().bind(LoopbackOnly.class, new LoopbackOnly());
-        if (probed) c.context().bind(Probes.class, probes);
         var assertions = new AssertionFiles(c);
         c.context().bind(AssertionFiles.class, assertions);
         Target target = launch(new Target.Setup(run.name(), links, lossyDisks && wantsLossyDisks, run.settings()));
@@ -136,10 +147,7 @@ final class Clusters {
 
     /** Runs a script on a new cluster, up to the first round that does not pass. */
     ClusterRun replay(Script script, Coverage coverage) {
-        probed |= script.steps().stream()
-                .anyMatch(
-                        step -> FailpointKind.isNamed(OptionalSteps.unwrap(step).name()));
-        return use(script.settings(), Choices::fixed, coverage, cluster -> {
+        return use(script.settings(), Choices::fixed, coverage, script.hasFailpoints(), cluster -> {
             coverage.clusterStarted(cluster.target(), new Repertoire(List.of(), Map.of()));
             script.rounds().forEach(round -> round.steps().forEach(new StepSyntax(cluster.target())::require));
             for (Script.Part round : script.rounds()) {

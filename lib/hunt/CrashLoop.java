@@ -6,6 +6,7 @@ import java.util.List;
 import nemesis.kinds.FailpointKind;
 import nemesis.kinds.FaultKind;
 import nemesis.kinds.FaultKinds;
+import probe.NodeProbe;
 import search.Dice;
 import search.ScheduleStep;
 
@@ -56,13 +57,16 @@ final class CrashLoop {
     private void crashDuringRecovery() {
         FaultKind kind = drawFault();
         if (kind.endsProcessAtOnce()) pause(restartMs);
+        int first = steps.size();
         crash(kind);
+        if (kind.needsProbe())
+            steps.set(first, FailpointKind.withFunction(steps.get(first), NodeProbe.anyDuring("recovery")));
     }
 
     private void crash(FaultKind kind) {
         steps.addAll(kind.draw(dice, deployment, deployment.ids()));
         if (!kind.endsProcessAtOnce()) {
-            add(kind instanceof FailpointKind ? "await failpoint" : "await crash");
+            add(kind.needsProbe() ? "await failpoint" : "await crash");
             plannedMs += restartMs;
         }
         add("recover");

@@ -32,9 +32,9 @@ final class DownLimit {
         restoreLimit = Duration.ofMillis((long) (RESTORE_LIMIT.toMillis() * timeScale));
     }
 
-    /** A partial partition counts, too, since a cluster may evict the node. */
+    /** A partial partition and a held thread count, too, since a cluster may evict the node. */
     static boolean counts(FaultKind kind) {
-        return kind.disablesNode() || kind.label().equals("partition");
+        return kind.disablesNode() || kind.needsProbe() || kind.label().equals("partition");
     }
 
     private FaultModel.Redundancy redundancy() {

@@ -153,6 +153,7 @@ public final class Hunt {
                 DiskSetting.forHunt(c),
                 fixed -> Choices.drawn(fixed, c.seed(), turn),
                 coverage,
+                /* wantsProbes= */ true,
                 // the first start includes downloads and the check of the driver
                 cluster -> runRounds(cluster, turn == 0 ? 0 : c.elapsedMs() - askedMs));
         if (run.rounds().isEmpty()) overdueFaults().forEach(name -> overtime.merge(name, 1, Integer::sum));

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import kit.Case;
@@ -25,15 +26,27 @@ final class Injector implements AutoCloseable {
     private final List<Active> active = new CopyOnWriteArrayList<>();
     private final Set<Integer> reserved = ConcurrentHashMap.newKeySet();
     private final Set<Integer> damaged = ConcurrentHashMap.newKeySet();
-    private final ThreadLocal<Boolean> missed = ThreadLocal.withInitial(() -> false);
+    /** Whether the fault that this thread handles has missed. A failpoint's own thread inherits it. */
+    private final ThreadLocal<AtomicBoolean> missed = new InheritableThreadLocal<>();
+
     private final MissedFaults missedFaults;
     private volatile Optional<String> lastMiss = Optional.empty();
 
     /** The faults of one step are a batch, and have the same origin. */
     private record Active(
-            FaultKind kind, ScheduleStep step, TakenStep origin, long sinceMs, boolean missed, Runnable undo) {
+            FaultKind kind, ScheduleStep step, TakenStep origin, long sinceMs, AtomicBoolean missed, Runnable undo) {
         List<Integer> nodes() {
             return kind.nodes(step);
+        }
+
+        Optional<Failpoint> failpoint() {
+            return undo instanceof FailpointKind.Armed armed ? Optional.of(armed.failpoint()) : Optional.empty();
+        }
+
+        /** False until a failpoint holds a thread, or has ended its node if it is to. */
+        boolean hasStruck() {
+            return failpoint().stream()
+                    .allMatch(it -> kind.disablesNode() ? it.isOver() : it.hit().isPresent());
         }
     }
 
@@ -42,7 +55,7 @@ final class Injector implements AutoCloseable {
         this.deployment = deployment;
         this.coverage = coverage;
         missedFaults = new MissedFaults(c, reason -> {
-            missed.set(true);
+            Optional.ofNullable(missed.get()).ifPresent(flag -> flag.set(true));
             lastMiss = Optional.of(reason);
             c.trail().note(reason);
         });
@@ -59,16 +72,19 @@ final class Injector implements AutoCloseable {
     private void injectOne(FaultKind kind, ScheduleStep step, TakenStep origin) {
         if (!allows(kind, step)) return;
         if (damages(kind)) damaged.add(step.number(0));
-        missed.set(false);
+        missed.set(new AtomicBoolean());
         long sinceMs = coverage.requests.elapsedMs();
         try {
             Runnable undo = kind.apply(c, deployment, step);
             origin.begin();
-            if (undo instanceof FailpointKind.Armed armed) origin.add(armed.failpoint());
-            active.add(new Active(kind, step, origin, sinceMs, missed.get(), undo));
+            var fault = new Active(kind, step, origin, sinceMs, missed.get(), undo);
+            fault.failpoint().ifPresent(origin::add);
+            active.add(fault);
         } catch (Skipped e) {
             origin.refuse(e);
             c.trail().note("left out: " + e.getMessage());
+        } finally {
+            missed.remove();
         }
     }
 
@@ -135,15 +151,16 @@ final class Injector implements AutoCloseable {
     private void undoOne(Active fault) {
         missed.set(fault.missed);
         fault.undo.run();
-        fault.origin.end(!missed.get());
-        if (!missed.get()) coverage.faultHit(fault.kind.name(), fault.sinceMs);
+        missed.remove();
+        fault.origin.end(!fault.missed.get());
+        if (!fault.missed.get()) coverage.faultHit(fault.kind.name(), fault.sinceMs);
         else fault.kind.fallback().ifPresent(name -> coverage.faultHit(name, fault.sinceMs));
     }
 
     /** The nodes that cannot take part in the cluster now. */
     Set<Integer> disabled() {
         return active.stream()
-                .filter(it -> it.kind.disablesNode())
+                .filter(it -> it.kind.disablesNode() && it.hasStruck())
                 .flatMap(it -> it.nodes().stream())
                 .collect(Collectors.toSet());
     }
@@ -153,13 +170,8 @@ final class Injector implements AutoCloseable {
                 .anyMatch(it -> it.kind.silencesNode() && it.nodes().contains(node));
     }
 
-    /** Whether each active failpoint holds a thread, or has ended its node if it is to. */
     boolean failpointsAreReached() {
-        return active.stream()
-                .allMatch(it -> !(it.undo instanceof FailpointKind.Armed(Failpoint point, Runnable _))
-                        || (it.kind.disablesNode()
-                                ? point.isOver()
-                                : point.hit().isPresent()));
+        return active.stream().allMatch(Active::hasStruck);
     }
 
     boolean isHealed() {

@@ -10,7 +10,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import nemesis.kinds.FailpointKind;
 import nemesis.kinds.FaultDraws;
 import nemesis.kinds.FaultKind;
 import nemesis.kinds.FaultKinds;
@@ -37,8 +36,7 @@ record Repertoire(List<String> names, Map<String, String> leftOut) {
         var repertoire = new Repertoire(new ArrayList<>(), new LinkedHashMap<>());
         for (FaultKind kind : FaultKinds.ALL) {
             String name = kind.name();
-            boolean modelled = model.includes(name, kind.isDefault());
-            Optional<String> reason = asked.contains(name) || (standard && modelled)
+            Optional<String> reason = asked.contains(name) || (standard && isModelled(kind, model))
                     ? outsideModel(kind, model, asked).or(() -> new FaultDraws(deployment).unavailable(kind))
                     : Optional.of(standard ? "outside the fault model; --faults adds them" : "not in --faults");
             reason.ifPresentOrElse(why -> repertoire.leftOut.put(name, why), () -> repertoire.names.add(name));
@@ -51,10 +49,16 @@ record Repertoire(List<String> names, Map<String, String> leftOut) {
         return repertoire;
     }
 
+    private static boolean isModelled(FaultKind kind, FaultModel model) {
+        boolean hasPlainKind =
+                kind.plainKind().filter(plain -> model.includes(plain, true)).isPresent();
+        return (hasPlainKind ? model.with(kind.name()) : model).includes(kind.name(), kind.isDefault());
+    }
+
     /** Naming a failpoint asks for a better aim, and not for a fault that the server does not promise to survive. */
     private static Optional<String> outsideModel(FaultKind kind, FaultModel model, List<String> asked) {
-        if (!(kind instanceof FailpointKind failpoint)) return Optional.empty();
-        return Optional.of(failpoint.plainKind())
+        if (isModelled(kind, model)) return Optional.empty();
+        return kind.plainKind()
                 .filter(plain -> !model.includes(plain, true) && !asked.contains(plain))
                 .map(plain -> plain + " is outside the fault model; --faults adds it");
     }

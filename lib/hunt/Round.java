@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import kit.Case;
 import kit.SetupError;
 import nemesis.kinds.FaultKind;
@@ -89,9 +90,14 @@ public final class Round implements LoadControl {
         return choices;
     }
 
-    /** The names of its steps, such as {@code kill}. */
+    /** The names of its steps, such as {@code kill}. A {@code kill-at} also counts as a {@code kill}. */
     public Set<String> faults() {
-        return steps.stream().map(TakenStep::step).map(ScheduleStep::name).collect(Collectors.toSet());
+        return steps.stream()
+                .map(TakenStep::step)
+                .map(ScheduleStep::name)
+                .flatMap(name ->
+                        Stream.concat(Stream.of(name), FaultKinds.find(name).flatMap(FaultKind::plainKind).stream()))
+                .collect(Collectors.toSet());
     }
 
     /** The drawn shape of its load. */

@@ -95,4 +95,10 @@ record Script(Map<String, String> settings, List<Part> rounds) {
     Script lastRound() {
         return new Script(settings, List.of(rounds.getLast()));
     }
+
+    boolean hasFailpoints() {
+        return steps().stream()
+                .anyMatch(
+                        step -> FaultKinds.needsProbe(OptionalSteps.unwrap(step).name()));
+    }
 }

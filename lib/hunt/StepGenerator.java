@@ -3,10 +3,12 @@ package hunt;
 import deploy.Deployment;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import nemesis.kinds.FailpointKind;
 import nemesis.kinds.FaultKind;
 import nemesis.kinds.FaultKinds;
+import probe.NodeProbe;
 import search.Dice;
 import search.ScheduleStep;
 
@@ -46,9 +48,9 @@ final class StepGenerator {
     List<ScheduleStep> calibration() {
         steps.add(ScheduleStep.waiting(200));
         Role role = failsOver() ? Role.LEADER : Role.ALL;
-        if (FailpointKind.isNamed(kinds.getFirst())) {
+        if (FaultKinds.needsProbe(kinds.getFirst())) {
             add(kinds.getFirst() + " " + role + " any 1 1");
-            add("await failpoint");
+            awaitFailpoint();
         } else {
             fault(role);
         }
@@ -79,6 +81,7 @@ final class StepGenerator {
         if (failsOver() && kinds.contains("pause"))
             Stream.of("blackhole", "cut").filter(kinds::contains).findFirst().ifPresent(this::wakesIsolated);
         if (dice.chance(SILENT_ROUNDS_PERCENT)) silence();
+        failpoint().ifPresent(this::failpointSeries);
         List<Runnable> deck = new ArrayList<>();
         do {
             if (deck.isEmpty()) deck.addAll(episodes);
@@ -100,6 +103,45 @@ final class StepGenerator {
             add("recover");
             await("write");
         }
+    }
+
+    private Optional<String> failpoint() {
+        return kinds.stream().filter(FaultKinds::needsProbe).findFirst();
+    }
+
+    /** A server has hundreds of functions to try, and one on a follower costs no election. */
+    private void failpointSeries(String name) {
+        for (int i = dice.between(2, 5); i > 0; i--) {
+            fault(name, Swarm.disables(name) ? Role.FOLLOWER : Role.ALL);
+            add("recover");
+            add("await 20 writes");
+        }
+        if (target.actions().containsKey(kinds.getLast())) insideAction(name, kinds.getLast());
+        if (Swarm.disables(kinds.getFirst()) && dice.chance(50)) insideRecovery(name);
+    }
+
+    /** The first time only shows the probe which functions the action runs. */
+    private void insideAction(String name, String action) {
+        if (target.actions().get(action).takesNodeOver()) return;
+        for (int i = dice.between(2, 4); i > 0; i--) {
+            arm(name, dice.oneOf(List.of(Role.LEADER, Role.FOLLOWER)), action);
+            fault(action, Role.SAME);
+            add("await actions");
+            add("recover");
+            await("write");
+        }
+    }
+
+    private void insideRecovery(String name) {
+        fault(kinds.getFirst(), Role.FOLLOWER);
+        pause(10, 100);
+        for (int i = dice.between(1, 3); i > 0; i--) {
+            add("recover");
+            arm(name, Role.SAME, "recovery");
+            awaitFailpoint();
+        }
+        add("recover");
+        await("write");
     }
 
     /** A paused leader resumes, and hears nothing of its successor. */
@@ -240,6 +282,21 @@ final class StepGenerator {
     }
 
     private void fault(String name, Role role) {
+        steps.add(drawStep(name, role));
+        if (FaultKinds.needsProbe(name)) awaitFailpoint();
+    }
+
+    private void awaitFailpoint() {
+        add("await failpoint");
+        plannedMs += FAILPOINT_MS;
+    }
+
+    /** Arms a failpoint at a function that ran during this activity before. */
+    private void arm(String name, Role role, String activity) {
+        steps.add(FailpointKind.withFunction(drawStep(name, role), NodeProbe.anyDuring(activity)));
+    }
+
+    private ScheduleStep drawStep(String name, Role role) {
         Deployment deployment = target.deployment();
         List<String> arguments = new ArrayList<>(List.of(aim(role)));
         FaultKinds.find(name).ifPresent(kind -> {
@@ -254,11 +311,7 @@ final class StepGenerator {
                                 ? dice.oneOf(List.of(Role.FOLLOWER, Role.FOLLOWERS))
                                 : Role.LEADER));
         });
-        steps.add(new ScheduleStep(name, arguments));
-        if (FailpointKind.isNamed(name)) {
-            add("await failpoint");
-            plannedMs += FAILPOINT_MS;
-        }
+        return new ScheduleStep(name, arguments);
     }
 
     private String aim(Role role) {

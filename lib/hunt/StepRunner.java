@@ -141,8 +141,7 @@ final class StepRunner implements AutoCloseable {
     /** Without elections, a restart stands in for a failover. A leader that is stopped may hand over. */
     private boolean beganOutage(ScheduleStep step, Set<Integer> disabledBefore) {
         // an election may begin during a hold, so only the calibration counts, which has almost none
-        if (step.name().equals("await") && step.arguments().contains("failpoint"))
-            return outageBegan && !coverage.pace.isMeasured() && injector.failpointsAreReached();
+        if (step.arguments().contains("failpoint") && coverage.pace.isMeasured()) return false;
         if (!target.hasLeader() || deployment.ids().size() < 3)
             return (target.isEmbedded() || !coverage.pace.isMeasured())
                     && !disabledBefore.isEmpty()

@@ -19,7 +19,7 @@ import search.Dice;
 final class Swarm {
     /** The kinds that expose most bugs have several cards. */
     private static final Map<String, Integer> CARDS =
-            Map.of("kill", 2, "power-loss", 2, "power-loss-at", 2, "cut", 2, "pause", 2);
+            Map.of("kill", 2, "power-loss", 2, "power-loss-at", 2, "cut", 2, "pause", 2, "kill-at", 2);
 
     private final Dice dice;
     private final List<String> mainDeck = new ArrayList<>();

@@ -1,7 +1,6 @@
 package hunt;
 
 import fault.Failpoint;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -68,11 +67,10 @@ final class TakenStep {
 
     /** A step on several nodes keeps the function of the first. */
     private ScheduleStep withDrawnFunction() {
-        List<String> arguments = new ArrayList<>(step.arguments());
-        failpoints.stream()
+        return failpoints.stream()
                 .flatMap(failpoint -> failpoint.hit().stream())
                 .findFirst()
-                .ifPresent(function -> arguments.set(FailpointKind.FUNCTION, function));
-        return new ScheduleStep(step.name(), arguments);
+                .map(function -> FailpointKind.withFunction(step, function))
+                .orElse(step);
     }
 }

@@ -16,8 +16,8 @@ public final class HuntOptions {
     /** The tag of cases that hunt. */
     public static final String TAG = "hunt";
 
-    private static final Set<String> FLAGS =
-            Set.of("--minutes", "--shrink-minutes", "--schedule", "--faults", "--choose", "--keep-going");
+    private static final Set<String> FLAGS = Set.of(
+            "--minutes", "--shrink-minutes", "--schedule", "--faults", "--choose", "--keep-going", "--no-probes");
 
     OptionUsage usage = new OptionUsage();
 
@@ -37,6 +37,9 @@ public final class HuntOptions {
     @Option(names = "--keep-going", description = "continue the hunt after a finding, and group duplicates")
     boolean keepGoing;
 
+    @Option(names = "--no-probes", description = "hunt without failpoints and function coverage")
+    boolean noProbes;
+
     @Option(names = "--retry-of", hidden = true, description = "folder of an earlier attempt, given by the runner")
     List<Path> earlierAttempts = new ArrayList<>();
 
@@ -55,6 +58,10 @@ public final class HuntOptions {
 
     public Map<String, String> choices() {
         return usage.read("--choose", choices);
+    }
+
+    public boolean usesProbes() {
+        return !usage.read("--no-probes", noProbes);
     }
 
     public boolean keepGoing() {

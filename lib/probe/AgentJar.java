@@ -7,20 +7,20 @@ import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.spi.ToolProvider;
 import kit.Digests;
-import kit.Leftovers;
+import kit.KeptFolder;
 import kit.Unchecked;
 import org.objectweb.asm.ClassReader;
 
 /** Builds the agent for Java 8 from the sources in the kit's jar, once for each version of them. */
 final class AgentJar {
-    private static final List<String> CLASSES = List.of("Agent", "Hook", "Instrumenter", "SharedFiles");
+    private static final List<String> CLASSES =
+            List.of("Agent", "ClassStore", "Hook", "InstrumentedClass", "Instrumenter", "SharedFiles");
 
     private AgentJar() {}
 
@@ -36,30 +36,25 @@ final class AgentJar {
             try (InputStream in = AgentJar.class.getResourceAsStream("agent-sources/" + name + ".java")) {
                 sources.put(name + ".java", new String(in.readAllBytes(), StandardCharsets.UTF_8));
             }
-        Path jar = cache.resolve("agent")
-                .resolve(Digests.sha256(sources.toString().getBytes(StandardCharsets.UTF_8)) + ".jar");
-        if (!Files.exists(jar)) build(sources, asm, jar);
-        Files.copy(jar, folder.resolve("agent.jar"));
+        String version = Digests.sha256(sources.toString().getBytes(StandardCharsets.UTF_8));
+        Path built = KeptFolder.of(
+                Files.createDirectories(cache.resolve("agent")).resolve(version), work -> build(sources, asm, work));
+        Files.copy(built.resolve("agent.jar"), folder.resolve("agent.jar"));
         Files.copy(asm, folder.resolve("asm.jar"));
     }
 
-    private static void build(Map<String, String> sources, Path asm, Path jar) throws IOException {
-        Path work = Files.createTempDirectory(Files.createDirectories(jar.getParent()), "build");
-        try {
-            String classes = work.resolve("classes").toString();
-            List<String> arguments =
-                    new ArrayList<>(List.of("--release", "8", "-proc:none", "-cp", asm.toString(), "-d", classes));
-            for (var source : sources.entrySet())
-                arguments.add(Files.writeString(work.resolve(source.getKey()), source.getValue())
-                        .toString());
-            run("javac", arguments);
-            Path manifest = Files.writeString(work.resolve("manifest"), "Premain-Class: probe.agent.Agent\n");
-            Path built = work.resolve("agent.jar");
-            run("jar", List.of("--create", "--file=" + built, "--manifest=" + manifest, "-C", classes, "."));
-            Files.move(built, jar, StandardCopyOption.ATOMIC_MOVE);
-        } finally {
-            Leftovers.deleteTree(work);
-        }
+    private static void build(Map<String, String> sources, Path asm, Path work) throws IOException {
+        Files.createDirectory(work);
+        String classes = work.resolve("classes").toString();
+        List<String> arguments =
+                new ArrayList<>(List.of("--release", "8", "-proc:none", "-cp", asm.toString(), "-d", classes));
+        for (var source : sources.entrySet())
+            arguments.add(Files.writeString(work.resolve(source.getKey()), source.getValue())
+                    .toString());
+        run("javac", arguments);
+        Path manifest = Files.writeString(work.resolve("manifest"), "Premain-Class: probe.agent.Agent\n");
+        Path built = work.resolve("agent.jar");
+        run("jar", List.of("--create", "--file=" + built, "--manifest=" + manifest, "-C", classes, "."));
     }
 
     private static void run(String tool, List<String> arguments) throws IOException {

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import kit.Case;
 import kit.Leftovers;
 import kit.Unchecked;
 import probe.agent.SharedFiles;
@@ -19,6 +20,7 @@ import probe.agent.SharedFiles;
 final class Agents implements Backend {
     private static final String OPTIONS = "JAVA_TOOL_OPTIONS";
 
+    private final Path cache;
     private final Path folder;
     private final JvmClasses classes;
     private final Consumer<String> calls;
@@ -26,18 +28,32 @@ final class Agents implements Backend {
     private final List<AgentSession> sessions = new ArrayList<>();
     private Optional<Breakpoint> breakpoint = Optional.empty();
 
-    Agents(Path cache, Path folder, JvmClasses classes, Consumer<String> calls) throws IOException {
+    Agents(Case c, Path folder, JvmClasses classes, Consumer<String> calls) throws IOException {
         this.folder = folder;
         this.classes = classes;
         this.calls = calls;
+        cache = c.repository().cache();
         AgentJar.install(cache, folder);
         URL kit = Agents.class.getProtectionDomain().getCodeSource().getLocation();
-        Files.write(folder.resolve(SharedFiles.SKIPPED), List.of(OwnCode.JVM_LIBRARIES.pattern(), kit.toString()));
+        Files.write(
+                folder.resolve(SharedFiles.SETTINGS),
+                List.of(
+                        OwnCode.JVM_LIBRARIES.pattern(),
+                        kit.toString(),
+                        Files.createDirectories(classStore(c)).toString()));
         Files.createFile(folder.resolve(SharedFiles.WANTED));
         control = SharedFiles.map(folder.resolve(SharedFiles.CONTROL).toFile(), SharedFiles.CONTROL_BYTES);
     }
 
+    static Path classStore(Case c) {
+        return c.workspace().file("instrumented-classes").toAbsolutePath();
+    }
+
     void addTo(ProcessBuilder builder) {
+        // a JVM with an agent rejects the kit's class cache, and would then do without the JDK's, too
+        builder.command(builder.command().stream()
+                .filter(word -> !word.startsWith("-XX:SharedArchiveFile=" + cache))
+                .toList());
         String option = "\"-javaagent:" + folder.resolve("agent.jar") + "=" + folder + "\"";
         builder.environment().merge(OPTIONS, option, (given, agent) -> given + " " + agent);
     }

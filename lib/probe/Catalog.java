@@ -41,6 +41,10 @@ final class Catalog {
                 .orElse(function);
     }
 
+    boolean hasLoaded(String function) {
+        return tables.stream().anyMatch(table -> table.hasLoaded(function));
+    }
+
     void require(String function) {
         if (tables.stream().anyMatch(table -> table.has(function))) return;
         // users leave the package out, so only the end of a longer name is compared

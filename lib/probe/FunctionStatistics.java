@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -15,10 +16,14 @@ import java.util.random.RandomGenerator;
 final class FunctionStatistics {
     private static final int MIN_SURVEYS = 4;
     private static final int RARE_ONE_IN = 4;
-    private static final int RARE_SHARE = 50;
+    private static final int DRAWS_PER_RARE_DRAW = 4;
+    private static final int MAX_RARE_ARMED = 200;
+    private static final int ARMED_PER_ACTIVITY = 3;
+    private static final int EMPTY_SURVEYS = 30;
 
     private final Map<String, Integer> sightings = new HashMap<>();
     private final Map<String, Integer> tries = new HashMap<>();
+    private final Map<String, Set<String>> ofActivity = new HashMap<>();
     private final RandomGenerator random;
     private int surveys;
 
@@ -42,12 +47,34 @@ final class FunctionStatistics {
         return order;
     }
 
-    /** A sample of those that seldom run, as in a recovery. They are armed ahead, since they may not run twice. */
-    synchronized List<String> someRare(List<String> functions) {
-        if (surveys < MIN_SURVEYS || random.nextBoolean()) return List.of();
+    /** As for an interpreter, which has merely loaded some native libraries. */
+    synchronized boolean seesNothingRun() {
+        return surveys >= EMPTY_SURVEYS && sightings.isEmpty() && tries.isEmpty();
+    }
+
+    synchronized List<String> rare(Collection<String> functions) {
         return functions.stream()
-                .filter(function -> RARE_ONE_IN * sightings.getOrDefault(function, 0) < surveys)
-                .limit(1 + random.nextInt(1 + functions.size() / RARE_SHARE))
+                .filter(function -> RARE_ONE_IN * sightings.getOrDefault(function, 0) <= surveys)
                 .toList();
+    }
+
+    synchronized void ranDuring(String activity, Set<String> functions) {
+        ofActivity.computeIfAbsent(activity, _ -> new HashSet<>()).addAll(functions);
+    }
+
+    /** They count as tried at once, since some ran during the activity only by chance, and will never be hit. */
+    synchronized List<String> someOf(String activity) {
+        List<String> drawn = leastTriedFirst(rare(ofActivity.getOrDefault(activity, Set.of()))).stream()
+                .limit(ARMED_PER_ACTIVITY)
+                .toList();
+        drawn.forEach(this::tried);
+        return drawn;
+    }
+
+    /** For some draws, the first of those that seldom run. Many are needed, since most will not run soon. */
+    synchronized List<String> someRare(List<String> functions) {
+        if (surveys < MIN_SURVEYS || random.nextInt(DRAWS_PER_RARE_DRAW) > 0) return List.of();
+        List<String> rare = rare(functions);
+        return rare.subList(0, Math.min(MAX_RARE_ARMED, Math.ceilDiv(rare.size(), 3)));
     }
 }

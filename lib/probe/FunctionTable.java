@@ -10,6 +10,11 @@ interface FunctionTable {
 
     boolean has(String function);
 
+    /** As {@link #has}, but quick, since it need not know code that was never loaded. */
+    default boolean hasLoaded(String function) {
+        return has(function);
+    }
+
     /** The place as {@code file:line}, where the table has it. */
     Optional<String> source(String function);
 }

@@ -74,7 +74,12 @@ final class JvmClasses implements FunctionTable {
 
     @Override
     public boolean has(String function) {
-        return packages.containsKey(function) || ownFunctions().containsKey(function);
+        return hasLoaded(function) || ownFunctions().containsKey(function);
+    }
+
+    @Override
+    public boolean hasLoaded(String function) {
+        return packages.containsKey(function);
     }
 
     @Override

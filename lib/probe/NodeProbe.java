@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kit.Case;
 import kit.UsageError;
@@ -16,6 +17,8 @@ import org.apache.commons.lang3.SystemUtils;
 public final class NodeProbe {
     /** Stands for a function that is drawn from those that run. */
     public static final String ANY = "any";
+
+    private static final String ANY_DURING = ANY + "@";
 
     private final Case c;
     private final Catalog catalog;
@@ -32,7 +35,12 @@ public final class NodeProbe {
         this.c = c;
         this.catalog = catalog;
         this.statistics = statistics;
-        agents = new Agents(c.repository().cache(), folder, catalog.classes, this::noteCall);
+        agents = new Agents(c, folder, catalog.classes, this::noteCall);
+    }
+
+    /** Stands for a function that is drawn from the rare ones that ran during earlier breakpoints of this name. */
+    public static String anyDuring(String activity) {
+        return ANY_DURING + activity;
     }
 
     /** Starts the node's process. A breakpoint that is set holds from its first instruction on. */
@@ -71,12 +79,14 @@ public final class NodeProbe {
     /** The reason for which a node that has started cannot have breakpoints. */
     public synchronized Optional<String> unavailable() {
         if (!hasFunctions) refresh();
+        if (statistics.seesNothingRun())
+            return Optional.of("the node cannot be probed: it runs no native or JVM code of its own");
         return hasFunctions ? Optional.empty() : Optional.of("the node cannot be probed: " + obstacle);
     }
 
     /** Throws a usage error with the nearest names if the server has no such function. */
     public void require(String function) {
-        if (function.equals(ANY)) return;
+        if (function.equals(ANY) || function.startsWith(ANY_DURING) || catalog.hasLoaded(function)) return;
         refresh();
         catalog.require(function);
     }
@@ -90,7 +100,8 @@ public final class NodeProbe {
     public synchronized void breakAt(String function, int call) {
         if (breakpoint.isPresent()) throw new UsageError("a node can have one failpoint at a time");
         breakpoint = Optional.of(new Breakpoint(call));
-        if (function.equals(ANY)) draw = Optional.of(new FunctionDraw(this, statistics, catalog.reached));
+        if (function.equals(ANY)) draw = Optional.of(new RunningFunctionDraw(this, statistics));
+        else if (function.startsWith(ANY_DURING)) draw = Optional.of(new ActivityDraw(this, statistics, function));
         else add(function);
     }
 
@@ -107,6 +118,7 @@ public final class NodeProbe {
         breakpoint.ifPresent(Breakpoint::release);
         breakpoint.flatMap(Breakpoint::hit).ifPresent(statistics::tried);
         breakpoint = Optional.empty();
+        draw.ifPresent(FunctionDraw::end);
         draw = Optional.empty();
         agents.poll();
     }
@@ -122,7 +134,16 @@ public final class NodeProbe {
     }
 
     Set<String> calledSinceWatch() {
-        return Set.copyOf(called);
+        return ofServer(called);
+    }
+
+    Set<String> reached() {
+        return ofServer(catalog.reached);
+    }
+
+    /** Leaves out the tools of a start script. */
+    private Set<String> ofServer(Set<String> functions) {
+        return functions.stream().filter(catalog::hasLoaded).collect(Collectors.toSet());
     }
 
     /** Whether a signal has stopped this traced process. */

@@ -16,11 +16,11 @@ final class OwnCode {
             + "|.*\\.(shaded|thirdparty))\\.");
 
     private static final Pattern GO_LIBRARIES = Pattern.compile("(archive|bufio|bytes|cmp|compress|container|context"
-            + "|crypto|database|debug|embed|encoding|errors|expvar|flag|fmt|go|hash|html|internal|io|iter|log|maps|math"
-            + "|mime|net|os|path|reflect|regexp|runtime|slices|sort|strconv|strings|sync|syscall|testing|text|time"
-            + "|unicode|unique|vendor|weak|golang\\.org|google\\.golang\\.org|go\\.uber\\.org|go\\.opentelemetry\\.io"
-            + "|gopkg\\.in|sigs\\.k8s\\.io|github\\.com/(golang|gogo|prometheus|grpc-ecosystem|spf13|sirupsen"
-            + "|json-iterator|modern-go))(/.*)?");
+        + "|cmd|crypto|database|debug|embed|encoding|errors|expvar|flag|fmt|go|hash|html|internal|io|iter|log|maps"
+        + "|math|mime|net|os|path|reflect|regexp|runtime|slices|sort|strconv|strings|sync|syscall|testing|text"
+        + "|time|unicode|unique|vendor|weak|golang\\.org|google\\.golang\\.org|go\\.uber\\.org|go\\.opentelemetry\\.io"
+        + "|gopkg\\.in|sigs\\.k8s\\.io|github\\.com/(golang|gogo|prometheus|grpc-ecosystem|spf13|sirupsen"
+        + "|json-iterator|modern-go))(/.*)?");
 
     private static final Pattern NAMESPACES = Pattern.compile("_.*|std|core|alloc|boost|absl|google|gimli|addr2line"
             + "|object|miniz_oxide|rustc_\\w+|hashbrown|(tokio|futures|serde|tracing|hyper|tower|axum|clap|regex|http"
@@ -34,10 +34,19 @@ final class OwnCode {
     /** The first path of a C++ or Rust name. That of {@code <Type as Trait>::method} is the type's. */
     private static final Pattern NAMESPACE = Pattern.compile("(\\w+)::");
 
+    private static final Pattern UNTRACED =
+            Pattern.compile("java|strace|ltrace|gdb(server)?|lldb.*|rr|valgrind.*|docker|podman|rustc");
+
     private OwnCode() {}
 
+    /** A JVM has the agent, a debugger traces the server itself, and the others are not the server. */
+    static boolean isUntraced(Path program) {
+        return UNTRACED.matcher(program.getFileName().toString()).matches();
+    }
+
     static boolean isOwnFile(Path file) {
-        return !FILES.matcher(file.getFileName().toString()).matches();
+        return !isUntraced(file)
+                && !FILES.matcher(file.getFileName().toString()).matches();
     }
 
     /** The package of a Go function, if it is the server's own. */

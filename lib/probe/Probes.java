@@ -2,6 +2,7 @@ package probe;
 
 import java.nio.file.Path;
 import kit.Case;
+import kit.Leftovers;
 import kit.Unchecked;
 
 /** The probes of a case. They share their knowledge of the server's functions (docs/failpoints.md). */
@@ -9,10 +10,12 @@ public final class Probes {
     private final Case c;
     private final Catalog catalog = new Catalog();
     private final FunctionStatistics statistics;
+    private volatile boolean used;
 
     public Probes(Case c) {
         this.c = c;
         statistics = new FunctionStatistics(c.seed());
+        c.closeAtEnd(() -> Leftovers.deleteTree(Agents.classStore(c)));
     }
 
     /** Gives a probe to each local node of the clusters that the case creates from now on. */
@@ -24,7 +27,13 @@ public final class Probes {
 
     /** The probe keeps its files in this empty folder. */
     public NodeProbe forNode(Path folder) {
+        used = true;
         return Unchecked.get("cannot prepare a probe", () -> new NodeProbe(c, catalog, statistics, folder));
+    }
+
+    /** Whether any node has had one. */
+    public boolean wereUsed() {
+        return used;
     }
 
     /** The coverage as of the last {@link NodeProbe#refresh} of each node. */

@@ -6,6 +6,7 @@ import java.io.OutputStream;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -19,7 +20,7 @@ import kit.os.ProcessTable;
 public final class TracedProcess extends Process {
     /** The subshell waits for its tracer. The shell's own messages, such as "Killed", stay out of the log. */
     private static final String SCRIPT =
-            "exec 3>&2 2>/dev/null; (read -r CASEBOOK_TRACED && exec \"$@\" 2>&3 3>&-); exit $?";
+            "exec 3>&2 2>/dev/null; (read -r CASEBOOK_TRACED && exec %s \"$@\" 2>&3 3>&-); exit $?";
 
     private static final Duration FORK_POLL = Duration.ofNanos(200_000);
 
@@ -32,11 +33,8 @@ public final class TracedProcess extends Process {
     }
 
     static TracedProcess start(ProcessBuilder builder, Tracer tracer) throws IOException {
-        List<String> line = new ArrayList<>(List.of("sh", "-c", SCRIPT, "sh"));
-        // a shell drops the variables whose names it cannot use
-        builder.environment().forEach((name, value) -> {
-            if (!name.matches("[A-Za-z_]\\w*")) line.addAll(List.of("env", "--", name + "=" + value));
-        });
+        List<String> line =
+                new ArrayList<>(List.of("sh", "-c", SCRIPT.formatted(carryOddVariables(builder.environment())), "sh"));
         line.addAll(builder.command());
         Process shell = Lifeline.get().start(builder.command(line));
         var traced = new TracedProcess(shell, awaitChild(shell));
@@ -45,6 +43,21 @@ public final class TracedProcess extends Process {
         shell.getOutputStream().write('\n');
         shell.getOutputStream().flush();
         return traced;
+    }
+
+    /**
+     * A shell drops the variables whose names it cannot use. They pass it under other names, and not on its command line,
+     * which any user can read. Returns the command that restores them.
+     */
+    private static String carryOddVariables(Map<String, String> environment) {
+        List<String> commands = new ArrayList<>();
+        for (String name : List.copyOf(environment.keySet())) {
+            if (name.matches("[A-Za-z_]\\w*")) continue;
+            String carrier = "CASEBOOK_CARRIED_" + commands.size();
+            environment.put(carrier, name + "=" + environment.get(name));
+            commands.add("env -u " + carrier + " -- \"$" + carrier + "\"");
+        }
+        return String.join(" ", commands);
     }
 
     private static ProcessHandle awaitChild(Process shell) throws IOException {

@@ -37,6 +37,9 @@ final class Tracer implements Backend {
 
     private final Map<Integer, Breakpoint> held = new HashMap<>();
     private final Set<Integer> paused = ConcurrentHashMap.newKeySet();
+    /** They also get traps in a program that is still loading. */
+    private Set<String> watched = Set.of();
+
     private Breakpoint breakpoint = new Breakpoint(1);
 
     Tracer(Case c, Catalog catalog, Consumer<String> calls, Consumer<String> obstacles) {
@@ -117,7 +120,7 @@ final class Tracer implements Backend {
         List<AddressSpace.Mapping> loaded = space.scan();
         boolean checksLeaks = space.images().anyMatch(ElfImage::checksLeaks);
         if (checksLeaks) obstacles.accept("a leak sanitizer does not work under ptrace");
-        if (checksLeaks || space.images().anyMatch(image -> image.path.endsWith("java"))) {
+        if (checksLeaks || space.images().anyMatch(image -> OwnCode.isUntraced(image.path))) {
             forget(process);
             ptrace.detach(process);
             return;
@@ -129,7 +132,11 @@ final class Tracer implements Backend {
     private void prepare(AddressSpace space, List<AddressSpace.Mapping> loaded) throws IOException {
         for (AddressSpace.Mapping mapping : loaded) {
             Set<String> own = mapping.image().ownFunctions().keySet();
-            space.prepare(mapping, it -> breakpoint.awaits(it) || (own.contains(it) && !catalog.reached.contains(it)));
+            space.prepare(
+                    mapping,
+                    it -> breakpoint.awaits(it)
+                            || watched.contains(it)
+                            || (own.contains(it) && !catalog.reached.contains(it)));
         }
     }
 
@@ -203,9 +210,10 @@ final class Tracer implements Backend {
 
     @Override
     public synchronized void watch(List<String> functions) {
-        functions.stream()
+        watched = functions.stream()
                 .limit(MAX_WATCHED_TRAPS / Math.max(1, processes.size()))
-                .forEach(it -> setTrap(it, true));
+                .collect(Collectors.toSet());
+        watched.forEach(it -> setTrap(it, true));
     }
 
     @Override

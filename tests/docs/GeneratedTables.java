@@ -16,7 +16,6 @@ import kit.TestedSystems;
 import kit.Unchecked;
 import kit.cli.SystemNames;
 import nemesis.FaultMatrix;
-import nemesis.kinds.FailpointKind;
 import nemesis.kinds.FaultKind;
 import nemesis.kinds.FaultKinds;
 
@@ -55,7 +54,7 @@ public final class GeneratedTables {
         systems.forEach(system -> table.append(" " + SystemNames.documented(system.name()) + " |"));
         table.append("\n" + "| --- ".repeat(systems.size() + 2) + "|\n");
         for (FaultKind kind : FaultKinds.ALL) {
-            if (kind instanceof FailpointKind) continue; // they depend on the program, and not on the kind of server
+            if (kind.needsProbe()) continue; // they depend on the program, and not on the kind of server
             table.append("| `%s`%s | `%s` |"
                     .formatted(kind.syntax(), kind.isDefault() ? "" : " (on request)", kind.undoneBy()));
             boolean namesCases = FaultKinds.ALL.stream()

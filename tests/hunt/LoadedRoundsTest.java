@@ -35,7 +35,7 @@ class LoadedRoundsTest {
                 c.check("it.holds", 1, is(1));
             });
             var clusters = new Clusters(c, factory, new Findings(c, () -> 0L, _ -> {}));
-            clusters.use(Map.of(), Choices::fixed, new Coverage(new Pace()), cluster -> {
+            clusters.use(Map.of(), Choices::fixed, new Coverage(new Pace()), false, cluster -> {
                 for (String load : List.of("light", "growth", "light", "light")) {
                     cluster.run(1, Choices.fixed(Map.of("load", load)), List.of());
                     kept.add(cluster.hasJustGrown());

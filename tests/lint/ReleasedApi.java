@@ -1,6 +1,5 @@
 package lint;
 
-import cluster.KeptFolder;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaModifier;
@@ -28,6 +27,7 @@ import java.util.spi.ToolProvider;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kit.ChildProcess;
+import kit.KeptFolder;
 import kit.Leftovers;
 import kit.Unchecked;
 import kit.os.ClassPath;

@@ -16,7 +16,6 @@ import java.util.stream.Stream;
 import kit.Case;
 import kit.Result;
 import kit.Verdict;
-import nemesis.kinds.FailpointKind;
 import nemesis.kinds.FaultDraws;
 import nemesis.kinds.FaultKind;
 import nemesis.kinds.FaultKinds;
@@ -40,7 +39,7 @@ final class EveryFault {
                         kind.name() + ".is-unavailable",
                         new FaultDraws(cluster.deployment()).unavailable(kind).isPresent(),
                         is(true));
-            else if (!List.of(excused).contains(kind.name()) && !kind.damagesNode() && !(kind instanceof FailpointKind))
+            else if (!List.of(excused).contains(kind.name()) && !kind.damagesNode() && !kind.needsProbe())
                 c.step(
                         kind.name(),
                         () -> c.check(kind.name() + ".hits", hit(c, cluster.deployment(), kind), is("hit")));

@@ -5,20 +5,23 @@ import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.is;
 
 import driver.FaultModel;
-import fault.Failpoint;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import kit.Case;
 import kit.Result;
 import kit.TestCase;
 import kit.Verdict;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import systems.service.Service;
 
 @Tag("long")
@@ -27,14 +30,15 @@ class FailpointHuntTest {
     private Path folder;
 
     private FaultModel model = FaultModel.STANDARD;
+    private String script = "exec \"$0\" \"$1\"";
 
     private Result hunt(String name, String... flags) {
         Case.Body body = c -> Service.of(c)
                 .onLoopback()
                 .tolerates(model)
-                .command(n -> List.of(folder + "/server", n.folder() + "/accounts"))
-                .ready(node -> Failpoint.unavailable(node.process()).isEmpty()
-                        && node.process().runsFor(Duration.ofMillis(200)))
+                .command(n -> List.of("sh", "-c", script, folder + "/server", n.folder() + "/accounts"))
+                .ready(node ->
+                        Subjects.log(node).contains("open") && node.process().runsFor(Duration.ofMillis(200)))
                 .hunt((cluster, round) -> {
                     cluster.clients(1, (_, _) -> {});
                     round.applyFaults();
@@ -47,6 +51,33 @@ class FailpointHuntTest {
                 body);
     }
 
+    @ParameterizedTest
+    @CsvSource({"--keep-going, true", "--no-probes, false"})
+    void aHuntHasCoverageUnlessProbesAreOff(String flag, boolean covered) throws IOException {
+        new Subjects(folder).build("gcc -o server window.c");
+        Result result = hunt("run", "--faults=pause", "--minutes=0", flag);
+        assertThat(result.reason(), result.verdict(), is(Verdict.PASS));
+        assertThat(Files.exists(folder.resolve("run/999_test/functions.json")), is(covered));
+    }
+
+    @Test
+    void aServerThatRefusesATracerIsHuntedWithoutOne() throws IOException {
+        new Subjects(folder).build("gcc -o server window.c");
+        script = "grep -q 'TracerPid:.0$' /proc/self/status && " + script;
+        Result result = hunt("run", "--faults=pause", "--minutes=0");
+        assertThat(result.reason(), result.verdict(), is(Verdict.PASS));
+        assertThat(result.notes().toString(), containsString("trying without probes"));
+    }
+
+    @Test
+    void aPowerLossThatMissesTheDataIsNoHit() throws IOException {
+        new Subjects(folder).build("gcc -o server rare.c");
+        script = "echo open; " + script;
+        Result result = hunt("run", "--faults=power-off-at", "--minutes=0");
+        Assumptions.assumeFalse(result.notes().toString().contains(" disk faults: "), "needs lossy disks");
+        assertThat(result.reason(), containsString("power-off-at never hit the server"));
+    }
+
     @Test
     void aServerThatNeedNotSurviveAKillGetsNoneAtAFunction() throws IOException {
         new Subjects(folder).build("gcc -o server window.c");
@@ -57,9 +88,10 @@ class FailpointHuntTest {
     }
 
     @Test
-    void aDrawnFunctionIsFoundNamedSavedAndReplayed() throws IOException {
+    void aDefaultHuntDrawsAFunctionAndNamesSavesAndReplaysIt() throws IOException {
         new Subjects(folder).build("gcc -g -o server window.c");
-        Result found = hunt("first", "--seed=1", "--faults=kill-at", "--shrink-minutes=0");
+        model = new FaultModel(false, Set.of("kill"), Set.of());
+        Result found = hunt("first", "--seed=1", "--choose=disk-mode=real", "--shrink-minutes=0");
         assertThat(found.reason(), found.verdict(), is(Verdict.FAIL));
         assertThat(found.notes().toString(), containsString("at credit (window.c:9)"));
         Path files = folder.resolve("first/999_test");

@@ -8,6 +8,7 @@ import static org.hamcrest.Matchers.hasItem;
 import static org.hamcrest.Matchers.is;
 
 import fault.Failpoint;
+import fault.MissedFaults;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -59,6 +60,8 @@ class FailpointTest {
         C + " -shared -fPIC; gcc -o loader loader.c, ./loader ./server, commit_entry, commit_entry",
         "g++ -g -pthread -o server subject.c, ./server, store::commit_entry, (subject.c:12)",
         "rustc -g -o server subject.rs, ./server, subject::commit_entry, (subject.rs:4)",
+        "go build -buildmode=pie -o server subject.go, ./server, main.commitEntry, (subject.go:7)",
+        "go build -ldflags=-linkmode=external -o server subject.go, ./server, main.commitEntry, (subject.go:7)",
         "go build -ldflags=-s -o server subject.go, ./server, main.commitEntry, (subject.go:7)",
         JAVAC + "," + JAVA + ", Subject.commitEntry, (Subject.java:3)"
     })
@@ -99,6 +102,42 @@ class FailpointTest {
             FunctionCoverage.Part part = probes.coverage().packages().getFirst();
             c.check("coverage.has-the-call", part.reached(), hasItem(function));
             c.check("coverage.has-the-gap", part.unreached(), hasItem(unused));
+        });
+    }
+
+    @Test
+    void aRareFunctionIsLearnedFromItsActivityAndThenDrawn() throws IOException {
+        subjects.build("gcc -o server rare.c");
+        run(Verdict.PASS, (c, _) -> {
+            ServiceNode node = subjects.start(c, "./server");
+            c.closeAtEnd(new MissedFaults(c, _ -> {}));
+            for (int i = 0; i < 3; i++) node.delayAt(NodeProbe.ANY, Duration.ZERO);
+            c.check("first.learns", hitDuringCompaction(c, node, "compact"), is(Optional.empty()));
+            c.check("second.hits", hitDuringCompaction(c, node, "compact"), is(Optional.of("compact")));
+            c.check("activities.differ", hitDuringCompaction(c, node, "other"), is(Optional.empty()));
+        });
+    }
+
+    private Optional<String> hitDuringCompaction(Case c, ServiceNode node, String activity) {
+        var failpoint = new Failpoint(node.process(), NodeProbe.anyDuring(activity), 1, Duration.ZERO, () -> {});
+        try (var _ = failpoint.in(c)) {
+            Unchecked.run(() -> Files.createFile(folder.resolve("compact")));
+            Subjects.awaitMore(node, "after");
+        }
+        return failpoint.hit();
+    }
+
+    @Test
+    void aLongHoldEndsWhenItIsUndone() throws IOException {
+        subjects.build(C);
+        run(Verdict.PASS, (c, _) -> {
+            ServiceNode node = subjects.start(c, "./server");
+            var failpoint = new Failpoint(node.process(), "commit_entry", 1, Duration.ofHours(1), () -> {});
+            try (var _ = failpoint.in(c)) {
+                Patience.lastWhile(Optional::isEmpty, Duration.ofSeconds(60), failpoint::hit);
+                c.check("thread.is-held", openCalls(node), is(1));
+            }
+            Subjects.awaitMore(node, "after");
         });
     }
 

@@ -5,6 +5,7 @@ import fault.BreakableNode;
 import fault.Failpoint;
 import fault.Injected;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -17,19 +18,26 @@ import search.ScheduleStep;
 
 /** A thread is held at a function. Then its node is killed or loses power, or the thread continues. */
 public record FailpointKind(Effect effect) implements FaultKind {
-    /** The position of the function among the arguments of a step. */
-    public static final int FUNCTION = 1;
-
+    // the positions of the arguments of a step
+    private static final int FUNCTION = 1;
     private static final int CALL = 2;
     private static final int HOLD = 3;
-    private static final List<Integer> HOLDS_MS = List.of(1, 30, 150, 150, 150, 300);
+    private static final List<Integer> HOLDS_MS = List.of(10, 150, 150, 150, 150, 300);
+    /** The longest outlasts the fault that follows, and ends when it is undone. */
+    private static final List<Integer> DELAYS_MS = List.of(5, 30, 150, 300, 5000);
     /** A shrunk schedule may recover at once, and would then hit only by luck. */
     private static final Duration MIN_ARMED = Duration.ofMillis(300);
 
     public enum Effect {
-        KILL,
-        POWER_OFF,
-        DELAY
+        KILL("kill"),
+        POWER_OFF("power-loss"),
+        DELAY("pause");
+
+        private final String plainKind;
+
+        Effect(String plainKind) {
+            this.plainKind = plainKind;
+        }
     }
 
     /** Undoes a failpoint, and lets its progress be seen until then. */
@@ -40,8 +48,11 @@ public record FailpointKind(Effect effect) implements FaultKind {
         }
     }
 
-    public static boolean isNamed(String name) {
-        return FaultKinds.find(name).filter(FailpointKind.class::isInstance).isPresent();
+    /** The same step at another function. */
+    public static ScheduleStep withFunction(ScheduleStep step, String function) {
+        List<String> arguments = new ArrayList<>(step.arguments());
+        arguments.set(FUNCTION, function);
+        return new ScheduleStep(step.name(), arguments);
     }
 
     @Override
@@ -61,16 +72,17 @@ public record FailpointKind(Effect effect) implements FaultKind {
 
     @Override
     public String label() {
-        return FaultKinds.named(plainKind()).label();
+        return FaultKinds.named(effect.plainKind).label();
     }
 
-    /** The fault that does the same at a random time. */
-    public String plainKind() {
-        return switch (effect) {
-            case KILL -> "kill";
-            case POWER_OFF -> "power-loss";
-            case DELAY -> "pause";
-        };
+    @Override
+    public Optional<String> plainKind() {
+        return Optional.of(effect.plainKind);
+    }
+
+    @Override
+    public boolean needsProbe() {
+        return true;
     }
 
     /** A result lists the failpoint under its own name, and its kill or power loss as an ordinary one. */
@@ -103,7 +115,12 @@ public record FailpointKind(Effect effect) implements FaultKind {
     @Override
     public List<ScheduleStep> draw(Dice dice, Deployment deployment, List<Integer> targets) {
         return List.of(new ScheduleStep(
-                name(), List.of("" + dice.oneOf(targets), NodeProbe.ANY, "1", "" + dice.oneOf(HOLDS_MS))));
+                name(),
+                List.of(
+                        "" + dice.oneOf(targets),
+                        NodeProbe.ANY,
+                        "1",
+                        "" + dice.oneOf(disablesNode() ? HOLDS_MS : DELAYS_MS))));
     }
 
     @Override

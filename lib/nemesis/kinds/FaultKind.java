@@ -76,6 +76,16 @@ public interface FaultKind {
         return true;
     }
 
+    /** Whether it strikes at a function, some time after its step. */
+    default boolean needsProbe() {
+        return false;
+    }
+
+    /** The fault that does the same at a random time. A fault model that has that one has this one, too. */
+    default Optional<String> plainKind() {
+        return Optional.empty();
+    }
+
     /** Whether the node may refuse to start afterwards. Only a hunt applies such a fault, and only to a minority. */
     default boolean damagesNode() {
         return false;

@@ -49,6 +49,10 @@ public final class FaultKinds {
                         + ALL.stream().map(FaultKind::name).toList()));
     }
 
+    public static boolean needsProbe(String stepName) {
+        return find(stepName).filter(FaultKind::needsProbe).isPresent();
+    }
+
     /** Whether it is a step by which a nemesis undoes some kind of fault, such as {@code restart 1}. */
     public static boolean isUndo(ScheduleStep step) {
         return ALL.stream().anyMatch(kind -> kind.undoneBy().equals(step.name()));

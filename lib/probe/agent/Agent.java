@@ -4,18 +4,14 @@ import java.io.File;
 import java.io.IOException;
 import java.lang.instrument.ClassFileTransformer;
 import java.lang.instrument.Instrumentation;
-import java.net.URL;
-import java.net.URLClassLoader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.ProtectionDomain;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.function.BiFunction;
 import java.util.regex.Pattern;
 
 /** Has each class of the server instrumented as it is loaded. */
@@ -23,27 +19,18 @@ public final class Agent implements ClassFileTransformer {
     private final Path folder;
     private final Pattern skipped;
     private final String kitLocation;
-    private final BiFunction<byte[], List<String>, byte[]> instrumenter;
-    /** The name and the source of each function, by its id. */
-    private final List<String> functions = new ArrayList<>();
-
+    private final ClassStore store;
+    private final File wantedFile;
     private final Set<String> locations = new HashSet<>();
+    private int nextId;
 
-    /** ASM gets a class loader of its own, since the server may have another release of it. */
-    @SuppressWarnings("unchecked")
-    private Agent(Path folder) throws IOException, ReflectiveOperationException {
+    private Agent(Path folder) throws IOException {
         this.folder = folder;
-        List<String> lines = readLines(SharedFiles.SKIPPED);
+        List<String> lines = readLines(SharedFiles.SETTINGS);
         skipped = Pattern.compile(lines.get(0));
         kitLocation = lines.get(1);
-        URL[] jars = {
-            folder.resolve("agent.jar").toUri().toURL(),
-            folder.resolve("asm.jar").toUri().toURL()
-        };
-        instrumenter = (BiFunction<byte[], List<String>, byte[]>) new URLClassLoader(jars, null)
-                .loadClass("probe.agent.Instrumenter")
-                .getConstructor()
-                .newInstance();
+        store = new ClassStore(folder.toFile(), new File(lines.get(2)));
+        wantedFile = new File(folder.toFile(), SharedFiles.WANTED);
     }
 
     /** A line that is still being written may end within a character, which must not throw. */
@@ -56,7 +43,7 @@ public final class Agent implements ClassFileTransformer {
         try {
             Hook.open(new File(folder));
             jvm.addTransformer(new Agent(new File(folder).toPath()));
-        } catch (IOException | ReflectiveOperationException | SecurityException e) {
+        } catch (IOException | SecurityException e) {
             System.err.println("casebook: this JVM runs without probes: " + e);
         }
     }
@@ -72,24 +59,29 @@ public final class Agent implements ClassFileTransformer {
             if (Class.forName(Hook.class.getName(), false, loader) != Hook.class) return null;
             boolean located = domain != null && domain.getCodeSource() != null;
             return instrument(
-                    bytes, String.valueOf(located ? domain.getCodeSource().getLocation() : null));
-        } catch (ClassNotFoundException | IOException e) {
+                    name, bytes, String.valueOf(located ? domain.getCodeSource().getLocation() : null));
+        } catch (ReflectiveOperationException | IOException e) {
             return null;
         }
     }
 
-    private synchronized byte[] instrument(byte[] bytes, String location) throws IOException {
+    private synchronized byte[] instrument(String name, byte[] bytes, String location)
+            throws IOException, ReflectiveOperationException {
         if (location.equals(kitLocation)) return null; // it hosts a storage library
-        int first = functions.size();
-        byte[] changed = instrumenter.apply(bytes, functions);
-        if (functions.size() > SharedFiles.MAX_FUNCTIONS) return null;
-        StringBuilder events = new StringBuilder(locations.add(location) ? "code " + location + "\n" : "");
-        for (String function : functions.subList(first, functions.size()))
-            events.append("function ").append(function).append('\n');
-        Hook.report(events.toString());
+        InstrumentedClass changed = store.get(name, bytes);
+        if (changed.functionCount == 0 || nextId + changed.functionCount > SharedFiles.MAX_FUNCTIONS) return null;
+        int firstId = nextId;
+        nextId += changed.functionCount;
+        if (locations.add(location)) Hook.report("code " + location + "\n");
+        Hook.report(changed.events);
+        if (wantedFile.length() > 0) armWanted(changed, firstId);
+        return changed.withFirstId(firstId);
+    }
+
+    private void armWanted(InstrumentedClass changed, int firstId) throws IOException {
         List<String> wanted = readLines(SharedFiles.WANTED);
-        for (int id = first; id < functions.size(); id++)
-            if (wanted.contains(functions.get(id).split(" ", 2)[0])) Hook.arm(id);
-        return changed;
+        String[] events = new String(changed.events, StandardCharsets.UTF_8).split("\n", -1);
+        for (int i = 0; i < changed.functionCount; i++)
+            if (wanted.contains(events[i].split(" ", 3)[1])) Hook.arm(firstId + i);
     }
 }

@@ -52,8 +52,12 @@ public final class Hook {
     }
 
     static boolean report(String lines) {
+        return report(lines.getBytes(StandardCharsets.UTF_8));
+    }
+
+    static boolean report(byte[] lines) {
         try {
-            events.write(lines.getBytes(StandardCharsets.UTF_8));
+            events.write(lines);
             return true;
         } catch (IOException e) {
             return false;

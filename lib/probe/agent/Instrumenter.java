@@ -2,7 +2,7 @@ package probe.agent;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.BiFunction;
+import java.util.function.UnaryOperator;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassVisitor;
 import org.objectweb.asm.ClassWriter;
@@ -10,17 +10,20 @@ import org.objectweb.asm.Label;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 
-/** Puts a call of the hook at the start of each method, and appends "NAME SOURCE" to the list at its id. */
-public final class Instrumenter implements BiFunction<byte[], List<String>, byte[]> {
+/** Puts a call of the hook at the start of each method. Returns an encoded {@link InstrumentedClass}. */
+public final class Instrumenter implements UnaryOperator<byte[]> {
     @Override
-    public byte[] apply(byte[] bytes, List<String> functions) {
+    public byte[] apply(byte[] bytes) {
         ClassReader reader = new ClassReader(bytes);
         ClassWriter writer = new ClassWriter(reader, 0);
-        Methods methods = new Methods(writer, reader.getClassName().replace('/', '.'), functions.size());
+        // it is overwritten later, so it must be none of the class's own constants
+        int placeholder = Integer.MIN_VALUE;
+        while (writer.newConst(placeholder) < reader.getItemCount()) placeholder++;
+        Methods methods = new Methods(writer, reader.getClassName().replace('/', '.'), placeholder);
         reader.accept(methods, 0);
         byte[] changed = writer.toByteArray();
-        functions.addAll(methods.found);
-        return changed;
+        return InstrumentedClass.encode(
+                methods.found, changed, new ClassReader(changed).getItem(writer.newConst(placeholder)));
     }
 
     private static final class Methods extends ClassVisitor {
@@ -59,7 +62,9 @@ public final class Instrumenter implements BiFunction<byte[], List<String>, byte
             @Override
             public void visitCode() {
                 super.visitCode();
-                visitLdcInsn(firstId + found.size());
+                visitLdcInsn(firstId);
+                visitLdcInsn(found.size());
+                visitInsn(Opcodes.IADD);
                 visitMethodInsn(Opcodes.INVOKESTATIC, "probe/agent/Hook", "enter", "(I)V", false);
             }
 
@@ -71,8 +76,8 @@ public final class Instrumenter implements BiFunction<byte[], List<String>, byte
 
             @Override
             public void visitMaxs(int stack, int locals) {
-                found.add(function + " " + source);
-                super.visitMaxs(Math.max(1, stack), locals);
+                found.add("function " + function + " " + source + "\n");
+                super.visitMaxs(Math.max(2, stack), locals);
             }
         }
     }

@@ -8,8 +8,8 @@ import java.nio.channels.FileChannel;
 
 /** The files through which agents and Casebook talk. Unlike a socket, they are not cut off by a partition. */
 public final class SharedFiles {
-    /** The classes that stay unchanged: a regular expression for the start of their names, and the URL of the kit. */
-    public static final String SKIPPED = "skipped";
+    /** Three lines: a regular expression for the classes to skip, the URL of the kit, and the class store. */
+    public static final String SETTINGS = "settings";
     /** The functions of the breakpoint, one on each line, for classes that are loaded later. */
     public static final String WANTED = "wanted";
     /** Two numbers, for all JVMs of the node. */
@@ -30,6 +30,14 @@ public final class SharedFiles {
     public static final String EVENTS = ".events";
 
     private SharedFiles() {}
+
+    static byte[] read(File file) throws IOException {
+        try (RandomAccessFile opened = new RandomAccessFile(file, "r")) {
+            byte[] bytes = new byte[(int) opened.length()];
+            opened.readFully(bytes);
+            return bytes;
+        }
+    }
 
     public static ByteBuffer map(File file, int bytes) throws IOException {
         try (RandomAccessFile opened = new RandomAccessFile(file, "rw")) {

@@ -105,13 +105,14 @@ public final class EmbeddedStore implements Deployed {
         return nodes;
     }
 
-    /** A library has no timeouts to provoke, and no handler for signals. */
+    /** A library has no timeouts to provoke, and no handler for signals. But its threads may race. */
     private FaultModel faultModel(FaultModel ofDriver) {
         if (!claims.contains(Guarantee.CRASH_RECOVERY))
             return ofDriver.without("kill", "stop").withoutPowerLoss();
         FaultModel crashes = ofDriver.without(Stream.of("stop", "pause", "slow-disk", "stall-disk")
-                .filter(fault -> !ofDriver.added().contains(fault))
-                .toArray(String[]::new));
+                        .filter(fault -> !ofDriver.added().contains(fault))
+                        .toArray(String[]::new))
+                .with("delay-at");
         return claims.contains(Guarantee.DURABLE_SYNC) ? crashes : crashes.withoutPowerLoss();
     }
 

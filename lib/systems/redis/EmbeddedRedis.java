@@ -1,6 +1,5 @@
 package systems.redis;
 
-import cluster.KeptFolder;
 import cluster.Node;
 import cluster.Port;
 import cluster.SharedNode;
@@ -16,6 +15,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import kit.Case;
 import kit.ChildProcess;
+import kit.KeptFolder;
 import kit.Repository;
 import kit.SetupError;
 import kit.Surroundings;

@@ -13,6 +13,7 @@ int main(int count, char **arguments) {
     ftruncate(file, 2 * sizeof(long));
     accounts = mmap(0, 2 * sizeof(long), PROT_READ | PROT_WRITE, MAP_SHARED, file, 0);
     if (accounts[0] + accounts[1] != 0) return 3;
+    write(1, "open\n", 5);
     for (;; usleep(2000)) {
         debit();
         credit();

@@ -1,6 +1,5 @@
 package systems.products.postgres;
 
-import cluster.KeptFolder;
 import cluster.NewFiles;
 import cluster.Script;
 import deploy.UnprivilegedUser;
@@ -14,6 +13,7 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import kit.Case;
 import kit.ChildProcess;
+import kit.KeptFolder;
 import kit.Releases;
 import kit.SetupError;
 import kit.Skipped;

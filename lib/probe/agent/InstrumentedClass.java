@@ -1,0 +1,40 @@
+package probe.agent;
+
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.List;
+
+/** A class whose methods call the hook. One constant has the id of its first method, which differs in each JVM. */
+final class InstrumentedClass {
+    final int functionCount;
+    /** One event "function" for each method. */
+    final byte[] events;
+
+    private final byte[] classFile;
+    private final int constantOffset;
+
+    InstrumentedClass(byte[] encoded) {
+        ByteBuffer in = ByteBuffer.wrap(encoded);
+        functionCount = in.getInt();
+        constantOffset = in.getInt();
+        events = new byte[in.getInt()];
+        in.get(events);
+        classFile = Arrays.copyOfRange(encoded, in.position(), encoded.length);
+    }
+
+    static byte[] encode(List<String> eventLines, byte[] classFile, int constantOffset) {
+        byte[] events = String.join("", eventLines).getBytes(StandardCharsets.UTF_8);
+        return ByteBuffer.allocate(3 * Integer.BYTES + events.length + classFile.length)
+                .putInt(eventLines.size())
+                .putInt(constantOffset)
+                .putInt(events.length)
+                .put(events)
+                .put(classFile)
+                .array();
+    }
+
+    byte[] withFirstId(int id) {
+        return ByteBuffer.wrap(classFile).putInt(constantOffset, id).array();
+    }
+}
