@@ -2,6 +2,7 @@ package probe;
 
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -76,8 +77,17 @@ final class AddressSpace implements AutoCloseable {
         memory.seek(mapping.bias() + offsets[0]);
         memory.readFully(code);
         for (int offset : offsets) code[offset - offsets[0]] = ElfImage.TRAP;
-        memory.seek(mapping.bias() + offsets[0]);
-        memory.write(code);
+        writeBlock(mapping.bias() + offsets[0], ByteBuffer.wrap(code));
+    }
+
+    /**
+     * Only for the tracer's thread, which is never interrupted. A process that has ended takes no bytes, and
+     * {@link RandomAccessFile#write(byte[])} would retry for ever.
+     */
+    void writeBlock(long address, ByteBuffer block) throws IOException {
+        while (block.hasRemaining())
+            if (memory.getChannel().write(block, address + block.position()) == 0)
+                throw new IOException("the process has ended");
     }
 
     void setTrap(String function, boolean set) {
