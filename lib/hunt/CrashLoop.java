@@ -33,6 +33,19 @@ final class CrashLoop {
         restartMs = Math.clamp(measuredRestartMs, MIN_RESTART_MS, MAX_RESTART_MS);
     }
 
+    /**
+     * Whether a process that starts before these steps meets a failpoint, or lives on into the next round.
+     * The others do without the JVM agent, which triples the time of a restart.
+     */
+    static boolean needsAgent(List<TakenStep> remaining) {
+        return remaining.stream()
+                .flatMap(taken -> FaultKinds.find(taken.step().name()).stream())
+                .filter(kind -> kind.needsProbe() || kind.undoneBy().equals("restart"))
+                .findFirst()
+                .map(FaultKind::needsProbe)
+                .orElse(true);
+    }
+
     List<ScheduleStep> draw() {
         if (kinds.isEmpty()) return steps;
         int maxUptimeMs = Math.min(ROUND_MS, restartMs * dice.oneOf(UPTIME_PERCENT) / 100);
@@ -50,8 +63,9 @@ final class CrashLoop {
         return steps;
     }
 
+    /** The first kind is a crash, and gets the largest share. */
     private FaultKind drawFault() {
-        return FaultKinds.named(dice.oneOf(kinds));
+        return FaultKinds.named(oneIn(2) ? kinds.getFirst() : dice.oneOf(kinds));
     }
 
     private void crashDuringRecovery() {

@@ -17,6 +17,7 @@ final class StepGenerator {
     private static final int MAX_PACE_WITHOUT_ELECTIONS_MS = 1500;
     private static final int ROUND_MS = 2500;
     private static final int FAILPOINT_MS = 250;
+    private static final int SLOW_FAILOVER_MS = 1200;
     private static final int SILENT_ROUNDS_PERCENT = 15;
     private static final int MAX_SILENCE_MS = 10_000;
     private static final List<Role> ANY = List.of(
@@ -111,7 +112,7 @@ final class StepGenerator {
 
     /** A server has hundreds of functions to try, and one on a follower costs no election. */
     private void failpointSeries(String name) {
-        for (int i = dice.between(2, 5); i > 0; i--) {
+        for (int i = failoverMs > SLOW_FAILOVER_MS ? 1 : dice.between(2, 5); i > 0; i--) {
             fault(name, Swarm.disables(name) ? Role.FOLLOWER : Role.ALL);
             add("recover");
             add("await 20 writes");

@@ -85,9 +85,12 @@ final class StepRunner implements AutoCloseable {
             for (TakenStep step : steps) {
                 if (skipping.getAsBoolean()) break;
                 c.trail().note("hunt: " + step.step());
+                if (target.isEmbedded())
+                    useAgents(CrashLoop.needsAgent(steps.subList(steps.indexOf(step), steps.size())));
                 take(step);
             }
             skipping = () -> false;
+            useAgents(true);
             healing = true;
             watchdog.enter("the heal", Duration.ZERO);
             injector.undoAll();
@@ -105,6 +108,10 @@ final class StepRunner implements AutoCloseable {
             releaseClients();
             healedNanos = OptionalLong.empty();
         }
+    }
+
+    private void useAgents(boolean wanted) {
+        deployment.nodes().forEach(node -> node.process().probe().ifPresent(probe -> probe.useAgent(wanted)));
     }
 
     void take(TakenStep taken) {

@@ -30,6 +30,7 @@ public final class NodeProbe {
     private Optional<Breakpoint> breakpoint = Optional.empty();
     private Optional<FunctionDraw> draw = Optional.empty();
     private boolean hasFunctions;
+    private boolean usesAgent = true;
 
     NodeProbe(Case c, Catalog catalog, FunctionStatistics statistics, Path folder) throws IOException {
         this.c = c;
@@ -43,10 +44,15 @@ public final class NodeProbe {
         return ANY_DURING + activity;
     }
 
+    /** Whether the JVMs of its further starts are probed. Without the agent they start sooner. */
+    public synchronized void useAgent(boolean wanted) {
+        usesAgent = wanted;
+    }
+
     /** Starts the node's process. A breakpoint that is set holds from its first instruction on. */
     public synchronized Process start(ProcessBuilder builder) throws IOException {
         agents.endSessions();
-        agents.addTo(builder);
+        if (usesAgent) agents.addTo(builder);
         if (!SystemUtils.IS_OS_LINUX || !SystemUtils.OS_ARCH.equals("amd64")) {
             obstacle = "native programs are probed only on Linux x86-64";
             return Lifeline.get().start(builder);
