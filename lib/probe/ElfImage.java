@@ -38,6 +38,7 @@ final class ElfImage implements FunctionTable {
     private final Map<String, String> goSources = new HashMap<>();
     private final ElfSectionHeader text;
     private OptionalInt loaderHook = OptionalInt.empty();
+    private Optional<String> project = Optional.empty();
     private boolean checksLeaks;
 
     record Entry(String function, int offset, byte original) {}
@@ -91,9 +92,12 @@ final class ElfImage implements FunctionTable {
         List<String> names = Binutils.demangle(symbols.stream()
                 .map(symbol -> StringUtils.substringBefore(symbol.getName(), ".llvm."))
                 .toList());
+        project = names.stream().flatMap(name -> OwnCode.project(name).stream()).findFirst();
+        // the plain names of a Rust program belong to the libraries that it bundles
+        Path owner = project.isPresent() ? Path.of("(C code)") : path;
         for (int i = 0; i < symbols.size(); i++) {
             String name = asWord(names.get(i));
-            add(file, name, offsetOf(symbols.get(i).st_value), OwnCode.namespace(name, path));
+            add(file, name, offsetOf(symbols.get(i).st_value), OwnCode.namespace(name, owner));
         }
     }
 
@@ -150,6 +154,11 @@ final class ElfImage implements FunctionTable {
     @Override
     public Map<String, String> ownFunctions() {
         return packages;
+    }
+
+    @Override
+    public boolean isOfProject(String function) {
+        return project.filter(packages.getOrDefault(function, "")::startsWith).isPresent();
     }
 
     @Override

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
 /** Aims failpoints, by how often each function was seen running and how often it was tried. */
@@ -44,6 +45,13 @@ final class FunctionStatistics {
         List<String> order = new ArrayList<>(functions);
         Collections.shuffle(order, random);
         order.sort(Comparator.comparingInt(function -> tries.getOrDefault(function, 0)));
+        return order;
+    }
+
+    /** Every second order begins with the project's own functions, which its libraries may outnumber by far. */
+    synchronized List<String> bestFirst(Collection<String> functions, Predicate<String> isOfProject) {
+        List<String> order = leastTriedFirst(functions);
+        if (random.nextBoolean()) order.sort(Comparator.comparing(function -> !isOfProject.test(function)));
         return order;
     }
 

@@ -15,6 +15,11 @@ interface FunctionTable {
         return has(function);
     }
 
+    /** Whether the server's makers are known to have written it, and not those of a library. */
+    default boolean isOfProject(String function) {
+        return false;
+    }
+
     /** The place as {@code file:line}, where the table has it. */
     Optional<String> source(String function);
 }

@@ -147,6 +147,10 @@ public final class NodeProbe {
         return ofServer(catalog.reached);
     }
 
+    boolean isOfProject(String function) {
+        return catalog.tables.stream().anyMatch(table -> table.isOfProject(function));
+    }
+
     /** Leaves out the tools of a start script. */
     private Set<String> ofServer(Set<String> functions) {
         return functions.stream().filter(catalog::hasLoaded).collect(Collectors.toSet());

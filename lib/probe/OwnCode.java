@@ -37,6 +37,8 @@ final class OwnCode {
     private static final Pattern UNTRACED =
             Pattern.compile("java|strace|ltrace|gdb(server)?|lldb.*|rr|valgrind.*|docker|podman|rustc");
 
+    private static final Pattern RUST_MAIN = Pattern.compile("([a-z0-9]+)\\w*::main");
+
     private OwnCode() {}
 
     /** A JVM has the agent, a debugger traces the server itself, and the others are not the server. */
@@ -56,6 +58,12 @@ final class OwnCode {
         if (dot < 0 || plain.contains(":")) return Optional.empty(); // made by the compiler
         return Optional.of(plain.substring(0, dot))
                 .filter(GO_LIBRARIES.asMatchPredicate().negate());
+    }
+
+    /** For the main function of a Rust program, the start of the names of its project's crates. */
+    static Optional<String> project(String function) {
+        Matcher main = RUST_MAIN.matcher(function);
+        return main.matches() ? Optional.of(main.group(1)) : Optional.empty();
     }
 
     /** The crate or namespace of a function, or else its file, if it is the server's own. */

@@ -46,6 +46,8 @@ final class RunningFunctionDraw implements FunctionDraw {
     private void endSurvey() {
         Set<String> running = probe.calledSinceWatch();
         statistics.surveyed(running);
-        statistics.leastTriedFirst(running).stream().limit(TRIALS_PER_SURVEY).forEach(candidates::add);
+        statistics.bestFirst(running, probe::isOfProject).stream()
+                .limit(TRIALS_PER_SURVEY)
+                .forEach(candidates::add);
     }
 }

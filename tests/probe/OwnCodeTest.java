@@ -10,6 +10,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class OwnCodeTest {
     @ParameterizedTest
+    @CsvSource({"store_server::main, store", "store::main, store", "main,", "store::cli::main,"})
+    void projects(String function, String project) {
+        assertThat(OwnCode.project(function), is(Optional.ofNullable(project)));
+    }
+
+    @ParameterizedTest
     @CsvSource({
         "example.org/store/wal.(*Log).Sync, example.org/store/wal",
         "network/peer.Send[go.shape.*net/http.Client], network/peer",
