@@ -129,7 +129,11 @@ public record FailpointKind(Effect effect) implements FaultKind {
         BreakableNode node = deployment.node(step.number(0));
         Duration hold = Duration.ofMillis(step.number(HOLD));
         var failpoint = new Failpoint(
-                node.process(), step.arguments().get(FUNCTION), step.number(CALL), hold, () -> strike(node));
+                node.process(),
+                step.arguments().get(FUNCTION),
+                step.number(CALL),
+                hold,
+                () -> strike(deployment, step.number(0)));
         Injected injected = failpoint.in(c);
         var armed = Patience.of(MIN_ARMED);
         return new Armed(failpoint, () -> {
@@ -140,10 +144,12 @@ public record FailpointKind(Effect effect) implements FaultKind {
         });
     }
 
-    private void strike(BreakableNode node) {
-        if (!node.runs()) return;
-        if (effect == Effect.KILL) node.kill();
-        if (effect == Effect.POWER_OFF) node.losePower();
+    /** A node whose disk others have begun to use since the step is only killed. */
+    private void strike(Deployment deployment, int id) {
+        BreakableNode node = deployment.node(id);
+        if (effect == Effect.DELAY || !node.runs()) return;
+        if (effect == Effect.POWER_OFF && !PowerLossKind.isSharedStorage(deployment, id)) node.losePower();
+        else node.kill();
     }
 
     @Override

@@ -21,7 +21,7 @@ final class PowerLossKind implements DiskKind {
             throw new Skipped("'" + step + "': other nodes use this disk, and have to go down first");
     }
 
-    private static boolean isSharedStorage(Deployment deployment, int owner) {
+    static boolean isSharedStorage(Deployment deployment, int owner) {
         return deployment
                 .node(owner)
                 .findLossyDisk()
