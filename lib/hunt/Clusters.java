@@ -36,6 +36,7 @@ final class Clusters {
     private Optional<ClusterRun> previous = Optional.empty();
     private volatile Optional<HuntedCluster> running = Optional.empty();
     private boolean links = true;
+    private boolean triedWithoutLinks;
     private boolean lossyDisks;
     private boolean probed;
     private boolean served;
@@ -78,8 +79,9 @@ final class Clusters {
         if (skipped && lossyDisks && failure.getMessage().startsWith(LossyDisks.CANNOT_MOUNT)) {
             lossyDisks = false;
             dropped = "disk faults";
-        } else if (links && (skipped || Namespaces.isInside())) {
+        } else if (links && (skipped || (Namespaces.isInside() && !triedWithoutLinks))) {
             links = false;
+            triedWithoutLinks = true;
             dropped = "network faults";
         } else if (probed && !skipped && probes.wereUsed()) {
             probed = false;
