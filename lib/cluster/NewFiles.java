@@ -3,11 +3,11 @@ package cluster;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 import static java.nio.file.StandardCopyOption.COPY_ATTRIBUTES;
 
+import compile.KeptFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.Consumer;
-import kit.KeptFolder;
 import kit.Leftovers;
 import kit.SetupError;
 import kit.Unchecked;

@@ -20,15 +20,15 @@ import search.ScheduleStep;
 
 /** The faults that a hunt has active on one cluster. A fault that does nothing where it stands is left out. */
 final class Injector implements AutoCloseable {
+    /** Whether the fault that this thread handles has missed. A failpoint's own thread inherits it. */
+    private static final ThreadLocal<AtomicBoolean> MISSED = new InheritableThreadLocal<>();
+
     private final Case c;
     private final Deployment deployment;
     private final Coverage coverage;
     private final List<Active> active = new CopyOnWriteArrayList<>();
     private final Set<Integer> reserved = ConcurrentHashMap.newKeySet();
     private final Set<Integer> damaged = ConcurrentHashMap.newKeySet();
-    /** Whether the fault that this thread handles has missed. A failpoint's own thread inherits it. */
-    private final ThreadLocal<AtomicBoolean> missed = new InheritableThreadLocal<>();
-
     private final MissedFaults missedFaults;
     private volatile Optional<String> lastMiss = Optional.empty();
 
@@ -55,7 +55,7 @@ final class Injector implements AutoCloseable {
         this.deployment = deployment;
         this.coverage = coverage;
         missedFaults = new MissedFaults(c, reason -> {
-            Optional.ofNullable(missed.get()).ifPresent(flag -> flag.set(true));
+            Optional.ofNullable(MISSED.get()).ifPresent(flag -> flag.set(true));
             lastMiss = Optional.of(reason);
             c.trail().note(reason);
         });
@@ -72,19 +72,19 @@ final class Injector implements AutoCloseable {
     private void injectOne(FaultKind kind, ScheduleStep step, TakenStep origin) {
         if (!allows(kind, step)) return;
         if (damages(kind)) damaged.add(step.number(0));
-        missed.set(new AtomicBoolean());
+        MISSED.set(new AtomicBoolean());
         long sinceMs = coverage.requests.elapsedMs();
         try {
             Runnable undo = kind.apply(c, deployment, step);
             origin.begin();
-            var fault = new Active(kind, step, origin, sinceMs, missed.get(), undo);
+            var fault = new Active(kind, step, origin, sinceMs, MISSED.get(), undo);
             fault.failpoint().ifPresent(origin::add);
             active.add(fault);
         } catch (Skipped e) {
             origin.refuse(e);
             c.trail().note("left out: " + e.getMessage());
         } finally {
-            missed.remove();
+            MISSED.remove();
         }
     }
 
@@ -149,9 +149,9 @@ final class Injector implements AutoCloseable {
     }
 
     private void undoOne(Active fault) {
-        missed.set(fault.missed);
+        MISSED.set(fault.missed);
         fault.undo.run();
-        missed.remove();
+        MISSED.remove();
         fault.origin.end(!fault.missed.get());
         if (!fault.missed.get()) coverage.faultHit(fault.kind.name(), fault.sinceMs);
         else fault.kind.fallback().ifPresent(name -> coverage.faultHit(name, fault.sinceMs));

@@ -1,5 +1,6 @@
 package probe;
 
+import compile.KeptFolder;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
@@ -13,7 +14,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.spi.ToolProvider;
 import kit.Digests;
-import kit.KeptFolder;
 import kit.Unchecked;
 import org.objectweb.asm.ClassReader;
 

@@ -18,10 +18,6 @@ import kit.os.ProcessTable;
  * its own child for that child's end. The server is still a descendant of its tracer, as Yama demands.
  */
 public final class TracedProcess extends Process {
-    /** The subshell waits for its tracer. The shell's own messages, such as "Killed", stay out of the log. */
-    private static final String SCRIPT =
-            "exec 3>&2 2>/dev/null; (read -r CASEBOOK_TRACED && exec %s \"$@\" 2>&3 3>&-); exit $?";
-
     private static final Duration FORK_POLL = Duration.ofNanos(200_000);
 
     private final Process shell;
@@ -33,8 +29,10 @@ public final class TracedProcess extends Process {
     }
 
     static TracedProcess start(ProcessBuilder builder, Tracer tracer) throws IOException {
-        List<String> line =
-                new ArrayList<>(List.of("sh", "-c", SCRIPT.formatted(carryOddVariables(builder.environment())), "sh"));
+        // The subshell waits for its tracer. The shell's own messages, such as "Killed", stay out of the log.
+        String script = "exec 3>&2 2>/dev/null; (read -r CASEBOOK_TRACED && exec %s \"$@\" 2>&3 3>&-); exit $?"
+                .formatted(carryOddVariables(builder.environment()));
+        List<String> line = new ArrayList<>(List.of("sh", "-c", script, "sh"));
         line.addAll(builder.command());
         Process shell = Lifeline.get().start(builder.command(line));
         var traced = new TracedProcess(shell, awaitChild(shell));

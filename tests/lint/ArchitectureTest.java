@@ -45,8 +45,9 @@ class ArchitectureTest {
             List.of("nemesis.kinds"),
             List.of("deploy", "driver"),
             List.of("fault", "search", "netns", "links", "toxiproxy", "wire"),
-            List.of("cluster", "compile"),
+            List.of("cluster"),
             List.of("probe"),
+            List.of("compile"),
             List.of("kit", "http", "tls"));
 
     private final JavaClasses kit = Bytecode.of(TestedSystems.kit());

@@ -2,6 +2,7 @@ package systems.products.postgres;
 
 import cluster.NewFiles;
 import cluster.Script;
+import compile.KeptFolder;
 import deploy.UnprivilegedUser;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,7 +14,6 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import kit.Case;
 import kit.ChildProcess;
-import kit.KeptFolder;
 import kit.Releases;
 import kit.SetupError;
 import kit.Skipped;

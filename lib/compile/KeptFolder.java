@@ -1,11 +1,11 @@
-package kit;
+package compile;
 
-import compile.FileGuard;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
+import kit.Leftovers;
 import org.apache.commons.lang3.function.FailableConsumer;
 
 /** A folder that takes seconds to make, so that one run makes it for all later ones. It is there whole, or not at all. */
