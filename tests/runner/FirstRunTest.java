@@ -54,7 +54,7 @@ class FirstRunTest {
     @Test
     void aWaitIsToldBeforeItEnds() throws Exception {
         repository.with("001_server", "", """
-            var folder = cluster.KeptFolder.of(c.repository().root().resolve("programs"), f -> f.toFile().mkdir());
+            var folder = compile.KeptFolder.of(c.repository().root().resolve("programs"), f -> f.toFile().mkdir());
             c.check("folder.is-made", folder.toFile().exists(), is(true));
             """);
         Path lock = repository.root.resolve("programs.lock");
