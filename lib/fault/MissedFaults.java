@@ -22,7 +22,8 @@ public final class MissedFaults implements AutoCloseable {
         return c.context().find(MissedFaults.class).isPresent();
     }
 
-    static void report(Case c, String reason) {
+    /** Makes the case inconclusive, unless a miss is tolerated now. */
+    public static void report(Case c, String reason) {
         c.context()
                 .find(MissedFaults.class)
                 .ifPresentOrElse(it -> it.listener.accept(reason), () -> c.untested(reason));

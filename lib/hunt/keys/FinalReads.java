@@ -159,7 +159,7 @@ final class FinalReads {
 
     private void compareRange(String parent) {
         if (!differences.isEmpty()) return;
-        var comparison = new RangeComparison(runner, store, readable);
+        var comparison = new RangeComparison(round, runner, store, readable);
         Patience.lastWhile(Optional::isPresent, SETTLING, () -> comparison.difference(parent))
                 .ifPresent(differences::add);
     }

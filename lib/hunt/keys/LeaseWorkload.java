@@ -198,7 +198,7 @@ final class LeaseWorkload implements Workload {
                 .filter(revocation -> !revocation.rejected())
                 .collect(Collectors.groupingBy(revocation -> revocation.op().lease()));
         for (Lease lease : leases) checkLease(lease, reads, revocations.getOrDefault(lease.id, List.of()), violations);
-        if (!leases.isEmpty()) violations.report(c, LASTS, RENEWED, TOGETHER, GONE);
+        violations.report(c, leases.size(), LASTS, RENEWED, TOGETHER, GONE);
     }
 
     private static void checkLease(

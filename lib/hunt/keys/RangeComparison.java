@@ -1,7 +1,9 @@
 package hunt.keys;
 
+import cluster.Wait.Seen;
 import driver.KeyValueServer.Client;
 import driver.KeyValueServer.Versioned;
+import hunt.Round;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -11,7 +13,7 @@ import workload.Op;
 import workload.WorkloadRunner;
 
 /** Compares the nodes' own copies of keys that another workload has written, once all have applied a later write. */
-record RangeComparison(WorkloadRunner runner, KeyAccess store, List<Integer> nodes) {
+record RangeComparison(Round round, WorkloadRunner runner, KeyAccess store, List<Integer> nodes) {
     record ScanCopy(String prefix) implements Op.Read<Client, Map<String, Versioned>> {
         @Override
         public Map<String, Versioned> send(Client client) throws Exception {
@@ -19,13 +21,16 @@ record RangeComparison(WorkloadRunner runner, KeyAccess store, List<Integer> nod
         }
     }
 
-    /** Describes the first key below this one on which the nodes that answer differ. */
+    /** Describes the first key below this one on which the nodes differ. A damaged node need not answer. */
     Optional<String> difference(String parent) {
         Map<Integer, Map<String, Versioned>> copies = new TreeMap<>();
-        for (int node : nodes) {
-            var scan = runner.send(store.connector(), node, new ScanCopy(parent + "/"));
-            if (scan.ok()) copies.put(node, scan.result());
-        }
+        for (int node : nodes)
+            round.await("node " + node + " answers a scan", () -> {
+                var scan = runner.send(store.connector(), node, new ScanCopy(parent + "/"));
+                if (scan.ok()) copies.put(node, scan.result());
+                return Seen.when(scan.ok() || round.damagedNodes().contains(node), scan.error());
+            });
+        if (copies.size() > 1) round.checked("ranges compared between nodes", 1);
         return firstDifference(copies);
     }
 

@@ -83,7 +83,7 @@ public final class RevisionWorkloads {
         List<Workload> drawn = new ArrayList<>();
         if (offered.watches().isPresent() && round.has("watches", "watch events"))
             drawn.add(new WatchWorkload(round, store, offered.watches().get()));
-        if (offered.ranges() && round.has("transactions", "range reads"))
+        if (offered.ranges() && round.has("transactions", "transactions"))
             drawn.add(new TransactionWorkload(round, store, offered.past(), highestRevision));
         if (offered.ranges() && offered.leases() && round.has("leases", "leases"))
             drawn.add(new LeaseWorkload(round, store));

@@ -150,7 +150,9 @@ final class TransactionWorkload implements Workload {
         reads.forEach(checker::checkRead);
         transactions.forEach(checker::checkConditions);
         checker.checkRevisions();
-        checker.violations.report(c, REVISIONS, SNAPSHOT, CONDITIONS);
+        checker.violations.report(c, (long) reads.size() + transactions.size(), REVISIONS);
+        checker.violations.report(c, reads.size(), SNAPSHOT);
+        checker.violations.report(c, transactions.size(), CONDITIONS);
         round.checked("transactions", transactions.size());
         round.checked("range reads", reads.size());
         if (readsPast)

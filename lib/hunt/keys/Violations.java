@@ -21,10 +21,10 @@ final class Violations {
                 .add(anomaly + " in " + place);
     }
 
-    void report(Case c, Clause... clauses) {
+    void report(Case c, long examined, Clause... clauses) {
         for (Clause clause : clauses)
             for (List<String> examples :
                     found.getOrDefault(clause, Map.of("", List.of())).values())
-                c.check(clause.check(), examples, Counterexamples.noneAgainst(clause.promise()));
+                Counterexamples.check(c, clause.check(), examined, examples, clause.promise());
     }
 }

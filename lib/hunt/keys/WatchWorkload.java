@@ -388,8 +388,8 @@ final class WatchWorkload implements Workload {
         closeSessions(c);
         var checker = new Checker(history);
         checker.feeds.values().forEach(Checker.Feed::checkGaps);
-        checker.violations.report(c, COMPLETE, ORDERED, UNIQUE, GENUINE);
-        if (support.resumable()) checker.violations.report(c, ATOMIC, RESUMABLE, PROGRESS);
+        checker.violations.report(c, checker.delivered, COMPLETE, ORDERED, UNIQUE, GENUINE);
+        if (support.resumable()) checker.violations.report(c, checker.delivered, ATOMIC, RESUMABLE, PROGRESS);
         round.checked("watches", checker.feeds.size());
         round.checked("watch events", checker.delivered);
     }

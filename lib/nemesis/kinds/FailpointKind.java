@@ -4,6 +4,7 @@ import deploy.Deployment;
 import fault.BreakableNode;
 import fault.Failpoint;
 import fault.Injected;
+import fault.MissedFaults;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -133,7 +134,7 @@ public record FailpointKind(Effect effect) implements FaultKind {
                 step.arguments().get(FUNCTION),
                 step.number(CALL),
                 hold,
-                () -> strike(deployment, step.number(0)));
+                () -> strike(c, deployment, step.number(0)));
         Injected injected = failpoint.in(c);
         var armed = Patience.of(MIN_ARMED);
         return new Armed(failpoint, () -> {
@@ -144,12 +145,12 @@ public record FailpointKind(Effect effect) implements FaultKind {
         });
     }
 
-    /** A node whose disk others have begun to use since the step is only killed. */
-    private void strike(Deployment deployment, int id) {
+    private void strike(Case c, Deployment deployment, int id) {
         BreakableNode node = deployment.node(id);
         if (effect == Effect.DELAY || !node.runs()) return;
-        if (effect == Effect.POWER_OFF && !PowerLossKind.isSharedStorage(deployment, id)) node.losePower();
-        else node.kill();
+        if (effect == Effect.KILL) node.kill();
+        else if (!PowerLossKind.isSharedStorage(deployment, id)) node.losePower();
+        else MissedFaults.report(c, "node " + id + " kept its power: other nodes have begun to use its disk");
     }
 
     @Override

@@ -5,6 +5,7 @@ import static hunt.Counterexamples.noneAgainst;
 import cluster.Wait.Seen;
 import history.Append;
 import history.linear.Outcome;
+import hunt.Counterexamples;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -191,8 +192,11 @@ final class GroupWorkload implements Workload {
                                 "The member was at offset " + batch.position() + ", and received " + batch.first()
                                         + "."));
                 }
-            c.check("group.skips-nothing", jumps, noneAgainst("consecutive records for each member"));
-            c.check("offsets.are-resumed", wrongStarts, noneAgainst("a start at the committed offset"));
+            long batches = history.ok(Poll.class).stream()
+                    .mapToLong(poll -> poll.result().size())
+                    .sum();
+            Counterexamples.check(c, "group.skips-nothing", batches, jumps, "consecutive records for each member");
+            Counterexamples.check(c, "offsets.are-resumed", batches, wrongStarts, "a start at the committed offset");
             if (finalOffsets.isEmpty()) return;
             List<String> wrongEnds = new ArrayList<>();
             finalOffsets.forEach(
