@@ -56,9 +56,17 @@ final class Linux extends OperatingSystem {
         List<Long> found = new ArrayList<>();
         String[] names = proc.toFile().list();
         if (names == null) return found;
+        Set<String> skipped = kernelThreads();
         for (String name : names)
-            if (Character.isDigit(name.charAt(0)) && carries(Long.parseLong(name), text)) found.add(Long.valueOf(name));
+            if (Character.isDigit(name.charAt(0)) && !skipped.contains(name) && carries(Long.parseLong(name), text))
+                found.add(Long.valueOf(name));
         return found;
+    }
+
+    /** They are most of the processes, and have no environment. A container sees none. */
+    private Set<String> kernelThreads() {
+        boolean visible = words(proc.resolve("2/comm"))[0].strip().equals("kthreadd");
+        return visible ? Set.copyOf(List.of(words(proc.resolve("2/task/2/children")))) : Set.of();
     }
 
     private boolean carries(long pid, String text) {
