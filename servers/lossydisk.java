@@ -35,6 +35,8 @@ class LossyDisk {
           moments NAME      each fsync, rename, delete and truncate so far, by kind and pattern of names, and how often it came
           cut NAME MOMENT   the power goes by itself there, as after:rename:/data/#.log:2 or before:fsync:/a:1; no program is answered until "lose"
                             before:distinct:3 is the first call of the third kind and pattern that comes
+                            any|before:fsync:/a|5 is the first point that comes, but this one lets five calls pass
+          point NAME        the point at which the power went
           tear NAME PERCENT before "lose": keep the first so many percent of each file's changed sectors
           stall NAME 1|0    fsyncs do not return, or do again
           fail-write NAME   the next write fails with EIO; fail-fsync likewise; fail-nothing takes both back

@@ -60,6 +60,11 @@ public record LossyDisk(LossyDisks all, Path folder) {
         return Boolean.parseBoolean(all.ask("dark " + name()));
     }
 
+    /** The point at which it went dark, such as {@code after:rename:/data/#.log}. */
+    public String pointOfCut() {
+        return all.ask("point " + name());
+    }
+
     /** Since {@link #cutAt}: kind, pattern of names and how often it came, as {@code fsync:/data/#.log:12}. */
     public List<String> moments() {
         return List.of(all.ask("moments " + name()).split(" "));

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.locks.LockSupport;
 import kit.Together;
+import org.apache.commons.lang3.StringUtils;
 
 /**
  * The disk of a node stops at a coming fsync, rename, deletion or truncation, and the node loses power a moment later. If
@@ -18,10 +19,11 @@ public final class CrashPoint implements Fault {
 
     private final BreakableNode node;
     private final LossyDisk disk;
-    private final int point;
+    private final String moment;
     private final int tornPercent;
     private volatile boolean undone;
     private volatile boolean reached;
+    private volatile Optional<String> hit = Optional.empty();
 
     /**
      * Nothing happens before the injection.
@@ -31,9 +33,14 @@ public final class CrashPoint implements Fault {
      * @param tornPercent the share of unsynced sectors that reach the disk
      */
     public CrashPoint(BreakableNode node, LossyDisk disk, int point, int tornPercent) {
+        this(node, disk, (point % 2 == 1 ? "before" : "after") + ":distinct:" + (point + 1) / 2, tornPercent);
+    }
+
+    /** At a moment of {@link LossyDisk#cutAt}. */
+    public CrashPoint(BreakableNode node, LossyDisk disk, String moment, int tornPercent) {
         this.node = node;
         this.disk = disk;
-        this.point = point;
+        this.moment = moment;
         this.tornPercent = tornPercent;
     }
 
@@ -54,11 +61,11 @@ public final class CrashPoint implements Fault {
 
     @Override
     public Witness inject() {
-        String moment = (point % 2 == 1 ? "before" : "after") + ":distinct:" + (point + 1) / 2;
+
         disk.cutAt(moment);
         var loss = new FutureTask<>(this::losePowerAtThePoint);
         Thread watch = Thread.ofPlatform().daemon().name("crash-point").start(loss);
-        return new Witness("the disk stops at " + moment, () -> {
+        return new Witness("the disk stops at " + StringUtils.substringBefore(moment, "|"), () -> {
             undone = true;
             LockSupport.unpark(watch);
             return Together.result(loss);
@@ -68,13 +75,20 @@ public final class CrashPoint implements Fault {
     private String losePowerAtThePoint() {
         while (!undone && !disk.isDark()) LockSupport.parkNanos(POLL_NANOS);
         if (!undone) LockSupport.parkNanos(HOLD_NANOS);
-        String lastCall = disk.moments().getLast();
+
         disk.cutAt(PowerCut.END);
         reached = disk.isDark();
+        String point = reached ? disk.pointOfCut() : "";
         String torn =
                 reached && tornPercent > 0 ? ", and kept " + disk.tear(tornPercent) + " that were not synced" : "";
         if (node.runs()) node.losePower();
         else disk.losePower();
-        return reached ? "it stopped at " + lastCall + torn : "the power went before that";
+        if (reached) hit = Optional.of(point);
+        return reached ? "it stopped at " + point + torn : "the power went before that";
+    }
+
+    /** The point at which the node has lost power. */
+    public Optional<String> hit() {
+        return hit;
     }
 }

@@ -142,6 +142,9 @@ public final class Disk {
             case "moments" -> {
                 return moments.toString();
             }
+            case "point" -> {
+                return moments.reached();
+            }
             case "dark" -> {
                 return String.valueOf(dark);
             }

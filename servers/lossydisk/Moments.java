@@ -1,5 +1,6 @@
 package lossydisk;
 
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -9,22 +10,31 @@ import java.util.stream.Collectors;
  * pattern of file names.
  */
 final class Moments {
+    private static final String ANY = "any";
+
     /** Such as {@code rename:/data/#.log}, in their order. */
     private final Map<String, Integer> seen = new LinkedHashMap<>();
 
     private String wanted = "";
     private boolean after;
+    /** For {@link #ANY}: the number of calls that each point, such as {@code before:fsync:/a}, lets pass. */
+    private final Map<String, Integer> passes = new HashMap<>();
+
+    private String reached = "";
 
     /** Numbers and long hexadecimal words differ from run to run. */
     private static String pattern(String path) {
-        return path.replaceAll("[0-9a-f]{8,}|\\d+", "#").replaceAll("\\s", "?");
+        return path.replaceAll("[0-9a-f]{8,}|\\d+", "#").replaceAll("[\\s|]", "?");
     }
 
     /** Counts anew. @param moment such as {@code after:rename:/data/#.log:2} */
     void want(String moment) {
         seen.clear();
         after = moment.startsWith("after:");
-        wanted = moment.substring(moment.indexOf(':') + 1);
+        passes.clear();
+        String[] parts = moment.split("\\|", -1);
+        wanted = parts[0].substring(parts[0].indexOf(':') + 1);
+        for (int i = 1; i + 1 < parts.length; i += 2) passes.put(parts[i], Integer.valueOf(parts[i + 1]));
     }
 
     /** The power has gone before the moment came: the next start must not meet it. */
@@ -36,7 +46,19 @@ final class Moments {
     boolean isWanted(String kind, String path) {
         String what = kind + ":" + pattern(path);
         int count = seen.merge(what, 1, Integer::sum);
-        return wanted.equals(what + ":" + count) || (count == 1 && wanted.equals("distinct:" + seen.size()));
+        if (wanted.equals(ANY))
+            after = passes.getOrDefault("after:" + what, 0) < passes.getOrDefault("before:" + what, 0);
+        String point = (after ? "after:" : "before:") + what;
+        boolean cuts = wanted.equals(what + ":" + count)
+                || (count == 1 && wanted.equals("distinct:" + seen.size()))
+                || (wanted.equals(ANY) && count > passes.getOrDefault(point, 0));
+        if (cuts) reached = point;
+        return cuts;
+    }
+
+    /** The point at which the power was last cut, such as {@code after:rename:/data/#.log}. */
+    String reached() {
+        return reached;
     }
 
     /** Whether that is once it took effect. */
