@@ -1,0 +1,89 @@
+package hunt.corpus;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import kit.Leftovers;
+import kit.Unchecked;
+import kit.UsageError;
+import kit.text.ResultFile;
+import org.apache.commons.lang3.StringUtils;
+
+/** Merges the corpora of shards into one, and reports on it (docs/corpus.md#many-machines). */
+public record CorpusMerge(Path root, PrintStream out, PrintStream err) {
+    /** Returns the exit code: 1 if a finding is new or known. */
+    public int run(List<Path> sources) {
+        List<Path> parts =
+                sources.stream().flatMap(source -> partsBelow(source).stream()).toList();
+        Unchecked.run("cannot write the corpus " + root, () -> {
+            for (Path part : parts) {
+                Corpus shard = open(part);
+                open(root.resolve(Corpus.FORMAT).resolve(part.getFileName()))
+                        .add(shard.explored(), shard.episodes(), shard.findings());
+            }
+        });
+        List<Corpus> merged = partsOf(root).map(this::open).toList();
+        String report = "# Hunts\n\nCorpora merged: " + parts.size() + ".\n"
+                + merged.stream().map(CorpusMerge::section).collect(Collectors.joining());
+        Unchecked.run(
+                "cannot write the report", () -> ResultFile.replace(root.resolve("report.md"), report.getBytes(UTF_8)));
+        out.print(report);
+        return merged.stream().flatMap(corpus -> corpus.findings().stream()).anyMatch(CorpusMerge::isCurrent) ? 1 : 0;
+    }
+
+    private Corpus open(Path part) {
+        return new Corpus(part, err::println);
+    }
+
+    private static boolean isCurrent(KeptFinding finding) {
+        return finding.status() != KeptFinding.Status.NO_LONGER_SEEN;
+    }
+
+    /** The source is a corpus, or a folder of them. */
+    private static List<Path> partsBelow(Path source) {
+        List<Path> parts = Stream.concat(Stream.of(source), Leftovers.entries(source).stream())
+                .flatMap(CorpusMerge::partsOf)
+                .toList();
+        if (parts.isEmpty())
+            throw new UsageError("--merge " + source + ": no corpus in this folder or directly below it");
+        return parts;
+    }
+
+    private static Stream<Path> partsOf(Path corpus) {
+        return Leftovers.entries(corpus.resolve(Corpus.FORMAT)).stream()
+                .filter(Files::isDirectory)
+                .sorted();
+    }
+
+    private static String section(Corpus corpus) {
+        var text = new StringBuilder("\n## `" + corpus.folder().getFileName() + "`\n\n");
+        new TreeMap<>(corpus.explored().features())
+                .forEach((signal, names) -> text.append(code(signal + ": " + names.size())));
+        List<KeptFinding> findings = corpus.findings().stream()
+                .sorted(Comparator.comparing(KeptFinding::status).thenComparing(KeptFinding::title))
+                .toList();
+        text.append(code("episodes kept: " + corpus.episodes().size() + "\nfindings: " + findings.size()));
+        for (KeptFinding finding : findings) {
+            text.append("\n### ")
+                    .append(StringUtils.capitalize(finding.status().label()))
+                    .append("\n\n");
+            text.append(code(finding.title() + "\nlast seen " + Instant.ofEpochMilli(finding.seenAt())));
+            if (isCurrent(finding))
+                text.append(code(finding.counterexample() + "\nsteps: " + String.join("; ", finding.steps())));
+        }
+        return text.toString();
+    }
+
+    /** A server's text stays text in Markdown. */
+    private static String code(String text) {
+        return text.indent(4);
+    }
+}
