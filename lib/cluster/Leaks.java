@@ -104,7 +104,7 @@ public final class Leaks {
     }
 
     /** A process that has just ended counts as nothing. */
-    private static long sum(Node node, FailableToLongFunction<Long, IOException> size) {
+    static long sum(Node node, FailableToLongFunction<Long, IOException> size) {
         return node.processes().stream()
                 .mapToLong(p -> Unchecked.orElse(0L, () -> size.applyAsLong(p.pid())))
                 .sum();
@@ -144,7 +144,7 @@ public final class Leaks {
     }
 
     /** The folders of a node are named after it: n1, n1-tmp. */
-    private static Stream<String> temporary(Case c, Node node) {
+    static Stream<String> temporary(Case c, Node node) {
         return Leftovers.entries(c.workspace().dataFolder()).stream()
                 .filter(top -> (top.getFileName() + "-").startsWith(node.id() + "-"))
                 .flatMap(top -> Leftovers.below(top).stream().map(f -> top.getFileName() + "/" + f))

@@ -7,6 +7,9 @@ import search.ScheduleStep;
 
 /** Checks the names that users give their own actions. They become steps of a schedule. */
 public final class ActionNames {
+    public static final String REPLACE_MEMBER = "replace-member";
+    public static final String RESIZE_CLUSTER = "resize-cluster";
+
     private static final Set<String> RESERVED =
             Set.of("wait", "await", "idle", "silence", "recover", "optional", "round", "settings", "standard");
 
@@ -19,5 +22,9 @@ public final class ActionNames {
         if (RESERVED.contains(name) || FaultKinds.find(name).isPresent() || FaultKinds.isUndo(ScheduleStep.of(name)))
             return Optional.of("'" + name + "' is a built-in step; choose another name");
         return Optional.empty();
+    }
+
+    static boolean changesMembers(String name) {
+        return name.equals(REPLACE_MEMBER) || name.equals(RESIZE_CLUSTER);
     }
 }

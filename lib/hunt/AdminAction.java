@@ -12,6 +12,11 @@ public interface AdminAction {
         return false;
     }
 
+    /** The nodes that it takes over if it is aimed at this one. */
+    default List<Integer> nodesTaken(int node) {
+        return takesNodeOver() ? List.of(node) : List.of();
+    }
+
     /** A transfer of leadership. One that is aimed at the leader goes to the next node. */
     static AdminAction transfer(List<Integer> ids, AdminAction toAnother) {
         return (node, leader) ->

@@ -90,12 +90,11 @@ final class ClusterRun {
         return true;
     }
 
-    /** Names the places at which threads were held in the last round. */
+    /** Names the functions and crash points that were hit in the last round. */
     private void announceFailpoints() {
         if (rounds.isEmpty()) return;
         String places = rounds.getLast().steps().stream()
-                .flatMap(taken -> taken.failpoints().stream())
-                .flatMap(failpoint -> failpoint.place().stream())
+                .flatMap(TakenStep::places)
                 .map(place -> "\n    " + place)
                 .distinct()
                 .collect(Collectors.joining());

@@ -6,6 +6,7 @@ import deploy.AssertionFiles;
 import deploy.Deployment;
 import deploy.LoopbackOnly;
 import fault.BreakableNode;
+import fault.CrashPointTries;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -21,7 +22,6 @@ import kit.Observation;
 import kit.SetupError;
 import kit.Skipped;
 import kit.os.Namespaces;
-import probe.FunctionCoverage;
 import probe.Probes;
 import search.Choices;
 
@@ -32,7 +32,8 @@ final class Clusters {
     private final Case c;
     private final Target.Factory factory;
     private final Findings findings;
-    private final Probes probes;
+    final Probes probes;
+    final CrashPointTries crashPoints = new CrashPointTries();
     private Optional<ClusterRun> previous = Optional.empty();
     private volatile Optional<HuntedCluster> running = Optional.empty();
     private boolean links = true;
@@ -97,6 +98,7 @@ final class Clusters {
     private void useOnce(ClusterRun run, Map<String, String> fixed, boolean wantsProbes, Consumer<HuntedCluster> work) {
         Observation seen = c.observe(() -> c.scoped(() -> {
             if (probed && wantsProbes) c.context().bind(Probes.class, probes);
+            c.context().bind(CrashPointTries.class, crashPoints);
             HuntedCluster cluster = start(run, DiskSetting.select(c, fixed, run.settings()));
             running = Optional.of(cluster);
             try {
@@ -104,6 +106,7 @@ final class Clusters {
                 cluster.finish();
             } finally {
                 running = Optional.empty();
+                run.coverage().time.enter(TimeProfile.Phase.CLUSTER_STARTS);
                 cluster.target().deployment().markJudged();
             }
         }));
@@ -149,13 +152,19 @@ final class Clusters {
 
     /** Runs a script on a new cluster, up to the first round that does not pass. */
     ClusterRun replay(Script script, Coverage coverage) {
+        return replay(script, coverage, _ -> {});
+    }
+
+    /** The same, unless the guard throws. */
+    ClusterRun replay(Script script, Coverage coverage, Consumer<Target> guard) {
         return use(script.settings(), Choices::fixed, coverage, script.hasFailpoints(), cluster -> {
+            guard.accept(cluster.target());
             coverage.clusterStarted(cluster.target(), new Repertoire(List.of(), Map.of()));
             script.rounds().forEach(round -> round.steps().forEach(new StepSyntax(cluster.target())::require));
             for (Script.Part round : script.rounds()) {
                 if (!cluster.isUsable())
                     throw new Inconclusive("the schedule has more rounds than this cluster can run");
-                if (!cluster.run(c.seed(), Choices.fixed(round.choices()), round.steps())) return;
+                if (!cluster.run(c.seed(), Choices.fixed(round.choices()), RoundPlan.of(round.steps()))) return;
             }
         });
     }
@@ -180,10 +189,6 @@ final class Clusters {
             break;
         }
         return runs.getLast();
-    }
-
-    FunctionCoverage functionCoverage() {
-        return probes.coverage();
     }
 
     void interrupted() {

@@ -20,7 +20,9 @@ import search.Choices;
 final class Coverage {
     final Requests requests = new Requests();
     final AtomicInteger leaderChanges = new AtomicInteger();
+    final TimeProfile time = new TimeProfile(this::huntedMs);
     final Pace pace;
+    private final Map<String, Long> situations = new TreeMap<>();
 
     private final Map<String, Long> faults = new TreeMap<>();
     private final Map<String, String> leftOut = new LinkedHashMap<>();
@@ -39,7 +41,7 @@ final class Coverage {
     private int clusters;
     private int rounds;
     private int decidedRounds;
-    private long firstServedMs;
+    private volatile long firstServedMs = -1;
 
     Coverage(Pace pace) {
         this.pace = pace;
@@ -70,8 +72,8 @@ final class Coverage {
     }
 
     /** The time since the first cluster served. */
-    synchronized long huntedMs() {
-        return clusters == 0 ? 0 : requests.elapsedMs() - firstServedMs;
+    long huntedMs() {
+        return firstServedMs < 0 ? 0 : requests.elapsedMs() - firstServedMs;
     }
 
     synchronized void roundEnded(Round round, boolean decided, Choices settings) {
@@ -99,6 +101,26 @@ final class Coverage {
     /** An assertion of the server that has to be reached at some time. */
     synchronized void assertionSeen(String message, boolean satisfied) {
         assertions.merge(message, satisfied, Boolean::logicalOr);
+    }
+
+    synchronized List<String> satisfiedAssertions() {
+        return assertions.keySet().stream().filter(assertions::get).toList();
+    }
+
+    synchronized void situationsSeen(List<Situation> possible, List<Situation> witnessed) {
+        possible.forEach(it -> situations.merge(it.toString(), witnessed.contains(it) ? 1L : 0L, Long::sum));
+    }
+
+    private String situationsReached() {
+        List<String> missed = situations.keySet().stream()
+                .filter(name -> situations.get(name) == 0)
+                .toList();
+        return (situations.size() - missed.size()) + " of " + situations.size()
+                + (missed.isEmpty() ? "" : "; not seen: " + String.join(", ", missed));
+    }
+
+    synchronized void addUndecidedOf(Coverage replay) {
+        undecided.putAll(replay.undecided);
     }
 
     synchronized void functionsRan(FunctionCoverage coverage) {
@@ -172,7 +194,9 @@ final class Coverage {
         lines.put("operations", counts(requests.served()) + "; " + requests.failed() + " requests failed");
         lines.put("checked", counts(requests.checked()));
         lines.put("faults", counts(faults));
+        if (!situations.isEmpty()) lines.put("situations", situationsReached());
         lines.put("functions", functions);
+        lines.put("time", time.summary());
         lines.put("settings", String.join(" ", settings(true)));
         lines.put("never reached", String.join(", ", neverReached()));
         Map<String, String> byReason = new LinkedHashMap<>();
@@ -232,6 +256,7 @@ final class Coverage {
         json.set("operations", Json.MAPPER.valueToTree(requests.served()));
         json.set("checked", Json.MAPPER.valueToTree(requests.checked()));
         json.set("faults", Json.MAPPER.valueToTree(faults));
+        json.set("situations", Json.MAPPER.valueToTree(situations));
         json.set("choices", Json.MAPPER.valueToTree(choices));
         json.set("undecided", Json.MAPPER.valueToTree(undecided));
         json.set("summary", Json.MAPPER.valueToTree(summary()));

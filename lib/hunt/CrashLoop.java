@@ -3,7 +3,7 @@ package hunt;
 import deploy.Deployment;
 import java.util.ArrayList;
 import java.util.List;
-import nemesis.kinds.FailpointKind;
+import nemesis.kinds.ArmedFault;
 import nemesis.kinds.FaultKind;
 import nemesis.kinds.FaultKinds;
 import probe.NodeProbe;
@@ -40,7 +40,7 @@ final class CrashLoop {
     static boolean needsAgent(List<TakenStep> remaining) {
         return remaining.stream()
                 .flatMap(taken -> FaultKinds.find(taken.step().name()).stream())
-                .filter(kind -> kind.needsProbe() || kind.undoneBy().equals("restart"))
+                .filter(kind -> kind.needsProbe() || FaultTraits.restarts(kind))
                 .findFirst()
                 .map(FaultKind::needsProbe)
                 .orElse(true);
@@ -74,11 +74,12 @@ final class CrashLoop {
         int first = steps.size();
         crash(kind);
         if (kind.needsProbe())
-            steps.set(first, FailpointKind.withFunction(steps.get(first), NodeProbe.anyDuring("recovery")));
+            steps.set(first, ArmedFault.withPoint(steps.get(first), NodeProbe.anyDuring("recovery")));
     }
 
     private void crash(FaultKind kind) {
-        steps.addAll(kind.draw(dice, deployment, deployment.ids()));
+        for (ScheduleStep step : kind.draw(dice, deployment, deployment.ids()))
+            steps.add(kind.choosesPoint() ? ArmedFault.withPoint(step, NodeProbe.ANY) : step);
         if (!kind.endsProcessAtOnce()) {
             add(kind.needsProbe() ? "await failpoint" : "await crash");
             plannedMs += restartMs;

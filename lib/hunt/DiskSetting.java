@@ -42,10 +42,15 @@ final class DiskSetting {
         return true;
     }
 
+    /** Whether a hunt has this value only by {@code --choose}. */
+    static boolean isOnRequest(String name, String value) {
+        return name.equals(NAME) && !value.equals(EXT4) && !value.equals(REAL);
+    }
+
     static boolean losesPower(Script script) {
         return script.steps().stream()
                 .flatMap(step -> FaultKinds.find(OptionalSteps.unwrap(step).name()).stream())
-                .anyMatch(kind -> kind.label().equals("power loss"));
+                .anyMatch(FaultTraits::losesPower);
     }
 
     static boolean isExt4(Script script) {

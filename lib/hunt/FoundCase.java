@@ -22,9 +22,10 @@ import kit.text.ResultFile;
 import search.FaultSchedule;
 
 /** Writes a finding as a schedule, and as a copy of the hunting case that replays it. */
-record FoundCase(Case c, Findings.Group group, int number) {
+record FoundCase(Case c, Findings.Group group, int number, HuntMemory memory) {
     private static final Set<String> FLAGS_OF_THE_SEARCH =
-            Set.of("--minutes", "--shrink-minutes", "--faults", "--choose", "--seed");
+            Set.of("--minutes", "--shrink-minutes", "--faults", "--choose", "--seed", "--corpus");
+    private static final Set<String> SWITCHES_OF_THE_SEARCH = Set.of("--keep-going", "--no-corpus", "--blind");
 
     private Path schedule() {
         return c.workspace().file(number == 1 ? "schedule.json" : "schedule-" + number + ".json");
@@ -37,6 +38,7 @@ record FoundCase(Case c, Findings.Group group, int number) {
 
     /** The rate says how often the script reproduced the finding; it is empty if that was not measured. */
     void write(Script script, String rate) {
+        memory.keep(group, script);
         new FaultSchedule(c.seed(), group.nodes(), script.steps()).write(schedule(), List.of());
         String steps = script.steps().stream()
                 .map(step -> "\n                        " + literal(step))
@@ -72,7 +74,7 @@ record FoundCase(Case c, Findings.Group group, int number) {
         for (Iterator<String> given = c.options().flagsGiven().iterator(); given.hasNext(); ) {
             String word = given.next();
             if (FLAGS_OF_THE_SEARCH.contains(word)) given.next();
-            else if (!word.equals("--keep-going")) flags.add(word);
+            else if (!SWITCHES_OF_THE_SEARCH.contains(word)) flags.add(word);
         }
         return FailureText.again(
                 CommandText.script("run_all.java") + " " + CommandText.quoted(file.toString()), 0, flags);

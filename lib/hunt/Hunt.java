@@ -7,15 +7,12 @@ import deploy.remote.RemoteSite;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.stream.Stream;
 import kit.Case;
 import kit.Skipped;
 import kit.UsageError;
@@ -24,10 +21,7 @@ import kit.text.ResultFile;
 import kit.text.Secrets;
 import kit.verdict.PassRule;
 import probe.FunctionCoverage;
-import search.Choices;
-import search.Dice;
 import search.FaultSchedule;
-import search.ScheduleStep;
 
 /**
  * Searches for a broken guarantee (docs/hunting.md). Each cluster gets drawn settings, and each of its rounds a few drawn
@@ -36,26 +30,18 @@ import search.ScheduleStep;
 public final class Hunt {
     private static final Duration DEFAULT_TIME = Duration.ofMinutes(1);
     private static final Duration DEFAULT_SHRINK_TIME = Duration.ofMinutes(2);
-    private static final int MIN_ROUNDS = 2;
-    private static final long MIN_CLUSTER_MS = 8000;
-    private static final long MAX_CLUSTER_MS = 60_000;
-    /** A cluster lives at least so many times as long as its start took. */
-    private static final int LIFE_PER_START = 4;
-
-    private static final long LIFE_PER_FAILOVER = 15;
-    /** For each fault of {@code --faults} that has not hit when the time is over. */
-    private static final int OVERTIME_ROUNDS = 3;
+    /** The findings of the corpus get a part of the time on top. */
+    private static final int TIME_PER_REPLAY_TIME = 3;
 
     private final Case c;
     private final Clusters clusters;
     private final Coverage coverage = new Coverage(new Pace());
     private final Findings findings;
     private final Optional<Replay> replay;
-    private final Dice dice;
-    private final Swarm swarm;
+    private final HuntMemory memory;
     private final long limitMs;
     private final AtomicBoolean summarized = new AtomicBoolean();
-    private final Map<String, Integer> overtime = new HashMap<>();
+
     private ObjectNode figures;
     private boolean keepGoing;
 
@@ -64,8 +50,7 @@ public final class Hunt {
         replay = Replay.requested(c);
         findings = new Findings(c, coverage::huntedMs, this::saveAsCase);
         clusters = new Clusters(c, factory, findings);
-        dice = new Dice(c.seed());
-        swarm = new Swarm(dice);
+        memory = new HuntMemory(c, replay.isPresent());
         limitMs = c.options().log().searchTime().orElse(DEFAULT_TIME).toMillis();
     }
 
@@ -97,6 +82,7 @@ public final class Hunt {
         // read at once, so that a hunt that ends early does not report them as ignored
         Duration shrinkTime = c.options().log().shrinkTime().orElse(DEFAULT_SHRINK_TIME);
         keepGoing = c.options().hunt().keepGoing();
+        var exploration = new Exploration(c, clusters, coverage, memory, limitMs, this::foundEnough);
         // the seed alone would not repeat them, since the draws follow the servers' timing
         for (Path attempt : c.options().hunt().earlierAttempts())
             for (Path schedule : ClusterFiles.schedulesIn(attempt)) {
@@ -105,108 +91,36 @@ public final class Hunt {
                         .attempts(1)
                         .run(c, clusters, new Coverage(coverage.pace));
             }
-        if (findings.unknown().isEmpty()) {
-            drawRounds();
+        boolean retryFailed = !findings.unknown().isEmpty();
+        long replaysEndMs = c.elapsedMs() + limitMs / TIME_PER_REPLAY_TIME;
+        if (!retryFailed)
+            new CorpusReplays(c, clusters, memory, coverage).run(() -> foundEnough() || c.elapsedMs() > replaysEndMs);
+        if (!retryFailed && !foundEnough()) {
+            drawRounds(exploration);
             summarize();
             gap().ifPresent(c::untested);
         }
         shrink(shrinkTime);
     }
 
-    private void drawRounds() {
+    private void drawRounds(Exploration exploration) {
         c.step("hunt for " + limitMs / 1000 + " s", () -> {
             try (var ticker = Executors.newSingleThreadScheduledExecutor(
                     Thread.ofPlatform().daemon().factory())) {
                 var _ = ticker.scheduleAtFixedRate(() -> c.progress(coverage.headline()), 1, 1, TimeUnit.SECONDS);
-                int turn = 0;
-                do huntOnNewCluster(turn++);
-                while (coverage.rounds() > 0 && goesOn());
+                exploration.run();
             }
         });
     }
 
-    private List<String> namedFaults() {
-        return Repertoire.named(c.options().hunt().faults());
-    }
-
     private Optional<String> gap() {
-        PassRule rule = coverage.passRule(namedFaults());
+        PassRule rule = coverage.passRule(Repertoire.named(c.options().hunt().faults()));
         rule.requireAnyFault();
         return rule.gap();
     }
 
-    private boolean goesOn() {
-        if (coverage.cannotHaveFaults()) return false;
-        if (!keepGoing && !findings.unknown().isEmpty()) return false;
-        return coverage.huntedMs() < limitMs || !overdueFaults().isEmpty();
-    }
-
-    private List<String> overdueFaults() {
-        return coverage.untested(namedFaults()).stream()
-                .filter(name -> coverage.huntedMs() >= limitMs && overtime.getOrDefault(name, 0) < OVERTIME_ROUNDS)
-                .toList();
-    }
-
-    private void huntOnNewCluster(int turn) {
-        long askedMs = c.elapsedMs();
-        ClusterRun run = clusters.use(
-                DiskSetting.forHunt(c),
-                fixed -> Choices.drawn(fixed, c.seed(), turn),
-                coverage,
-                /* wantsProbes= */ true,
-                // the first start includes downloads and the check of the driver
-                cluster -> runRounds(cluster, turn == 0 ? 0 : c.elapsedMs() - askedMs));
-        if (run.rounds().isEmpty()) overdueFaults().forEach(name -> overtime.merge(name, 1, Integer::sum));
-        clusters.repeatIfUndecided(run, run.script());
-    }
-
-    private void runRounds(HuntedCluster cluster, long startMs) {
-        Repertoire repertoire =
-                Repertoire.of(cluster.target(), c.options().hunt().faults());
-        coverage.clusterStarted(cluster.target(), repertoire);
-        long servedMs = c.elapsedMs();
-        int leastRounds = Math.max(1, coverage.rounds()) + MIN_ROUNDS; // the calibration does not count
-        while (true) {
-            runRound(cluster, repertoire);
-            boolean old = coverage.rounds() >= leastRounds
-                    && !cluster.hasJustGrown()
-                    && c.elapsedMs() >= servedMs + lifeMs(startMs);
-            if (old || !cluster.isUsable() || repertoire.names().isEmpty() || !goesOn()) return;
-        }
-    }
-
-    /** A young hunt tries many settings, and an older one lets state build up. */
-    private long lifeMs(long startMs) {
-        long ofServer = Math.max(LIFE_PER_START * startMs, LIFE_PER_FAILOVER * coverage.pace.failoverMs());
-        return Math.clamp(Math.max(ofServer, coverage.huntedMs() / 8), MIN_CLUSTER_MS, MAX_CLUSTER_MS);
-    }
-
-    private List<String> nextKinds(Repertoire repertoire) {
-        Optional<String> overdue = overdueFaults().stream().findFirst();
-        overdue.ifPresent(name -> overtime.merge(name, 1, Integer::sum));
-        return overdue.filter(repertoire.names()::contains)
-                .map(List::of)
-                .orElseGet(() -> swarm.next(repertoire.names()));
-    }
-
-    private void runRound(HuntedCluster cluster, Repertoire repertoire) {
-        List<String> kill = Stream.of("kill", "kill-at")
-                .filter(repertoire.names()::contains)
-                .limit(1)
-                .toList();
-        boolean calibrates = coverage.rounds() == 0 && !kill.isEmpty();
-        List<String> kinds = calibrates ? kill : nextKinds(repertoire);
-        long seed = dice.random().nextLong();
-        var choices = Choices.drawn(c.options().hunt().choices(), c.seed(), coverage.rounds());
-        if (cluster.run(seed, choices, drawSteps(cluster.target(), new Dice(seed), kinds, calibrates)))
-            requireKnownChoices(c.options().hunt().choices().keySet(), coverage);
-    }
-
-    private List<ScheduleStep> drawSteps(Target target, Dice ofRound, List<String> kinds, boolean calibrates) {
-        if (target.isEmbedded() && !calibrates)
-            return new CrashLoop(ofRound, target.deployment(), kinds, coverage.pace.measuredMs()).draw();
-        var generator = new StepGenerator(ofRound, target, kinds, coverage.pace.failoverMs());
-        return calibrates ? generator.calibration() : generator.draw();
+    private boolean foundEnough() {
+        return !keepGoing && !findings.unknown().isEmpty();
     }
 
     static void requireKnownChoices(Set<String> names, Coverage coverage) {
@@ -222,13 +136,14 @@ public final class Hunt {
     }
 
     private FoundCase foundCase(Findings.Group group) {
-        return new FoundCase(c, group, findings.replayable().indexOf(group) + 1);
+        return new FoundCase(c, group, findings.replayable().indexOf(group) + 1, memory);
     }
 
     private void summarize() {
         saveSummary();
         if (summarized.getAndSet(true)) return;
         coverage.summary().forEach((title, line) -> c.announce(title + ": " + line));
+        memory.summary().ifPresent(line -> c.announce("corpus: " + line));
         for (Findings.Group group : findings.all())
             if (group.count().get() > 1) c.announce(group.count() + " times: " + group.title());
     }
@@ -241,12 +156,13 @@ public final class Hunt {
         }
         ObjectNode json = figures.deepCopy();
         findings.addTo(json);
+        memory.addTo(json);
         ResultFile.keep(
                 c.workspace().file("hunt.json"), Secrets.mask(json.toString()).getBytes(UTF_8));
     }
 
     private void saveFunctions() {
-        FunctionCoverage functions = clusters.functionCoverage();
+        FunctionCoverage functions = clusters.probes.coverage();
         coverage.functionsRan(functions);
         if (!functions.packages().isEmpty())
             ResultFile.keep(

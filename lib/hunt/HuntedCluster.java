@@ -13,7 +13,6 @@ import kit.Observation;
 import kit.SetupError;
 import probe.NodeProbe;
 import search.Choices;
-import search.ScheduleStep;
 import workload.LoadShape;
 
 /** A running cluster of a hunt, on which rounds run and are checked. */
@@ -30,6 +29,7 @@ final class HuntedCluster {
     private final Watchdog watchdog;
     private final StepRunner runner;
     private final ServerSignals signals = new ServerSignals();
+    private final List<String> failedAssertions = new ArrayList<>();
     private boolean usable = true;
     private boolean passed;
     private int leastRounds;
@@ -68,22 +68,15 @@ final class HuntedCluster {
                 .equals(Choices.word(shape));
     }
 
-    private List<Node> processes() {
+    List<Node> processes() {
         return target.deployment().nodes().stream().map(BreakableNode::process).toList();
     }
 
     /** Runs a round. Returns whether it passed. */
-    boolean run(long seed, Choices choices, List<ScheduleStep> steps) {
+    boolean run(long seed, Choices choices, RoundPlan plan) {
+        coverage.time.enter(TimeProfile.Phase.WARM_UP);
         int number = run.rounds().size() + 1;
-        var round = new Round(
-                c,
-                target,
-                coverage.requests,
-                number,
-                seed,
-                choices,
-                runner,
-                steps.stream().map(TakenStep::new).toList());
+        var round = new Round(c, target, coverage, number, seed, choices, runner, plan);
         run.roundBegins(round, target.deployment().ids().size());
         c.trail()
                 .note("hunt: round " + number + " of " + run.name() + " with "
@@ -127,7 +120,9 @@ final class HuntedCluster {
         if (findings.isEmpty() && seen.gaps().isEmpty() && !(round.wasApplied() && seen.checked()))
             throw new SetupError("a round of a hunt must call round.applyFaults(), and then check something");
         findings.addAll(c.observe(() -> checkSignals(round)).findings());
-        return report(findings, seen);
+        if (!report(findings, seen)) return false;
+        Observation ofMembers = observe("the catch-up of members", runner::expectCatchUp);
+        return report(ofMembers.findings(), ofMembers);
     }
 
     /** Returns whether there is neither a finding nor a gap. */
@@ -157,15 +152,13 @@ final class HuntedCluster {
 
     /** A panic is a fine way to refuse a damaged or failing disk. */
     private void checkSignals(Round round) {
+        readAssertions();
         List<String> reports = new ArrayList<>();
         for (BreakableNode node : target.deployment().nodes())
             reports.addAll(
                     signals.newReports(node.process().id(), node.process().log()));
-        List<String> failed = new ArrayList<>();
-        assertions
-                .nodesByFile()
-                .forEach((file, node) ->
-                        failed.addAll(signals.newFailedAssertions(node, file, coverage::assertionSeen)));
+        List<String> failed = List.copyOf(failedAssertions);
+        failedAssertions.clear();
         if (round.hasFailingDisk()) return;
         c.trail().forget();
         c.check(
@@ -173,5 +166,13 @@ final class HuntedCluster {
                 reports,
                 Counterexamples.noneAgainst("no panic, data race or sanitizer report"));
         c.check("server.assertions-hold", failed, Counterexamples.noneAgainst("no failed assertion of the server"));
+    }
+
+    /** Brings the coverage of assertions up to date. Failed ones are checked at the end of the round. */
+    void readAssertions() {
+        assertions
+                .nodesByFile()
+                .forEach((file, node) ->
+                        failedAssertions.addAll(signals.newFailedAssertions(node, file, coverage::assertionSeen)));
     }
 }

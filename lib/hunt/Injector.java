@@ -1,7 +1,6 @@
 package hunt;
 
 import deploy.Deployment;
-import fault.Failpoint;
 import fault.MissedFaults;
 import java.util.List;
 import java.util.Optional;
@@ -9,12 +8,14 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import kit.Case;
 import kit.Skipped;
 import kit.Together;
-import nemesis.kinds.FailpointKind;
+import nemesis.kinds.ArmedFault;
 import nemesis.kinds.FaultKind;
 import search.ScheduleStep;
 
@@ -32,25 +33,36 @@ final class Injector implements AutoCloseable {
     private final MissedFaults missedFaults;
     private volatile Optional<String> lastMiss = Optional.empty();
 
+    private final Supplier<ClusterState> state;
+    private final Listener listener;
+
+    interface Listener {
+        void undone(FaultKind kind, List<Integer> nodes);
+
+        void hit(Hit hit);
+    }
+
     /** The faults of one step are a batch, and have the same origin. */
     private record Active(
-            FaultKind kind, ScheduleStep step, TakenStep origin, long sinceMs, AtomicBoolean missed, Runnable undo) {
+            FaultKind kind,
+            ScheduleStep step,
+            TakenStep origin,
+            long sinceMs,
+            AtomicBoolean missed,
+            AtomicReference<ClusterState> before,
+            Runnable undo) {
         List<Integer> nodes() {
             return kind.nodes(step);
         }
 
-        Optional<Failpoint> failpoint() {
-            return undo instanceof FailpointKind.Armed armed ? Optional.of(armed.failpoint()) : Optional.empty();
-        }
-
-        /** False until a failpoint holds a thread, or has ended its node if it is to. */
         boolean hasStruck() {
-            return failpoint().stream()
-                    .allMatch(it -> kind.disablesNode() ? it.isOver() : it.hit().isPresent());
+            return !(undo instanceof ArmedFault armed) || armed.hasStruck().getAsBoolean();
         }
     }
 
-    Injector(Case c, Deployment deployment, Coverage coverage) {
+    Injector(Case c, Deployment deployment, Coverage coverage, Supplier<ClusterState> state, Listener listener) {
+        this.state = state;
+        this.listener = listener;
         this.c = c;
         this.deployment = deployment;
         this.coverage = coverage;
@@ -63,13 +75,14 @@ final class Injector implements AutoCloseable {
 
     /** Injects faults on nodes at the same moment, and faults on links one after the other. */
     void inject(FaultKind kind, List<ScheduleStep> steps, TakenStep origin) {
+        ClusterState before = state.get();
         if (kind.scope() == FaultKind.Scope.NODE && !kind.damagesNode() && steps.size() > 1)
-            Together.each(steps, step -> injectOne(kind, step, origin));
+            Together.each(steps, step -> injectOne(kind, step, origin, before));
         // the owner of a shared disk loses power only after the others
-        steps.forEach(step -> injectOne(kind, step, origin));
+        steps.forEach(step -> injectOne(kind, step, origin, before));
     }
 
-    private void injectOne(FaultKind kind, ScheduleStep step, TakenStep origin) {
+    private void injectOne(FaultKind kind, ScheduleStep step, TakenStep origin, ClusterState before) {
         if (!allows(kind, step)) return;
         if (damages(kind)) damaged.add(step.number(0));
         MISSED.set(new AtomicBoolean());
@@ -77,8 +90,8 @@ final class Injector implements AutoCloseable {
         try {
             Runnable undo = kind.apply(c, deployment, step);
             origin.begin();
-            var fault = new Active(kind, step, origin, sinceMs, MISSED.get(), undo);
-            fault.failpoint().ifPresent(origin::add);
+            var fault = new Active(kind, step, origin, sinceMs, MISSED.get(), new AtomicReference<>(before), undo);
+            if (undo instanceof ArmedFault armed) origin.add(armed);
             active.add(fault);
         } catch (Skipped e) {
             origin.refuse(e);
@@ -109,13 +122,13 @@ final class Injector implements AutoCloseable {
                                 && it.nodes().contains(node));
     }
 
-    /** Keeps faults off the process of one node at a time. Returns whether that is possible now. */
-    boolean reserve(int node) {
-        return reserved.isEmpty() && isFree(node) && reserved.add(node);
+    /** Keeps faults off these processes, for one action at a time. Returns whether that is possible now. */
+    boolean reserve(List<Integer> nodes) {
+        return reserved.isEmpty() && nodes.stream().allMatch(this::isFree) && reserved.addAll(nodes);
     }
 
-    void release(int node) {
-        reserved.remove(node);
+    void release() {
+        reserved.clear();
     }
 
     void undoAll() {
@@ -139,6 +152,7 @@ final class Injector implements AutoCloseable {
 
     private void undo(Predicate<Active> selected) {
         List<Active> faults = active.stream().filter(selected).toList();
+        ClusterState after = state.get();
         active.removeAll(faults);
         faults.stream().filter(it -> it.kind.scope() == FaultKind.Scope.NETWORK).forEach(this::undoOne);
         Together.each(
@@ -146,6 +160,10 @@ final class Injector implements AutoCloseable {
                         .filter(it -> it.kind.scope() == FaultKind.Scope.NODE)
                         .toList(),
                 this::undoOne);
+        for (Active fault : faults) {
+            listener.undone(fault.kind, fault.nodes());
+            if (!fault.missed.get()) listener.hit(new Hit(fault.kind, fault.nodes(), fault.before.get(), after));
+        }
     }
 
     private void undoOne(Active fault) {
@@ -170,8 +188,20 @@ final class Injector implements AutoCloseable {
                 .anyMatch(it -> it.kind.silencesNode() && it.nodes().contains(node));
     }
 
-    boolean failpointsAreReached() {
-        return active.stream().allMatch(Active::hasStruck);
+    /** The only kind of fault that is active, if there is just one. */
+    Optional<FaultKind> soleKind() {
+        List<FaultKind> kinds = active.stream().map(Active::kind).distinct().toList();
+        return kinds.stream().filter(_ -> kinds.size() == 1).findFirst();
+    }
+
+    /** To be called often, so that an armed fault knows the state in which it has struck. */
+    void followArmed() {
+        for (Active fault : active) if (!fault.hasStruck()) fault.before.set(state.get());
+    }
+
+    /** Whether a fault of such a kind has yet to strike. */
+    boolean isArmed(Predicate<FaultKind> kinds) {
+        return active.stream().anyMatch(it -> kinds.test(it.kind) && !it.hasStruck());
     }
 
     boolean isHealed() {

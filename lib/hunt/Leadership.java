@@ -2,12 +2,15 @@ package hunt;
 
 import driver.Told;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
@@ -15,17 +18,21 @@ import java.util.function.BooleanSupplier;
 /** The last known leader and progress of each node. Without a leader, the nodes' order stands in for it. */
 final class Leadership implements AutoCloseable {
     private static final Duration POLL = Duration.ofMillis(60);
+    private static final Duration URGENT_POLL = Duration.ofMillis(15);
     /** A status that is costly is asked for less often. */
     private static final int PAUSE_PER_ANSWER = 8;
 
     private final List<Integer> ids;
     private final Map<Integer, Long> applied = new HashMap<>();
     private final Map<Integer, OptionalInt> claims = new HashMap<>();
+    private final Map<Integer, Long> answeredNanos = new ConcurrentHashMap<>();
+    private final List<Thread> pollers = new ArrayList<>();
     private final AtomicInteger changes;
     private int leader;
     private int previous;
     private int term = -1;
     private boolean known;
+    private volatile boolean urgent;
     private volatile boolean closed;
 
     Leadership(List<Integer> ids, AtomicInteger changes) {
@@ -39,20 +46,33 @@ final class Leadership implements AutoCloseable {
     void follow(Target target, BooleanSupplier silent) {
         for (int id : ids) {
             ask(target, id);
-            Thread.ofPlatform().daemon().name("status-" + id).start(() -> {
+            pollers.add(Thread.ofPlatform().daemon().name("status-" + id).start(() -> {
                 while (!closed) {
                     long from = System.nanoTime();
                     if (!silent.getAsBoolean()) ask(target, id);
-                    LockSupport.parkNanos(Math.clamp(
-                            PAUSE_PER_ANSWER * (System.nanoTime() - from), POLL.toNanos(), 4 * POLL.toNanos()));
+                    long least = (urgent ? URGENT_POLL : POLL).toNanos();
+                    LockSupport.parkNanos(Math.clamp(PAUSE_PER_ANSWER * (System.nanoTime() - from), least, 4 * least));
                 }
-            });
+            }));
+        }
+    }
+
+    /** Polls more often during a wait for a status. */
+    boolean urgently(BooleanSupplier wait) {
+        urgent = true;
+        pollers.forEach(LockSupport::unpark);
+        try {
+            return wait.getAsBoolean();
+        } finally {
+            urgent = false;
         }
     }
 
     private void ask(Target target, int id) {
         try {
+            long asked = System.nanoTime();
             update(id, target.status(id));
+            answeredNanos.put(id, asked);
         } catch (Exception e) {
             update(id, Told.noLeader());
         }
@@ -74,6 +94,19 @@ final class Leadership implements AutoCloseable {
         }
         leader = id;
         known = true;
+    }
+
+    boolean hasAnsweredSince(int id, long nanos) {
+        return answeredNanos.getOrDefault(id, nanos) - nanos > 0;
+    }
+
+    /** Whether the node has ever answered a status request. */
+    boolean answers(int id) {
+        return answeredNanos.containsKey(id);
+    }
+
+    synchronized Optional<Long> applied(int id) {
+        return Optional.ofNullable(applied.get(id));
     }
 
     synchronized int leader() {

@@ -2,7 +2,11 @@ package hunt;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import nemesis.kinds.FaultKind;
 
 /** The measured failover time, from which the waits of a hunt are drawn. */
 final class Pace {
@@ -13,6 +17,9 @@ final class Pace {
     private static final int MAX_SPEEDUP = 50;
 
     private final Deque<Long> samples = new ArrayDeque<>();
+    /** A server may notice a crash at once, and silence only by a timeout. */
+    private final Map<String, Pace> byFault = new HashMap<>();
+
     private BooleanSupplier lightLoad = () -> true;
     private boolean measuredUnderLightLoad;
 
@@ -31,6 +38,34 @@ final class Pace {
         measuredUnderLightLoad = light;
         samples.addLast(millis);
         if (samples.size() > KEPT) samples.removeFirst();
+    }
+
+    /** Records that another node took writes so long after this fault had silenced the leader. */
+    synchronized void addFailover(FaultKind fault, long millis) {
+        add(millis);
+        Pace own = byFault.computeIfAbsent(key(fault), _ -> new Pace());
+        own.roundBegins(lightLoad);
+        own.add(millis);
+    }
+
+    /** Whether the failover after this fault deserves a long wait, as the first one of its kind does. */
+    synchronized boolean takeFirstTurn(FaultKind fault) {
+        return byFault.putIfAbsent(key(fault), new Pace()) == null && (!isMeasured() || hasFailedOver());
+    }
+
+    private static String key(FaultKind fault) {
+        return FaultTraits.restarts(fault) ? "crash" : fault.name();
+    }
+
+    synchronized boolean hasFailedOver() {
+        return byFault.values().stream().anyMatch(Pace::isMeasured);
+    }
+
+    /** The pace after this kind of fault, or the overall one until that is measured. */
+    synchronized Pace after(FaultKind fault) {
+        return Optional.ofNullable(byFault.get(key(fault)))
+                .filter(Pace::isMeasured)
+                .orElse(this);
     }
 
     synchronized boolean isMeasured() {

@@ -21,7 +21,8 @@ import nemesis.kinds.FaultKinds;
  */
 record Repertoire(List<String> names, Map<String, String> leftOut) {
     private static final String STANDARD = "standard";
-    private static final Set<String> OPTIONAL_ACTIONS = Set.of("compact", "transfer-leader", "replace-member");
+    private static final Set<String> OPTIONAL_ACTIONS =
+            Set.of("compact", "transfer-leader", ActionNames.REPLACE_MEMBER, ActionNames.RESIZE_CLUSTER);
 
     /** Takes the names of {@code --faults}, or the server's fault model if there are none. */
     static Repertoire of(Target target, List<String> asked) {

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kit.Case;
@@ -19,7 +20,6 @@ import kit.SetupError;
 import nemesis.kinds.FaultKind;
 import nemesis.kinds.FaultKinds;
 import search.Choices;
-import search.ScheduleStep;
 import workload.LoadControl;
 import workload.LoadShape;
 import workload.Workload;
@@ -41,14 +41,17 @@ public final class Round implements LoadControl {
     private final Case c;
     private final Target target;
     private final Requests requests;
+    private final TimeProfile time;
     private final int number;
     private final long seed;
     private final Choices choices;
     private final StepRunner runner;
-    private final List<TakenStep> steps;
+    private final RoundPlan plan;
+    private final List<TakenStep> steps = new CopyOnWriteArrayList<>();
     private final Map<String, HistoryWriter> histories = new ConcurrentHashMap<>();
     private volatile LoadShape load;
     private boolean applied;
+
     private volatile boolean skipsSteps;
 
     /** Writes what the clients have recorded so far. */
@@ -60,20 +63,21 @@ public final class Round implements LoadControl {
     Round(
             Case c,
             Target target,
-            Requests requests,
+            Coverage coverage,
             int number,
             long seed,
             Choices choices,
             StepRunner runner,
-            List<TakenStep> steps) {
+            RoundPlan plan) {
         this.c = c;
         this.target = target;
-        this.requests = requests;
+        requests = coverage.requests;
+        time = coverage.time;
         this.number = number;
         this.seed = seed;
         this.choices = choices;
         this.runner = runner;
-        this.steps = steps;
+        this.plan = plan;
     }
 
     /** Differs among the rounds on one cluster, for the names of keys. */
@@ -92,9 +96,9 @@ public final class Round implements LoadControl {
 
     /** The names of its steps, such as {@code kill}. A {@code kill-at} also counts as a {@code kill}. */
     public Set<String> faults() {
-        return steps.stream()
-                .map(TakenStep::step)
-                .map(ScheduleStep::name)
+        return plan.parts().stream()
+                .flatMap(List::stream)
+                .map(step -> StepSyntax.fault(step).name())
                 .flatMap(name ->
                         Stream.concat(Stream.of(name), FaultKinds.find(name).flatMap(FaultKind::plainKind).stream()))
                 .collect(Collectors.toSet());
@@ -133,7 +137,15 @@ public final class Round implements LoadControl {
         return Wait.until(condition, recoveryLimit(), servers(), probe);
     }
 
+    void checksBegin() {
+        time.enter(TimeProfile.Phase.CHECKS);
+    }
+
     Duration recoveryLimit() {
+        return recoveryLimit(c, target);
+    }
+
+    static Duration recoveryLimit(Case c, Target target) {
         return Duration.ofMillis(
                 Math.round(target.longestRecovery().toMillis() * c.options().timeScale()));
     }
@@ -158,7 +170,7 @@ public final class Round implements LoadControl {
     public void applyFaults() {
         if (applied) throw new SetupError("a round has one schedule: call applyFaults() once");
         applied = true;
-        runner.run(steps, () -> skipsSteps);
+        runner.run(plan, steps, () -> skipsSteps);
     }
 
     /** Skips to the heal, for a workload that has a finding or cannot continue. Any thread may call it. */

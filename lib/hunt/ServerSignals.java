@@ -1,22 +1,15 @@
 package hunt;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import com.fasterxml.jackson.databind.JsonNode;
-import java.io.RandomAccessFile;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.BiConsumer;
-import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import kit.TextFile;
 import kit.Unchecked;
 import kit.text.Json;
 import kit.text.Secrets;
-import org.apache.commons.lang3.ArrayUtils;
 import org.apache.commons.lang3.StringUtils;
 
 /** Reads what servers say of their own bugs: panics, reports of race detectors and sanitizers, and failed assertions. */
@@ -42,14 +35,13 @@ public final class ServerSignals {
     private static final int LINES_SHOWN = 14;
     private static final int MAX_REPORTS = 3;
     private static final int MAX_LINE_CHARS = 300;
-    private static final int CHUNK_BYTES = 1 << 20;
 
-    private final Map<Path, Long> offsets = new HashMap<>();
+    private final NewLines newLines = new NewLines();
 
     /** The first reports among the lines that the log has gained since the last call. */
     public List<String> newReports(String node, Path log) {
         List<List<String>> reports = new ArrayList<>();
-        forEachNewLine(log, whole -> {
+        newLines.forEach(log, whole -> {
             String line = TextFile.plain(StringUtils.abbreviate(Secrets.mask(whole), MAX_LINE_CHARS));
             if (!reports.isEmpty() && reports.getLast().size() < LINES_SHOWN)
                 reports.getLast().add(line);
@@ -64,7 +56,7 @@ public final class ServerSignals {
     /** The newly failed assertions of the Antithesis SDK. The listener learns of those that must hold only sometimes. */
     List<String> newFailedAssertions(String node, Path file, BiConsumer<String, Boolean> reached) {
         List<String> failed = new ArrayList<>();
-        forEachNewLine(file, line -> {
+        newLines.forEach(file, line -> {
             JsonNode assertion = Unchecked.orElse(Json.MAPPER.missingNode(), () -> Json.MAPPER.readTree(line))
                     .path("antithesis_assert");
             String type = assertion.path("display_type").asText();
@@ -85,23 +77,5 @@ public final class ServerSignals {
                                         Secrets.mask(assertion.path("details").toString()), MAX_LINE_CHARS)));
         });
         return failed;
-    }
-
-    /** A last line without its end is left for the next call. */
-    private void forEachNewLine(Path file, Consumer<String> action) {
-        if (file.toFile().length() <= offsets.getOrDefault(file, 0L)) return;
-        Unchecked.run(() -> {
-            try (var in = new RandomAccessFile(file.toFile(), "r")) {
-                byte[] chunk = new byte[CHUNK_BYTES];
-                for (int read = CHUNK_BYTES; read == CHUNK_BYTES; ) {
-                    in.seek(offsets.getOrDefault(file, 0L));
-                    read = Math.max(0, in.read(chunk));
-                    int end = ArrayUtils.lastIndexOf(chunk, (byte) '\n', read - 1) + 1;
-                    if (end == 0 && read == CHUNK_BYTES) end = read;
-                    offsets.merge(file, (long) end, Long::sum);
-                    new String(chunk, 0, end, UTF_8).lines().forEach(action);
-                }
-            }
-        });
     }
 }

@@ -30,6 +30,13 @@ final class Signature {
         return finding.check() + detail.map(it -> " (" + it + ")").orElse("") + (finding.known() ? ", known" : "");
     }
 
+    /** As {@link #sameBug}, for a finding of which only the title is left, and which may have entered the ledger since. */
+    static boolean hasTitle(Observation.Finding finding, String title) {
+        return message(finding)
+                .map(text -> title.equals(finding.check() + " (" + text + ")"))
+                .orElseGet(() -> StringUtils.substringBefore(title, " ").equals(finding.check()));
+    }
+
     /** Whether a replay has reproduced a finding. One bug may show as several anomalies of the same check. */
     static boolean sameBug(Observation.Finding a, Observation.Finding b) {
         return a.check().equals(b.check())

@@ -3,6 +3,7 @@ package hunt;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 import kit.Skipped;
 import kit.UsageError;
 import nemesis.kinds.FaultDraws;
@@ -12,12 +13,56 @@ import search.ScheduleStep;
 
 /** Rejects handwritten steps that make no sense, before anything is broken. */
 record StepSyntax(Target target) {
-    /** Whether it is a fault or an action, and so can hit or miss. */
+    /** Whether it is a fault, an action or an expectation, and so can hit or miss. */
     static boolean isFault(ScheduleStep step) {
         return !Set.of("wait", "await", "idle", "silence", "recover").contains(step.name());
     }
 
+    /** The step without {@code optional}; for an expectation, the fault or the action that it names. */
+    static ScheduleStep fault(ScheduleStep written) {
+        ScheduleStep step = OptionalSteps.unwrap(written);
+        List<String> words = step.arguments();
+        return Expectation.of(step).isPresent() && words.size() > 1
+                ? new ScheduleStep(words.get(1), words.subList(2, words.size()))
+                : step;
+    }
+
+    /** The names of the faults and actions that these steps need. */
+    static Set<String> faultsOf(List<ScheduleStep> steps) {
+        return steps.stream()
+                .map(StepSyntax::fault)
+                .filter(step -> isFault(step) && Expectation.of(step).isEmpty())
+                .map(ScheduleStep::name)
+                .collect(Collectors.toSet());
+    }
+
+    private void requireExpectation(ScheduleStep step) {
+        int words = step.arguments().size();
+        ScheduleStep named = fault(step);
+        boolean valid = Expectation.of(step)
+                .filter(expectation -> switch (expectation) {
+                    case WRITE -> words == 1;
+                    case ACTION ->
+                        words == 2
+                                && target.actions().containsKey(named.name())
+                                && !target.actions().get(named.name()).takesNodeOver();
+                    case NO_LEAK -> FaultTraits.named(FaultKind::silencesNode).test(named.name());
+                })
+                .isPresent();
+        require(step, valid, "expect write, expect action NAME, or expect no-leak with a crash, pause or cut");
+        FaultKinds.find(named.name()).ifPresent(kind -> requireFault(named, kind));
+    }
+
     void require(ScheduleStep written) {
+        requireForm(written);
+        FaultKinds.find(fault(written).name())
+                .flatMap(new FaultDraws(target.deployment())::unavailable)
+                .ifPresent(reason -> {
+                    throw new Skipped("'" + OptionalSteps.unwrap(written) + "' cannot be applied: " + reason);
+                });
+    }
+
+    void requireForm(ScheduleStep written) {
         ScheduleStep step = OptionalSteps.unwrap(written);
         String rest = String.join(" ", step.arguments());
         switch (step.name()) {
@@ -25,15 +70,17 @@ record StepSyntax(Target target) {
             case "await" ->
                 require(
                         step,
-                        rest.matches("write|leader|actions|crash|failpoint|\\d{1,8} writes"),
-                        "await write|leader|actions|crash|failpoint|N writes");
+                        rest.matches("write|leader|actions|crash|failpoint|catch-up|\\d{1,8} writes"),
+                        "await write|leader|actions|crash|failpoint|catch-up|N writes");
             case "idle", "silence" -> require(step, rest.isEmpty(), step.name());
             case "recover" ->
                 requireWithNodes(
                         step, rest.matches("|oldest|newest") || namesNodes(rest), "recover [oldest|newest|NODE]");
             default -> {
-                if (target.actions().containsKey(step.name()))
+                if (target.actions().containsKey(step.name())
+                        && Expectation.of(step).isEmpty())
                     requireWithNodes(step, namesNodes(rest), step.name() + " NODE");
+                else if (step.name().equals(Expectation.STEP)) requireExpectation(step);
                 else requireFault(step, FaultKinds.named(step.name()));
             }
         }
@@ -51,16 +98,13 @@ record StepSyntax(Target target) {
     private void requireFault(ScheduleStep step, FaultKind kind) {
         List<Integer> numbers = new ArrayList<>();
         for (String given : step.arguments()) {
-            String word = kind.takesNameAt(numbers.size()) ? "1" : given;
+            String word = kind.isName(numbers.size(), given) ? "1" : given;
             boolean isNode =
                     numbers.size() < kind.aim().nodeCount(step.arguments().size());
             requireWithNodes(step, isNode ? namesNodes(word) : word.matches("-?\\d{1,9}"), kind.syntax());
             numbers.add(isNode ? 1 : Integer.parseInt(word));
         }
         requireWithNodes(step, kind.accepts(numbers), kind.syntax());
-        new FaultDraws(target.deployment()).unavailable(kind).ifPresent(reason -> {
-            throw new Skipped("'" + step + "' cannot be applied: " + reason);
-        });
     }
 
     private boolean namesNodes(String word) {

@@ -1,62 +1,53 @@
 package hunt;
 
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import nemesis.kinds.FaultKind;
-import nemesis.kinds.FaultKinds;
 import search.Dice;
 
-/**
- * Draws the one to three kinds of fault of each round. With all kinds at once, each would undo the state that another
- * needs to show a bug. Kinds are drawn from a deck, so that none is left out for long.
- */
+/** Draws the kinds of fault of rounds and episodes. With all kinds at once, each would undo the state that another needs. */
 final class Swarm {
     /** The kinds that expose most bugs have several cards. */
-    private static final Map<String, Integer> CARDS =
-            Map.of("kill", 2, "power-loss", 2, "power-loss-at", 2, "cut", 2, "pause", 2, "kill-at", 2);
+    private static final Set<String> DOUBLED = Set.of("kill", "power-loss", "power-loss-at", "cut", "pause", "kill-at");
 
     private final Dice dice;
-    private final List<String> mainDeck = new ArrayList<>();
-    private final List<String> sideDeck = new ArrayList<>();
+    private final Deck<String> deck;
+
+    /**
+     * The kinds of one episode.
+     *
+     * @param faults one or two that disable a node, if the server can have such
+     * @param side a mild fault or an action that comes just before some of them
+     * @param action for an episode about an action
+     */
+    record Kinds(List<String> faults, Optional<String> side, Optional<String> action) {}
 
     Swarm(Dice dice) {
         this.dice = dice;
+        deck = new Deck<>(dice, name -> DOUBLED.contains(name) ? 2 : 1);
     }
 
-    List<String> next(List<String> available) {
-        Set<String> kinds = new LinkedHashSet<>();
-        // a round of only compactions and delays seldom shows anything
-        Map<Boolean, List<String>> disabling = available.stream().collect(Collectors.partitioningBy(Swarm::disables));
-        draw(mainDeck, disabling.get(true)).ifPresent(kinds::add);
-        // a paused node is most dangerous if it is cut off when it resumes
-        if (kinds.contains("pause") && available.contains("blackhole") && dice.between(1, 2) == 1)
-            kinds.add("blackhole");
-        else if (dice.between(1, 2) == 1) draw(mainDeck, disabling.get(true)).ifPresent(kinds::add);
-        if (dice.between(1, 3) > 1 || kinds.isEmpty())
-            draw(sideDeck, disabling.get(false)).ifPresent(kinds::add);
-        // the rest of the cluster must be whole, or no server could keep its data
-        return kinds.stream().filter(Swarm::damages).findFirst().map(List::of).orElse(List.copyOf(kinds));
+    /** A restart clears what is wrong in memory, and a failing disk excuses crashes, so some rounds do without. */
+    Scene forRound(Scene all) {
+        Scene scene = all.without(FaultTraits::damages);
+        if (dice.chance(65)) scene = scene.without(FaultTraits.named(FaultKind::excusesCrash));
+        if (dice.chance(20) && scene.has(FaultTraits::splits))
+            return scene.without(FaultTraits.named(FaultTraits::restarts).or(all::takesNodeOver));
+        return dice.chance(15) ? scene.without(FaultTraits.named(FaultTraits::losesPower)) : scene;
     }
 
-    static boolean disables(String name) {
-        return FaultKinds.find(name).filter(FaultKind::disablesNode).isPresent();
-    }
-
-    static boolean damages(String name) {
-        return FaultKinds.find(name).filter(FaultKind::damagesNode).isPresent();
-    }
-
-    private Optional<String> draw(List<String> deck, List<String> available) {
-        if (available.isEmpty()) return Optional.empty();
-        deck.retainAll(available);
-        if (deck.isEmpty())
-            available.forEach(name -> deck.addAll(Collections.nCopies(CARDS.getOrDefault(name, 1), name)));
-        return Optional.of(deck.remove(dice.between(0, deck.size() - 1)));
+    Kinds forEpisode(Scene scene, Situation situation) {
+        List<String> candidates = situation.faultsIn(scene);
+        List<String> faults = new ArrayList<>(List.of(deck.draw(candidates).orElseThrow()));
+        if (dice.chance(30)) faults.add(dice.oneOf(candidates));
+        // changes of members are slow, and have episodes of their own
+        List<String> mild = scene.names().stream()
+                .filter(name -> !FaultTraits.disables(name) && !ActionNames.changesMembers(name))
+                .toList();
+        Optional<String> side = dice.chance(55) ? deck.draw(mild) : Optional.empty();
+        return new Kinds(
+                faults, side, scene.hasActions() ? Optional.of(dice.oneOf(scene.actions())) : Optional.empty());
     }
 }

@@ -1,17 +1,17 @@
 package hunt;
 
-import fault.Failpoint;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 import kit.Skipped;
-import nemesis.kinds.FailpointKind;
+import nemesis.kinds.ArmedFault;
 import search.ScheduleStep;
 
 /** A step of a round, and whether it hit the server. A step on several nodes has hit if it hit one of them. */
 final class TakenStep {
     private final ScheduleStep step;
-    private final List<Failpoint> failpoints = new CopyOnWriteArrayList<>();
+    private final List<ArmedFault> armed = new CopyOnWriteArrayList<>();
     private int begun;
     private int missed;
     private boolean hit;
@@ -29,12 +29,18 @@ final class TakenStep {
         begun++;
     }
 
-    void add(Failpoint failpoint) {
-        failpoints.add(failpoint);
+    /** It turned out to have nothing to do, and counts as left out. */
+    synchronized void withdraw() {
+        begun--;
     }
 
-    List<Failpoint> failpoints() {
-        return List.copyOf(failpoints);
+    void add(ArmedFault fault) {
+        armed.add(fault);
+    }
+
+    /** The functions and crash points at which it has struck. */
+    Stream<String> places() {
+        return armed.stream().flatMap(fault -> fault.place().get().stream());
     }
 
     synchronized void end(boolean hitServer) {
@@ -62,15 +68,15 @@ final class TakenStep {
 
     /** The step for a schedule. A fault that missed here need not hit in a replay. */
     synchronized ScheduleStep saved() {
-        return StepSyntax.isFault(step) && missed == begun ? OptionalSteps.wrap(step) : withDrawnFunction();
+        return StepSyntax.isFault(step) && missed == begun ? OptionalSteps.wrap(step) : withDrawnPoint();
     }
 
-    /** A step on several nodes keeps the function of the first. */
-    private ScheduleStep withDrawnFunction() {
-        return failpoints.stream()
-                .flatMap(failpoint -> failpoint.hit().stream())
+    /** A step on several nodes keeps the point of the first. */
+    private ScheduleStep withDrawnPoint() {
+        return armed.stream()
+                .flatMap(fault -> fault.point().get().stream())
                 .findFirst()
-                .map(function -> FailpointKind.withFunction(step, function))
+                .map(point -> ArmedFault.withPoint(step, point))
                 .orElse(step);
     }
 }

@@ -54,6 +54,11 @@ public interface Target extends Deployed {
         return false;
     }
 
+    /** Whether any majority of its nodes can elect a leader and take the writes of its clients. */
+    default boolean needsOnlyMajority() {
+        return false;
+    }
+
     /** What a node says of itself. It is asked many times a second; an exception stands for no answer. */
     default Told status(int node) throws Exception {
         return Told.noLeader();

@@ -47,6 +47,7 @@ record WorkloadRound(Case c, Round round, List<? extends Workload> workloads) {
 
     private void check(WorkloadRunner runner, boolean complete) throws Exception {
         runner.close();
+        round.checksBegin();
         c.trail().forget();
         var history = new OpHistory(runner.history().events(), complete);
         for (Workload workload : workloads) workload.check(c, history);

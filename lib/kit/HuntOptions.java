@@ -1,5 +1,6 @@
 package kit;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -17,7 +18,16 @@ public final class HuntOptions {
     public static final String TAG = "hunt";
 
     private static final Set<String> FLAGS = Set.of(
-            "--minutes", "--shrink-minutes", "--schedule", "--faults", "--choose", "--keep-going", "--no-probes");
+            "--minutes",
+            "--shrink-minutes",
+            "--schedule",
+            "--faults",
+            "--choose",
+            "--keep-going",
+            "--no-probes",
+            "--corpus",
+            "--no-corpus",
+            "--blind");
 
     OptionUsage usage = new OptionUsage();
 
@@ -39,6 +49,18 @@ public final class HuntOptions {
 
     @Option(names = "--no-probes", description = "hunt without failpoints and function coverage")
     boolean noProbes;
+
+    @Option(
+            names = "--corpus",
+            paramLabel = "FOLDER",
+            description = "where hunts keep findings and coverage (default: hunt-corpus; none with --seed)")
+    Path corpus;
+
+    @Option(names = "--no-corpus", description = "hunt without reading or writing a corpus")
+    boolean noCorpus;
+
+    @Option(names = "--blind", description = "draw episodes at random, as a baseline for measurements")
+    boolean blind;
 
     @Option(names = "--retry-of", hidden = true, description = "folder of an earlier attempt, given by the runner")
     List<Path> earlierAttempts = new ArrayList<>();
@@ -66,5 +88,22 @@ public final class HuntOptions {
 
     public boolean keepGoing() {
         return usage.read("--keep-going", keepGoing);
+    }
+
+    public boolean isBlind() {
+        return usage.read("--blind", blind);
+    }
+
+    /** Whether a hunt has a corpus, given whether it has one unless an option says otherwise. */
+    public boolean usesCorpus(boolean byDefault) {
+        if (noCorpus && corpus != null) throw new UsageError("give --corpus or --no-corpus, not both");
+        return !usage.read("--no-corpus", noCorpus) && (byDefault || corpus != null);
+    }
+
+    public Path corpus(Repository repository) {
+        if (usage.read("--corpus", corpus) == null) return repository.folder().resolve("hunt-corpus");
+        if (Files.exists(corpus) && !Files.isDirectory(corpus))
+            throw new UsageError("--corpus " + corpus + " is not a folder");
+        return corpus.toAbsolutePath();
     }
 }

@@ -371,6 +371,9 @@ public final class Options {
 
     public Optional<Tamper> tamper() { return Optional.ofNullable(tamper); }
 
+    /** Whether the server or its answers are falsified on purpose. */
+    public boolean plantsDefects() { return !defects.isEmpty() || tamper != null; }
+
     public List<String> defects() { return usage.read("--defect", defects); }
 
     /** Of a replicated log. */

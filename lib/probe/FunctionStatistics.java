@@ -41,6 +41,14 @@ final class FunctionStatistics {
         tries.merge(function, 1, Integer::sum);
     }
 
+    synchronized Map<String, Integer> tries() {
+        return Map.copyOf(tries);
+    }
+
+    synchronized void addTries(Map<String, Integer> earlier) {
+        earlier.forEach((function, count) -> tries.merge(function, count, Integer::sum));
+    }
+
     synchronized List<String> leastTriedFirst(Collection<String> functions) {
         List<String> order = new ArrayList<>(functions);
         Collections.shuffle(order, random);

@@ -72,6 +72,11 @@ public final class NodeProbe {
         return Stream.<Backend>concat(tracer.stream(), Stream.of(agents)).toList();
     }
 
+    /** Takes stock of its calls. */
+    public synchronized void poll() {
+        backends().forEach(Backend::poll);
+    }
+
     /** Takes stock of the code that the node has loaded, and of its calls. */
     public synchronized void refresh() {
         for (Backend backend : backends()) {

@@ -1,6 +1,9 @@
 package probe;
 
 import java.nio.file.Path;
+import java.util.Collections;
+import java.util.Map;
+import java.util.Set;
 import kit.Case;
 import kit.Leftovers;
 import kit.Unchecked;
@@ -39,5 +42,20 @@ public final class Probes {
     /** The coverage as of the last {@link NodeProbe#refresh} of each node. */
     public FunctionCoverage coverage() {
         return FunctionCoverage.of(catalog.ownFunctions(), catalog.reached);
+    }
+
+    /** The functions that have run, as of the same moment. */
+    public Set<String> reached() {
+        return Collections.unmodifiableSet(catalog.reached);
+    }
+
+    /** How often a failpoint has tried each function. */
+    public Map<String, Integer> tries() {
+        return statistics.tries();
+    }
+
+    /** Adds the tries of earlier runs, so that other functions come first. */
+    public void addTries(Map<String, Integer> earlier) {
+        statistics.addTries(earlier);
     }
 }

@@ -1,6 +1,7 @@
 package runner;
 
 import compile.CaseCompiler;
+import hunt.corpus.CorpusMerge;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -62,6 +63,8 @@ public final class RunAll {
                 asked.requireSense();
                 if (asked.why) return why();
                 if (!asked.compared.isEmpty()) return print(ScoreMatrix.lines(asked.compared, Repository.find()));
+                if (!asked.merged.isEmpty())
+                    return new CorpusMerge(asked.options.hunt().corpus(Repository.find()), out, err).run(asked.merged);
                 asked.options.given(parsed, List.of("--seed", "--run-folder"));
                 if (asked.format.equals("json")) out = err;
                 if (asked.doctor) {

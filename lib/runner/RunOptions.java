@@ -1,5 +1,6 @@
 package runner;
 
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -60,6 +61,9 @@ public final class RunOptions {
     boolean accept;
     @Option(names = "--compare", paramLabel = "RUN,RUN", split = ",", description = "compare run folders by how many contract clauses each target satisfies; run nothing")
     List<String> compared = new ArrayList<>();
+    @Option(names = "--merge", paramLabel = "FOLDER,FOLDER", split = ",",
+        description = "merge the corpora of shards into --corpus, and report their findings; run nothing")
+    List<Path> merged = new ArrayList<>();
     @Option(names = "--watch", description = "run again whenever a selected case, lib/, the reference server, the binary or the driver is saved, until Ctrl-C")
     boolean watch;
     @Option(names = "--doctor", description = "show which faults and servers this machine has, and how to get the others")
@@ -102,9 +106,10 @@ public final class RunOptions {
     /** @throws UsageError for numbers that make no sense */
     void requireSense() {
         if (!format.matches("text|json")) throw new UsageError("--format " + format + ": use text or json");
-        if (format.equals("json") && (list || explain || why || shell != null || !compared.isEmpty()))
+        if (format.equals("json") && (list || explain || why || shell != null || !compared.isEmpty() || !merged.isEmpty()))
             throw new UsageError("--format json prints the events of a run, and this command runs no case");
         if (why && !words.isEmpty()) throw new UsageError("--why takes no cases: run them first, then --why alone");
+        if (!merged.isEmpty() && !words.isEmpty()) throw new UsageError("--merge takes folders with commas between them, and no cases");
         if (lanes() < 1) throw new UsageError("--jobs " + jobs + ": at least 1");
         if (lanes() > 1 && options.on().filter(On::inContainers).isPresent())
             throw new UsageError("--jobs " + jobs + ": cases in containers would break each other's nodes");

@@ -83,7 +83,7 @@ public final class KeyValue {
     private static List<Integer> huntedSizes(Case c, int nodes) {
         if (nodes != Topology.USUAL_NODES || c.options().nodesGiven().isPresent() || c.options().on().isPresent())
             return List.of(c.options().nodesOr(nodes));
-        return Stream.of(3, 3, 1, 3, 3, 5, 3, 3)
+        return Stream.of(3, 3, 1, 5, 3, 5, 3)
             .filter(size -> size == 3 || (size == 1 ? c.options().driver().isEmpty()  : size <= c.options().maxNodes())).toList();
     }
 

@@ -19,6 +19,7 @@ final class OptionTables {
         Target: target driver binary old-binary build-if-missing nodes max-nodes
         Deployment: at on yes network toxiproxy-bin
         Hunts, random runs: minutes faults choose keep-going no-probes seed runs schedule shrink-minutes moment
+        Steering and corpus: blind corpus no-corpus merge
         Load: rate duration slo find-max resources size concurrency warmup max-error-rate json
         Object store: profile redis-url etcd-endpoints base-port min-write-replicas total-slots api-prefix internal-prefix
         External S3: s3-endpoint s3-bucket s3-region s3-access-key s3-secret-key

@@ -7,7 +7,6 @@ import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.empty;
 import static org.hamcrest.Matchers.greaterThan;
 import static org.hamcrest.Matchers.is;
-import static org.hamcrest.Matchers.lessThanOrEqualTo;
 import static org.hamcrest.Matchers.stringContainsInOrder;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -36,8 +35,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
-import search.Dice;
-import search.ScheduleStep;
 import systems.service.Service;
 
 @Tag("long")
@@ -136,6 +133,9 @@ class HuntTest {
                 "kill|write kill NODE",
                 "kill 4|previous-leader",
                 "wait long|wait MS",
+                "expect action compact|expect action NAME",
+                "expect no-leak kill 4|write kill NODE",
+                "power-loss-at 1 somewhere|NODE POINT",
                 "recover soon|oldest",
                 "settings a|NAME=VALUE",
                 "power-loss all|lossy disks"
@@ -165,23 +165,6 @@ class HuntTest {
         assertThat(
                 run("", Replay.on("etcd").steps("kill 1").of(HuntTest::passing)).reason(),
                 containsString("are for etcd"));
-    }
-
-    @Test
-    void drawnStepsAreValidAndSurviveTheirFile() {
-        Result result = run("", c -> {
-            Target target = SimpleTarget.of(Idle.cluster(c, 3), _ -> {});
-            var swarm = new Swarm(new Dice(1));
-            for (int seed = 0; seed < 200; seed++) {
-                List<String> kinds = swarm.next(List.of("kill", "stop", "pause", "clock-skew"));
-                List<ScheduleStep> steps = new StepGenerator(new Dice(seed), target, kinds, 200).draw();
-                steps.forEach(new StepSyntax(target)::require);
-                var script = new Script(Map.of("a", "b=c"), List.of(new Script.Part(Map.of("d", "e,f"), steps)));
-                c.check("kinds.are-few", kinds.size(), lessThanOrEqualTo(3));
-                c.check("script.is-kept", Script.parse(script.steps()), is(script));
-            }
-        });
-        assertThat(result.reason(), result.verdict(), is(Verdict.PASS));
     }
 
     @Test

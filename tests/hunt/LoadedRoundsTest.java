@@ -37,7 +37,7 @@ class LoadedRoundsTest {
             var clusters = new Clusters(c, factory, new Findings(c, () -> 0L, _ -> {}));
             clusters.use(Map.of(), Choices::fixed, new Coverage(new Pace()), false, cluster -> {
                 for (String load : List.of("light", "growth", "light", "light")) {
-                    cluster.run(1, Choices.fixed(Map.of("load", load)), List.of());
+                    cluster.run(1, Choices.fixed(Map.of("load", load)), RoundPlan.of(List.of()));
                     kept.add(cluster.hasJustGrown());
                 }
             });

@@ -78,9 +78,11 @@ class SilenceTest {
         hunt.run("", c -> {
             Target target = SimpleTarget.of(Idle.cluster(c, 1), _ -> {});
             for (int seed = 0; seed < 200; seed++) {
-                List<ScheduleStep> steps = new StepGenerator(new Dice(seed), target, List.of("kill"), 200).draw();
+                var scene = new Scene(target, List.of("kill"), new Pace());
+                List<ScheduleStep> steps =
+                        Situation.SILENT_CLIENTS.provoke(new StepWriter(new Dice(seed), scene, "kill"));
                 int index = steps.indexOf(ScheduleStep.of("silence"));
-                if (index >= 0) following.add(steps.get(index + 2).name());
+                following.add(steps.get(index + 2).name());
             }
         });
         assertThat(following, hasItems("kill", "recover", "await"));

@@ -6,10 +6,10 @@ import fault.Failpoint;
 import fault.Injected;
 import fault.MissedFaults;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import kit.Case;
 import kit.Patience;
 import probe.NodeProbe;
@@ -20,7 +20,7 @@ import search.ScheduleStep;
 /** A thread is held at a function. Then its node is killed or loses power, or the thread continues. */
 public record FailpointKind(Effect effect) implements FaultKind {
     // the positions of the arguments of a step
-    private static final int FUNCTION = 1;
+    private static final int FUNCTION = ArmedFault.POINT;
     private static final int CALL = 2;
     private static final int HOLD = 3;
     private static final List<Integer> HOLDS_MS = List.of(10, 150, 150, 150, 150, 300);
@@ -41,21 +41,6 @@ public record FailpointKind(Effect effect) implements FaultKind {
         }
     }
 
-    /** Undoes a failpoint, and lets its progress be seen until then. */
-    public record Armed(Failpoint failpoint, Runnable undo) implements Runnable {
-        @Override
-        public void run() {
-            undo.run();
-        }
-    }
-
-    /** The same step at another function. */
-    public static ScheduleStep withFunction(ScheduleStep step, String function) {
-        List<String> arguments = new ArrayList<>(step.arguments());
-        arguments.set(FUNCTION, function);
-        return new ScheduleStep(step.name(), arguments);
-    }
-
     @Override
     public String name() {
         return Choices.word(effect) + "-at";
@@ -67,7 +52,7 @@ public record FailpointKind(Effect effect) implements FaultKind {
     }
 
     @Override
-    public boolean takesNameAt(int argument) {
+    public boolean isName(int argument, String word) {
         return argument == FUNCTION;
     }
 
@@ -125,7 +110,7 @@ public record FailpointKind(Effect effect) implements FaultKind {
     }
 
     @Override
-    public Armed apply(Case c, Deployment deployment, ScheduleStep step) {
+    public ArmedFault apply(Case c, Deployment deployment, ScheduleStep step) {
         if (needsLossyDisk()) PowerLossKind.requireOwnDisk(deployment, step);
         BreakableNode node = deployment.node(step.number(0));
         Duration hold = Duration.ofMillis(step.number(HOLD));
@@ -137,7 +122,9 @@ public record FailpointKind(Effect effect) implements FaultKind {
                 () -> strike(c, deployment, step.number(0)));
         Injected injected = failpoint.in(c);
         var armed = Patience.of(MIN_ARMED);
-        return new Armed(failpoint, () -> {
+        BooleanSupplier struck =
+                disablesNode() ? failpoint::isOver : () -> failpoint.hit().isPresent();
+        return new ArmedFault(struck, failpoint::hit, failpoint::place, () -> {
             Patience.lastWhile(Optional::isEmpty, armed::isOver, failpoint::hit);
             injected.undo();
             node.process().requireAlive(); // a crash during the hold is a finding

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import kit.Case;
+import probe.NodeProbe;
 import search.Dice;
 import search.ScheduleStep;
 
@@ -81,6 +82,16 @@ public interface FaultKind {
         return false;
     }
 
+    /** Whether {@link #apply} returns an {@link ArmedFault}. */
+    default boolean strikesLater() {
+        return needsProbe();
+    }
+
+    /** Whether its step takes {@code any} for the least tried function or crash point. */
+    default boolean choosesPoint() {
+        return isName(ArmedFault.POINT, NodeProbe.ANY);
+    }
+
     /** The fault that does the same at a random time. A fault model that has that one has this one, too. */
     default Optional<String> plainKind() {
         return Optional.empty();
@@ -126,15 +137,15 @@ public interface FaultKind {
         return true;
     }
 
-    /** Whether the argument at this position of a step is a name, and no number. */
-    default boolean takesNameAt(int argument) {
+    /** Whether a step may have this name at this position, in place of a number. */
+    default boolean isName(int argument, String word) {
         return false;
     }
 
     /** The arguments of a step for {@link #accepts}, with 1 in place of a name. */
     default List<Integer> numbers(ScheduleStep step) {
         return IntStream.range(0, step.arguments().size())
-                .mapToObj(i -> takesNameAt(i) ? 1 : step.number(i))
+                .mapToObj(i -> isName(i, step.arguments().get(i)) ? 1 : step.number(i))
                 .toList();
     }
 

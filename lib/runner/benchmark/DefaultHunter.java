@@ -49,7 +49,7 @@ record DefaultHunter(Repository repository) implements Hunter {
         binary.ifPresent(file ->
                 arguments.addAll(List.of("--binary", file.toAbsolutePath().toString())));
         String minutes = String.format(Locale.ROOT, "%.5f", budget.toMillis() / 60_000.0);
-        arguments.addAll(List.of("--minutes", minutes, "--keep-going", "--shrink-minutes", "0"));
+        arguments.addAll(List.of("--minutes", minutes, "--no-corpus", "--keep-going", "--shrink-minutes", "0"));
         return arguments;
     }
 }

@@ -7,6 +7,7 @@ import deploy.Deployment;
 import driver.Told;
 import history.LogHistory;
 import history.LogRule;
+import hunt.ActionNames;
 import hunt.AdminAction;
 import hunt.Round;
 import hunt.Target;
@@ -44,10 +45,15 @@ final class KvTarget implements Target {
         revisions = new RevisionWorkloads(cluster.c, nodes, access);
         actions = new TreeMap<>(driver.actions());
         if (cluster.deployment().site().isLocal())
-            driver.reconfiguration()
-                    .ifPresent(voters -> actions.put(
-                            "replace-member",
-                            UnavailableAction.below(3, cluster.ids().size(), new MemberReplacement(cluster, voters))));
+            driver.reconfiguration().ifPresent(voters -> {
+                actions.put(
+                        ActionNames.REPLACE_MEMBER,
+                        UnavailableAction.below(3, nodes.size(), new MemberReplacement(cluster, voters, 1)));
+                if (cluster.deployment().faultModel().includes(ActionNames.REPLACE_MEMBER, true))
+                    actions.putIfAbsent(
+                            ActionNames.RESIZE_CLUSTER,
+                            UnavailableAction.below(5, nodes.size(), new MemberReplacement(cluster, voters, 2)));
+            });
     }
 
     @Override
@@ -69,6 +75,11 @@ final class KvTarget implements Target {
     @Override
     public boolean hasLeader() {
         return driver.hasSingleLeader();
+    }
+
+    @Override
+    public boolean needsOnlyMajority() {
+        return hasLeader();
     }
 
     @Override

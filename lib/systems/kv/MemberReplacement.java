@@ -1,5 +1,6 @@
 package systems.kv;
 
+import cluster.Node;
 import cluster.Wait;
 import cluster.Wait.Seen;
 import hunt.AdminAction;
@@ -7,10 +8,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.stream.Stream;
+import kit.Unchecked;
 
-/** Removes a member, ends its process, adds it again and starts it, while a hunt goes on breaking the other nodes. */
-record MemberReplacement(KvCluster cluster, Reconfiguration voters) implements AdminAction {
+/** Removes so many members, then adds and starts them again, while a hunt goes on breaking the other nodes. */
+record MemberReplacement(KvCluster cluster, Reconfiguration voters, int count) implements AdminAction {
     private static final Duration RETRY = Duration.ofMillis(100);
+    /** The time in which writes and faults meet the smaller cluster. */
+    private static final Duration WITH_SMALLER_QUORUM = Duration.ofMillis(700);
 
     @FunctionalInterface
     private interface Change {
@@ -23,12 +28,32 @@ record MemberReplacement(KvCluster cluster, Reconfiguration voters) implements A
     }
 
     @Override
-    public void perform(int id, int leader) {
+    public List<Integer> nodesTaken(int node) {
+        return Stream.concat(Stream.of(node), cluster.others(node).stream())
+                .limit(count)
+                .toList();
+    }
+
+    @Override
+    public void perform(int node, int leader) {
+        List<Integer> taken = nodesTaken(node);
+        List<Integer> others = new ArrayList<>(cluster.ids());
+        others.removeAll(taken);
+        taken.forEach(id -> remove(id, others));
+        if (count > 1) Unchecked.run(() -> Thread.sleep(WITH_SMALLER_QUORUM));
+        taken.forEach(id -> add(id, others));
+    }
+
+    private void remove(int id, List<Integer> others) {
+        Node process = cluster.node(id).process();
+        process.mayExit();
+        repeat("node " + id + " is removed", id, others, voters::remove);
+        process.stopWithin(Duration.ZERO);
+    }
+
+    private void add(int id, List<Integer> others) {
         KvNode node = cluster.node(id);
-        node.process().mayExit();
-        repeat("node " + id + " is removed", id, voters::remove);
-        node.process().stopWithin(Duration.ZERO);
-        repeat("node " + id + " is added", id, voters::add);
+        repeat("node " + id + " is added", id, others, voters::add);
         Wait.until("node " + id + " joins", cluster.bounds().joined(), RETRY, () -> {}, () -> {
             if (!node.runs()) { // a node may give up if it reaches no member
                 node.process().start();
@@ -39,8 +64,7 @@ record MemberReplacement(KvCluster cluster, Reconfiguration voters) implements A
         node.process().mustRun();
     }
 
-    private void repeat(String what, int id, Change change) {
-        List<Integer> others = new ArrayList<>(cluster.others(id));
+    private void repeat(String what, int id, List<Integer> others, Change change) {
         Wait.until(what, cluster.bounds().joined(), RETRY, () -> {}, () -> {
             Collections.rotate(others, 1);
             change.make(others.getFirst(), id);

@@ -76,7 +76,7 @@ class RunnerProcessTest {
     @Test
     void aHuntGoesOnAfterAFindingAndDoesNotShrink() {
         assertEquals(
-                "248 --target absent-store@1.0 --minutes 1.00000 --keep-going --shrink-minutes 0",
+                "248 --target absent-store@1.0 --minutes 1.00000 --no-corpus --keep-going --shrink-minutes 0",
                 String.join(" ", DefaultHunter.arguments(release(""), Optional.empty(), MINUTE)));
     }
 

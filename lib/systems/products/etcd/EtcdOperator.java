@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import kit.Leftovers;
 import kit.text.Json;
 import systems.kv.Reconfiguration;
@@ -58,10 +59,18 @@ record EtcdOperator(EtcdDriver driver, List<Integer> ids) implements Reconfigura
                 .anyMatch(member ->
                         !member.has("name") && member.at("/peerURLs/0").asText().equals(driver.peerUrl(node)));
         if (!listed) driver.operate(via, "cluster/member/add", Map.of("peerURLs", List.of(driver.peerUrl(node))));
-        driver.memberList(via);
+        List<String> peers = Json.values(driver.memberList(via))
+                .map(member -> member.at("/peerURLs/0").asText())
+                .toList();
+        if (!peers.contains(driver.peerUrl(node))) throw new IOException("node " + via + " does not list it yet");
+        String members = ids.stream()
+                .filter(id -> peers.contains(driver.peerUrl(id)))
+                .map(id -> "n" + id + "=" + driver.peerUrl(id))
+                .collect(Collectors.joining(","));
         Leftovers.deleteTree(driver.dataFolder(node));
         List<String> line = new ArrayList<>(driver.process(node).command());
         line.set(line.indexOf("--initial-cluster-state") + 1, "existing");
+        line.set(line.indexOf("--initial-cluster") + 1, members);
         driver.process(node).becomes(line);
     }
 }

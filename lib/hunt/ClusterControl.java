@@ -1,0 +1,114 @@
+package hunt;
+
+import cluster.Node;
+import deploy.Deployment;
+import fault.BreakableNode;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
+import kit.Case;
+import nemesis.kinds.FaultKind;
+
+/** The faults, actions and clients of one cluster, with the state that follows from them. */
+final class ClusterControl implements Injector.Listener, AutoCloseable {
+    final Target target;
+    final Deployment deployment;
+    final Coverage coverage;
+    final Leadership leadership;
+    final Recoveries recoveries;
+    final Injector injector;
+    final ActionRunner actions;
+    /** Whether clients hold their writes back. */
+    volatile boolean idle;
+    /** Whether nothing may be sent to the cluster, not even a read or a status poll. */
+    volatile boolean silent;
+
+    private final AtomicReference<Trace> trace = new AtomicReference<>(new Trace());
+
+    ClusterControl(Case c, Target target, Coverage coverage) {
+        this.target = target;
+        this.coverage = coverage;
+        deployment = target.deployment();
+        leadership = new Leadership(deployment.ids(), coverage.leaderChanges);
+        recoveries = new Recoveries(leadership, coverage.requests);
+        injector = new Injector(c, deployment, coverage, this::state, this);
+        actions = new ActionRunner(c, target, coverage, leadership, this::actionSucceeded);
+        if (target.hasLeader()) leadership.follow(target, () -> silent);
+    }
+
+    private ClusterState state() {
+        return new ClusterState(
+                deployment.ids().size(),
+                leadership.leader(),
+                coverage.leaderChanges.get(),
+                coverage.requests.writes(),
+                injector.disabled(),
+                recoveries.starting(),
+                recoveries.behind(),
+                actions.running());
+    }
+
+    private void actionSucceeded(String name) {
+        trace().actions.add(name);
+        if (target.actions().get(name).takesNodeOver()) injector.release();
+    }
+
+    @Override
+    public void undone(FaultKind kind, List<Integer> nodes) {
+        if (kind.disablesNode()) nodes.forEach(node -> recoveries.begin(node, FaultTraits.restarts(kind)));
+    }
+
+    @Override
+    public void hit(Hit hit) {
+        trace().hits.add(hit);
+    }
+
+    Trace trace() {
+        return trace.get();
+    }
+
+    /** Returns what has happened since the last call. */
+    Trace takeTrace() {
+        return trace.getAndSet(new Trace());
+    }
+
+    void releaseClients() {
+        idle = false;
+        silent = false;
+    }
+
+    static boolean failsOver(Target target) {
+        return target.hasLeader() && target.deployment().ids().size() >= 3;
+    }
+
+    boolean hasMajority() {
+        return 2 * injector.disabled().size() < deployment.ids().size();
+    }
+
+    boolean hasLeader() {
+        return !injector.disabled().contains(leadership.leader());
+    }
+
+    /** Whether no node is damaged or out of the cluster, apart from the active faults. */
+    boolean hasAllMembers() {
+        return injector.damaged().isEmpty() && !actions.holdsNodes();
+    }
+
+    boolean isWhole() {
+        return injector.isHealed() && hasAllMembers();
+    }
+
+    List<Node> processes() {
+        return deployment.nodes().stream().map(BreakableNode::process).toList();
+    }
+
+    void requireAlive() {
+        processes().forEach(Node::requireAlive);
+    }
+
+    @Override
+    public void close() {
+        injector.close();
+        leadership.close();
+        actions.close();
+    }
+}

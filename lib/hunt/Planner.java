@@ -1,0 +1,139 @@
+package hunt;
+
+import com.google.common.collect.HashMultiset;
+import com.google.common.collect.Multiset;
+import hunt.corpus.KeptEpisode;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import kit.Case;
+import nemesis.kinds.FaultKind;
+import search.Dice;
+import search.ScheduleStep;
+
+/** Chooses the episodes of each round, by what earlier ones have reached (docs/steering.md). */
+final class Planner {
+    private static final int UNREACHED_PERCENT = 70;
+    private static final int MUTANT_PERCENT = 20;
+    /** A situation loses its priority after so many episodes, since the server may never show it. */
+    private static final int PRIORITY_TRIES = 2;
+    /** Each hunt opens with the situations that have so many cards, since the server may have changed. */
+    private static final int OPENING_CARDS = 4;
+
+    private final Case c;
+    private final Dice dice;
+    private final boolean blind;
+    private final Feedback feedback;
+    private final HuntMemory memory;
+    private final Swarm swarm;
+    private final Mutator mutator;
+    private final Deck<Situation> deck;
+    private final Multiset<String> tries = HashMultiset.create();
+    /** The episodes of the current round that have not run. */
+    private final Deque<Episode> pending = new ArrayDeque<>();
+
+    private long spentMs;
+    private int stepsTaken;
+
+    private record Episode(String name, List<ScheduleStep> steps) {}
+
+    Planner(Case c, Feedback feedback, HuntMemory memory) {
+        this.c = c;
+        this.feedback = feedback;
+        this.memory = memory;
+        dice = new Dice(c.seed());
+        blind = c.options().hunt().isBlind();
+        swarm = new Swarm(new Dice(dice.random().split()));
+        mutator = new Mutator(new Dice(dice.random().split()), memory.episodes());
+        deck = new Deck<>(dice, situation -> situation.cards);
+    }
+
+    /** A round with one episode of this fault, such as the calibration. */
+    RoundPlan single(Scene scene, String fault, Consumer<Episodes> episode) {
+        var out = new StepWriter(new Dice(dice.random().split()), scene, fault);
+        episode.accept(new Episodes(out));
+        return RoundPlan.of(out.steps());
+    }
+
+    /** A round whose steps take about this time. */
+    RoundPlan plan(HuntedCluster cluster, Scene all, long lengthMs) {
+        if (all.names().isEmpty())
+            return RoundPlan.of(List.of(ScheduleStep.waiting(all.pace().failoverMs() / 2)));
+        Scene scene = swarm.forRound(all);
+        if (scene.target().isEmbedded()) return RoundPlan.of(crashLoop(scene));
+        // the rest of the cluster must be whole, or no server could keep its data
+        if (scene.has(FaultKind::damagesNode)) return single(scene, dice.oneOf(scene.names()), Episodes::damage);
+        long stepMs = Math.max(1, (spentMs + scene.pace().failoverMs()) / (stepsTaken + 2));
+        while (!pending.isEmpty()) tries.remove(pending.pop().name);
+        long plannedMs = 0;
+        do {
+            pending.add(draw(scene));
+            plannedMs += stepMs * pending.getLast().steps.size();
+        } while (plannedMs < lengthMs * 3 / 2);
+        long endMs = spentMs + lengthMs;
+        List<Situation> possible = Situation.possibleIn(all.without(FaultTraits::damages));
+        return new RoundPlan(pending.stream().map(Episode::steps).toList(), trace -> {
+            learn(pending.pop(), scene, trace, feedback.collect(cluster, trace, possible));
+            return spentMs < endMs;
+        });
+    }
+
+    private List<ScheduleStep> crashLoop(Scene scene) {
+        Swarm.Kinds kinds = swarm.forEpisode(scene, Situation.ANY_FAULT);
+        List<String> names =
+                Stream.concat(kinds.faults().stream(), kinds.side().stream()).toList();
+        return new CrashLoop(
+                        new Dice(dice.random().split()),
+                        scene.target().deployment(),
+                        names,
+                        scene.pace().measuredMs())
+                .draw();
+    }
+
+    private Episode draw(Scene scene) {
+        List<Situation> possible = Situation.possibleIn(scene);
+        if (blind) return provoke(dice.oneOf(possible), scene);
+        List<Situation> unreached = possible.stream()
+                .filter(it -> !feedback.hasReached(it) && tries.count(it.toString()) < PRIORITY_TRIES)
+                .toList();
+        List<Situation> untried =
+                possible.stream().filter(it -> !tries.contains(it.toString())).toList();
+        List<Situation> both = untried.stream().filter(unreached::contains).toList();
+        List<Situation> opening =
+                untried.stream().filter(it -> it.cards >= OPENING_CARDS).toList();
+        Optional<List<Situation>> first = Stream.of(opening, both, untried, unreached)
+                .filter(some -> !some.isEmpty())
+                .findFirst();
+        if (first.isPresent() && dice.chance(UNREACHED_PERCENT))
+            return provoke(deck.draw(first.get()).orElseThrow(), scene);
+        Optional<Mutator.Mutant> mutant =
+                both.isEmpty() && dice.chance(MUTANT_PERCENT) ? mutator.draw(scene) : Optional.empty();
+        return mutant.map(it -> new Episode(
+                        "mutant of " + new TreeSet<>(it.parent().news().keySet()), it.steps()))
+                .orElseGet(() -> provoke(deck.draw(possible).orElseThrow(), scene));
+    }
+
+    private Episode provoke(Situation situation, Scene scene) {
+        tries.add(situation.toString());
+        var out = new StepWriter(new Dice(dice.random().split()), scene, swarm.forEpisode(scene, situation));
+        return new Episode(situation.toString(), situation.provoke(out));
+    }
+
+    private void learn(Episode episode, Scene scene, Trace trace, Map<String, Integer> news) {
+        spentMs += trace.elapsedMs();
+        stepsTaken += episode.steps.size();
+        c.trail().note("hunt: episode " + episode.name + " took " + trace.elapsedMs() + " ms; new: " + news);
+        // an expectation is fair only in the episode that was written for it
+        if (news.isEmpty()
+                || episode.steps.stream().anyMatch(step -> Expectation.of(step).isPresent())) return;
+        var kept = new KeptEpisode(
+                episode.steps.stream().map(ScheduleStep::toString).toList(), scene.size(), news);
+        mutator.keep(kept);
+        memory.keep(kept);
+    }
+}

@@ -1,0 +1,48 @@
+package hunt;
+
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+
+/** What has happened in one episode. The witnesses of situations read it. */
+final class Trace {
+    private static final Pattern SNAPSHOT_FUNCTION = Pattern.compile(
+            "(?i)(^|[.:])(handle|on|process|raft)?_?(install|send|receive|recv)_?snap(shot)?(_?(request|chunk))?$");
+    private static final Pattern SNAPSHOT_LINE =
+            Pattern.compile("(?i)\\b(install(ed|ing)|receiv(ed|ing)|sent|sending|getting) (\\w+ ){0,3}snapshot\\b");
+
+    final List<Hit> hits = new ArrayList<>();
+    /** The actions that have succeeded. */
+    final Set<String> actions = ConcurrentHashMap.newKeySet();
+    /** The expectations that were tested. */
+    final Set<Expectation> expectations = EnumSet.noneOf(Expectation.class);
+
+    boolean hadSilence;
+
+    private final long beganNanos = System.nanoTime();
+    private boolean snapshotSent;
+
+    long elapsedMs() {
+        return (System.nanoTime() - beganNanos) / 1_000_000;
+    }
+
+    void functionRan(String name) {
+        snapshotSent |= SNAPSHOT_FUNCTION.matcher(name).find();
+    }
+
+    void logged(String line) {
+        snapshotSent |= SNAPSHOT_LINE.matcher(line).find();
+    }
+
+    boolean showsSnapshotTransfer() {
+        return snapshotSent;
+    }
+
+    long count(Predicate<Hit> wanted) {
+        return hits.stream().filter(wanted).count();
+    }
+}
