@@ -11,6 +11,7 @@ import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import kit.FileKinds;
+import kit.HuntOptions;
 import kit.Leftovers;
 import kit.Unchecked;
 
@@ -105,7 +106,8 @@ final class WorkingFolder {
     /** Whether it is a small file or folder without code. Hidden ones may hold credentials, and are never copied. */
     private boolean isSmall(Path entry) {
         if (entry.getFileName().toString().startsWith(".")) return false;
-        if (entry.endsWith("runs") || parent.startsWith(entry)) return false; // Casebook's own files
+        // Casebook's own files
+        if (entry.endsWith("runs") || entry.endsWith(HuntOptions.CORPUS) || parent.startsWith(entry)) return false;
         if (Files.isRegularFile(entry, NOFOLLOW_LINKS))
             return !FileKinds.isCode(entry) && entry.toFile().length() <= MAX_COPIED_BYTES;
         List<Path> found = new ArrayList<>(List.of(entry));

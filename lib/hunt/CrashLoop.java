@@ -16,6 +16,7 @@ final class CrashLoop {
     private static final int MIN_RESTART_MS = 40;
     private static final int MAX_RESTART_MS = 1500;
     private static final int MIN_CRASHES = 3;
+    private static final int FAILPOINT_MS = 300;
     /** The longest uptime, relative to a restart. Most rounds crash often, and some let background work finish. */
     private static final List<Integer> UPTIME_PERCENT = List.of(50, 50, 50, 100, 300, 2500);
 
@@ -82,7 +83,7 @@ final class CrashLoop {
             steps.add(kind.choosesPoint() ? ArmedFault.withPoint(step, NodeProbe.ANY) : step);
         if (!kind.endsProcessAtOnce()) {
             add(kind.needsProbe() ? "await failpoint" : "await crash");
-            plannedMs += restartMs;
+            plannedMs += restartMs + (kind.needsProbe() ? FAILPOINT_MS : 0);
         }
         add("recover");
         plannedMs += restartMs;

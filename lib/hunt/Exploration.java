@@ -143,9 +143,11 @@ final class Exploration {
         return planner.plan(cluster, new Scene(cluster.target(), List.of(fault), coverage.pace), MIN_ROUND_MS);
     }
 
+    /** A young hunt has short rounds, so that each workload and load shape gets a turn. */
     private long roundMs() {
         long amortized = STEPS_PER_OVERHEAD * coverage.time.overheadMs() / Math.max(1, coverage.rounds());
-        return Math.clamp(Math.min(amortized, limitMs - coverage.huntedMs()), MIN_ROUND_MS, MAX_ROUND_MS);
+        long longest = Math.min(coverage.huntedMs() / 12, limitMs - coverage.huntedMs());
+        return Math.clamp(Math.min(amortized, longest), MIN_ROUND_MS, MAX_ROUND_MS);
     }
 
     private void runRound(HuntedCluster cluster, RoundPlan plan) {

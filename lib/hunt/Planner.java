@@ -84,9 +84,7 @@ final class Planner {
     }
 
     private List<ScheduleStep> crashLoop(Scene scene) {
-        Swarm.Kinds kinds = swarm.forEpisode(scene, Situation.ANY_FAULT);
-        List<String> names =
-                Stream.concat(kinds.faults().stream(), kinds.side().stream()).toList();
+        List<String> names = swarm.forCrashLoop(scene);
         return new CrashLoop(
                         new Dice(dice.random().split()),
                         scene.target().deployment(),
@@ -103,16 +101,17 @@ final class Planner {
                 .toList();
         List<Situation> untried =
                 possible.stream().filter(it -> !tries.contains(it.toString())).toList();
-        List<Situation> both = untried.stream().filter(unreached::contains).toList();
+        List<Situation> unknown = untried.stream().filter(unreached::contains).toList();
         List<Situation> opening =
                 untried.stream().filter(it -> it.cards >= OPENING_CARDS).toList();
-        Optional<List<Situation>> first = Stream.of(opening, both, untried, unreached)
+        if (!opening.isEmpty()) return provoke(deck.draw(opening).orElseThrow(), scene);
+        Optional<List<Situation>> first = Stream.of(unknown, untried, unreached)
                 .filter(some -> !some.isEmpty())
                 .findFirst();
         if (first.isPresent() && dice.chance(UNREACHED_PERCENT))
             return provoke(deck.draw(first.get()).orElseThrow(), scene);
         Optional<Mutator.Mutant> mutant =
-                both.isEmpty() && dice.chance(MUTANT_PERCENT) ? mutator.draw(scene) : Optional.empty();
+                unknown.isEmpty() && dice.chance(MUTANT_PERCENT) ? mutator.draw(scene) : Optional.empty();
         return mutant.map(it -> new Episode(
                         "mutant of " + new TreeSet<>(it.parent().news().keySet()), it.steps()))
                 .orElseGet(() -> provoke(deck.draw(possible).orElseThrow(), scene));

@@ -1,5 +1,6 @@
 package hunt;
 
+import deploy.Deployment;
 import java.util.List;
 import java.util.function.Predicate;
 import nemesis.kinds.FaultKind;
@@ -29,6 +30,14 @@ record Scene(Target target, List<String> names, Pace pace) {
     /** A store with a fixed primary has a leader, too, so a failover must have been seen. */
     boolean survivesMinority() {
         return failsOver() && target.needsOnlyMajority() && pace.hasFailedOver();
+    }
+
+    /** A limit of nodes that are down would put a long wait before each fault. */
+    boolean allowsLeakSeries() {
+        Deployment deployment = target.deployment();
+        return hasPeers()
+                && deployment.site().isLocal()
+                && deployment.faultModel().redundancy().maxDown() >= size();
     }
 
     List<String> faults(Predicate<FaultKind> trait) {

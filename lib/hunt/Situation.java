@@ -186,7 +186,7 @@ enum Situation {
             trace -> trace.expectations.contains(Expectation.WRITE)),
     REPEATED_FAULT(
             1,
-            scene -> scene.hasPeers() && scene.target().deployment().site().isLocal(),
+            Scene::allowsLeakSeries,
             FaultKind::silencesNode,
             Episodes::repeatedFault,
             trace -> trace.expectations.contains(Expectation.NO_LEAK));

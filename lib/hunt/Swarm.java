@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import nemesis.kinds.FaultKind;
 import search.Dice;
 
@@ -49,5 +50,14 @@ final class Swarm {
         Optional<String> side = dice.chance(55) ? deck.draw(mild) : Optional.empty();
         return new Kinds(
                 faults, side, scene.hasActions() ? Optional.of(dice.oneOf(scene.actions())) : Optional.empty());
+    }
+
+    /** A round on a library is one long episode, so it gets the kinds of two. */
+    List<String> forCrashLoop(Scene scene) {
+        Kinds first = forEpisode(scene, Situation.ANY_FAULT);
+        Kinds second = forEpisode(scene, Situation.ANY_FAULT);
+        return Stream.of(first.faults().stream(), second.faults().stream(), first.side().stream())
+                .flatMap(names -> names)
+                .toList();
     }
 }

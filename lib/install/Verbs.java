@@ -42,6 +42,7 @@ public final class Verbs {
         $CASEBOOK why                               explains the failures of the last run
         $CASEBOOK 201-299 --driver MyStore.java     tests your own server
         $CASEBOOK hunt --driver MyStore.java        searches it for bugs, for a minute or for --minutes
+        $CASEBOOK --merge shards                    merges the corpora and findings of several hunts
         $CASEBOOK driver MyStore.java               writes the skeleton of a driver for it
         $CASEBOOK driver --lang go                  writes a driver that needs no Java
         $CASEBOOK new service one_holder            writes a case for any server of yours into this folder

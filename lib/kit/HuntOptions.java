@@ -16,6 +16,8 @@ import picocli.CommandLine.Option;
 public final class HuntOptions {
     /** The tag of cases that hunt. */
     public static final String TAG = "hunt";
+    /** The default folder of the corpus. */
+    public static final String CORPUS = "hunt-corpus";
 
     private static final Set<String> FLAGS = Set.of(
             "--minutes",
@@ -101,7 +103,7 @@ public final class HuntOptions {
     }
 
     public Path corpus(Repository repository) {
-        if (usage.read("--corpus", corpus) == null) return repository.folder().resolve("hunt-corpus");
+        if (usage.read("--corpus", corpus) == null) return repository.folder().resolve(CORPUS);
         if (Files.exists(corpus) && !Files.isDirectory(corpus))
             throw new UsageError("--corpus " + corpus + " is not a folder");
         return corpus.toAbsolutePath();

@@ -62,6 +62,8 @@ record SubjectList(Repository repository, List<String> selection, PrintStream ou
                         .put(StringUtils.substringBefore(word, "="), StringUtils.substringAfter(word, "="));
             else line.add(word);
         }
+        // a subject must not inherit the findings of the one before it
+        if (line.stream().noneMatch(word -> word.matches("--(no-)?corpus.*"))) line.add("--no-corpus");
         return command.command(line).redirectError(ProcessBuilder.Redirect.DISCARD);
     }
 
