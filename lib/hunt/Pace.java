@@ -42,6 +42,8 @@ final class Pace {
 
     /** Records that another node took writes so long after this fault had silenced the leader. */
     synchronized void addFailover(FaultKind fault, long millis) {
+        // an election was under way already
+        if (hasFailedOver() && millis < Math.min(MIN_MS, measuredMs() / 4)) return;
         add(millis);
         Pace own = byFault.computeIfAbsent(key(fault), _ -> new Pace());
         own.roundBegins(lightLoad);

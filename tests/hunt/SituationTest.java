@@ -123,6 +123,14 @@ class SituationTest {
     }
 
     @Test
+    void anElectionThatWasUnderWayDoesNotCollapseTheEstimate() {
+        var pace = new Pace();
+        pace.addFailover(FaultKinds.named("kill"), 400);
+        pace.addFailover(FaultKinds.named("cut"), 34);
+        assertThat(pace.after(FaultKinds.named("cut")).failoverMs(), is(400));
+    }
+
+    @Test
     void quickFailoversAfterCrashesDoNotShortenPartitions() {
         var pace = new Pace();
         pace.addFailover(FaultKinds.named("blackhole"), 2500);
