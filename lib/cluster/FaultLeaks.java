@@ -103,9 +103,9 @@ public final class FaultLeaks {
             if (growing.isEmpty()) break;
         }
         if (!growing.isEmpty()) rest.run();
-        Duration receding =
-                Duration.ofMillis((long) (RECEDING.toMillis() * c.options().timeScale()));
-        Patience.lastWhile(left -> !left.isEmpty(), receding, () -> {
+        // not stretched on a busy machine, since idle timeouts follow the wall clock
+        long endMs = c.elapsedMs() + (long) (RECEDING.toMillis() * c.options().timeScale());
+        Patience.lastWhile(left -> !left.isEmpty(), () -> c.elapsedMs() > endMs, () -> {
             WaitObserver.poll("the growth under '" + fault + "' recedes");
             growing.removeIf(Series::hasReceded);
             return growing;

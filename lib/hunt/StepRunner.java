@@ -167,8 +167,10 @@ final class StepRunner implements AutoCloseable {
                 take(new TakenStep(ScheduleStep.parse(step)));
             return !skipping.getAsBoolean() && repeated.hasHit();
         };
-        boolean tested =
-                new FaultLeaks(c, cluster.processes()).check(fault.toString(), cycle, () -> cluster.silent = true);
+        boolean tested = new FaultLeaks(c, cluster.processes()).check(fault.toString(), cycle, () -> {
+            cluster.silent = true;
+            watchdog.enter("the check for leaks", Duration.ZERO);
+        });
         cluster.releaseClients();
         return tested;
     }
