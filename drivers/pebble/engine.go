@@ -41,6 +41,7 @@ func Open(folder string, settings Settings) (*Engine, error) {
 		Scan:     s.scanner(db),
 		Snapshot: s.snapshot,
 		Verify:   func() error { return db.CheckLevels(nil) },
+		BackupTo: s.checkpoint,
 		Maintenance: map[string]func() error{
 			"flush":    db.Flush,
 			"compact":  func() error { return db.Compact(context.Background(), []byte{0}, []byte{0xff}, true) },
@@ -151,6 +152,11 @@ func (s *store) snapshot(read func(Scan) error) error {
 		view = s.db.NewSnapshot()
 	}
 	return errors.Join(read(s.scanner(view)), view.Close())
+}
+
+// checkpoint has all committed writes, as WithFlushedWAL promises.
+func (s *store) checkpoint(folder string) error {
+	return s.db.Checkpoint(filepath.Join(folder, "db"), pebble.WithFlushedWAL())
 }
 
 func (s *store) scanner(reader pebble.Reader) Scan {

@@ -69,7 +69,7 @@ class EngineTemplatesTest {
     }
 
     private static void checkOperations(Connection host) throws IOException {
-        String offered = ",'operations':['scan','snapshot','verify'],'maintenance':['clear']";
+        String offered = ",'operations':['scan','snapshot','verify','backup'],'maintenance':['clear']";
         String large = "x".repeat(2 << 20);
         host.expectOk(OPEN, offered);
         host.expectOk("'op':'get','key':'opened'", ",'value':'folder8'");
@@ -80,6 +80,9 @@ class EngineTemplatesTest {
         host.expectOk("'op':'snapshot','from':'b','to':'c','hold_ms':1", ",'first':[['b','2']],'second':[['b','2']]");
         host.expectError("'op':'write','sync':false,'batch':{}", "fail", "busy");
         host.expectError("'op':'verify'", "unknown", "damaged");
+        host.expectOk("'op':'backup','folder':'copy','from':'a','to':'z'", ",'entries':[['opened','copy8']]");
+        host.expectOk("'op':'get','key':'backup'", ",'value':'copy'");
+        host.expectError("'op':'backup','folder':'other','from':'a','to':'z'", "unknown", "damaged");
         host.expectError("'op':'other'", "unknown", "unknown operation");
         host.expectOk("'op':'maintain','task':'clear'", "");
         host.expectOk("'op':'get','key':'b'", ",'value':null");

@@ -1,4 +1,4 @@
-// A store in memory with every operation, for EngineTemplatesTest.
+// A store in memory with every operation, for EngineTemplatesTest. Only the folder named copy is undamaged.
 package main
 
 import (
@@ -32,10 +32,19 @@ func Open(folder string, settings Settings) (*Engine, error) {
 			}
 			return nil
 		},
-		Get:         func(key string) ([]byte, error) { return data[key], nil },
-		Scan:        scan,
-		Snapshot:    func(read func(Scan) error) error { return read(scan) },
-		Verify:      func() error { return errors.New("damaged") },
+		Verify: func() error {
+			if string(data["opened"]) != "copy8" {
+				return errors.New("damaged")
+			}
+			return nil
+		},
+		Get:      func(key string) ([]byte, error) { return data[key], nil },
+		Scan:     scan,
+		Snapshot: func(read func(Scan) error) error { return read(scan) },
+		BackupTo: func(folder string) error {
+			data["backup"] = []byte(folder)
+			return nil
+		},
 		Maintenance: map[string]func() error{"clear": erase},
 	}, nil
 }

@@ -1,4 +1,4 @@
-"""A store in memory with every operation, for EngineTemplatesTest."""
+"""A store in memory with every operation, for EngineTemplatesTest. Only the folder named copy is undamaged."""
 
 import contextlib
 
@@ -27,7 +27,11 @@ class Engine:
         return contextlib.nullcontext(self.scan)
 
     def verify(self):
-        raise OSError("damaged")
+        if self.get("opened") != "copy8":
+            raise OSError("damaged")
+
+    def backup_to(self, folder):
+        self.data["backup"] = folder
 
     def maintenance(self):
         return {"clear": self.close}

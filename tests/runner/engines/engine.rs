@@ -1,4 +1,4 @@
-//! A store in memory with every operation, for EngineTemplatesTest.
+//! A store in memory with every operation, for EngineTemplatesTest. Only the folder named copy is undamaged.
 
 use crate::{Batch, Engine, Entries, NotTaken, Result, Settings, Snapshot};
 use std::path::Path;
@@ -7,7 +7,7 @@ use std::sync::Mutex;
 pub struct Store(Mutex<Batch>);
 
 impl Engine for Store {
-    const OPERATIONS: &'static [&'static str] = &["scan", "snapshot", "verify"];
+    const OPERATIONS: &'static [&'static str] = &["scan", "snapshot", "verify", "backup"];
     const MAINTENANCE: &'static [&'static str] = &["clear"];
 
     fn open(folder: &Path, settings: &Settings) -> Result<Self> {
@@ -40,7 +40,15 @@ impl Engine for Store {
     }
 
     fn verify(&mut self) -> Result<()> {
-        Err("damaged".into())
+        match self.get("opened")?.as_deref() {
+            Some("copy8") => Ok(()),
+            _ => Err("damaged".into()),
+        }
+    }
+
+    fn backup_to(&self, folder: &Path) -> Result<()> {
+        let name = folder.display().to_string();
+        self.write([("backup".into(), Some(name))].into(), true)
     }
 
     fn maintain(&self, _task: &str) -> Result<()> {
