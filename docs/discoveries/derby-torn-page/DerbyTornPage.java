@@ -19,6 +19,10 @@ public class DerbyTornPage {
     private static final int PAGE_BYTES = 32768;
 
     public static void main(String[] args) throws Exception {
+        Thread.currentThread().setUncaughtExceptionHandler((thread, error) -> {
+            error.printStackTrace();
+            System.exit(2); // 1 is for the bug
+        });
         Path folder = Files.createTempDirectory("derby-torn-page");
         boolean shown;
         try {

@@ -19,6 +19,10 @@ import java.util.concurrent.FutureTask;
  */
 public class DuckCheckpointDelete {
     public static void main(String[] args) throws Exception {
+        Thread.currentThread().setUncaughtExceptionHandler((thread, error) -> {
+            error.printStackTrace();
+            System.exit(2); // 1 is for the bug
+        });
         if (args.length > 0) {
             runChild(Path.of(args[0]));
             return;

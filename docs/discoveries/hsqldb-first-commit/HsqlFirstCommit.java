@@ -17,6 +17,10 @@ import java.util.Comparator;
  */
 public class HsqlFirstCommit {
     public static void main(String[] args) throws Exception {
+        Thread.currentThread().setUncaughtExceptionHandler((thread, error) -> {
+            error.printStackTrace();
+            System.exit(2); // 1 is for the bug
+        });
         Path folder = Files.createTempDirectory("hsqldb-first-commit");
         boolean shown;
         try {

@@ -25,6 +25,10 @@ public class HsqlHotBackup {
     private static final int SAVED_FLAG = 1 << 29;
 
     public static void main(String[] args) throws Exception {
+        Thread.currentThread().setUncaughtExceptionHandler((thread, error) -> {
+            error.printStackTrace();
+            System.exit(2); // 1 is for the bug
+        });
         Path folder = Files.createTempDirectory("hsqldb-hot-backup");
         boolean shown;
         try {

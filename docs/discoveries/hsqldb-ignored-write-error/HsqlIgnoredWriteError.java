@@ -17,6 +17,10 @@ import java.util.List;
  */
 public class HsqlIgnoredWriteError {
     public static void main(String[] args) throws Exception {
+        Thread.currentThread().setUncaughtExceptionHandler((thread, error) -> {
+            error.printStackTrace();
+            System.exit(2); // 1 is for the bug
+        });
         if (args.length > 0) {
             runChild(Path.of(args[0]));
             return;

@@ -20,6 +20,10 @@ public class MapDbKillInCommit {
     private static final String NEW = "new".repeat(1000);
 
     public static void main(String[] args) throws Exception {
+        Thread.currentThread().setUncaughtExceptionHandler((thread, error) -> {
+            error.printStackTrace();
+            System.exit(2); // 1 is for the bug
+        });
         if (args.length > 0) {
             commitTwice(Path.of(args[0]));
             return;

@@ -23,6 +23,10 @@ public class XodusBackupDuringGc {
     private static final int KEYS = 50;
 
     public static void main(String[] args) throws Exception {
+        Thread.currentThread().setUncaughtExceptionHandler((thread, error) -> {
+            error.printStackTrace();
+            System.exit(2); // 1 is for the bug
+        });
         Path folder = Files.createTempDirectory("xodus");
         int inBackup;
         try (Environment environment =

@@ -22,6 +22,10 @@ public class XodusKillInCompaction {
     private static final int KEYS = 1000;
 
     public static void main(String[] args) throws Exception {
+        Thread.currentThread().setUncaughtExceptionHandler((thread, error) -> {
+            error.printStackTrace();
+            System.exit(2); // 1 is for the bug
+        });
         if (args.length > 0) {
             open(Path.of(args[0]), true).close();
             return;

@@ -6,7 +6,14 @@ use std::process::ExitCode;
 use std::thread;
 use std::time::Duration;
 
-fn main() -> fjall::Result<ExitCode> {
+fn main() -> ExitCode {
+    run().unwrap_or_else(|error| {
+        eprintln!("{error}");
+        ExitCode::from(2) // 1 is for the bug
+    })
+}
+
+fn run() -> fjall::Result<ExitCode> {
     let folder = tempfile::tempdir()?;
     {
         let db = Database::builder(&folder).open()?;

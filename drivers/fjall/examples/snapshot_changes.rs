@@ -8,7 +8,14 @@ use std::thread;
 const KEYS: u32 = 10_000;
 const BATCHES: u8 = 100;
 
-fn main() -> fjall::Result<ExitCode> {
+fn main() -> ExitCode {
+    run().unwrap_or_else(|error| {
+        eprintln!("{error}");
+        ExitCode::from(2) // 1 is for the bug
+    })
+}
+
+fn run() -> fjall::Result<ExitCode> {
     let folder = tempfile::tempdir()?;
     let db = Database::builder(&folder).open()?;
     let items = db.keyspace("items", KeyspaceCreateOptions::default)?;
