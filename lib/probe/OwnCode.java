@@ -20,11 +20,12 @@ final class OwnCode {
         + "|math|mime|net|os|path|reflect|regexp|runtime|slices|sort|strconv|strings|sync|syscall|testing|text"
         + "|time|unicode|unique|vendor|weak|golang\\.org|google\\.golang\\.org|go\\.uber\\.org|go\\.opentelemetry\\.io"
         + "|gopkg\\.in|sigs\\.k8s\\.io|github\\.com/(golang|gogo|prometheus|grpc-ecosystem|spf13|sirupsen"
-        + "|json-iterator|modern-go))(/.*)?");
+        + "|json-iterator|modern-go|go-logr|klauspost|cespare|kr|pkg/errors|cockroachdb/(errors|redact)))(/.*)?");
 
     private static final Pattern NAMESPACES = Pattern.compile("_.*|std|core|alloc|boost|absl|google|gimli|addr2line"
-            + "|object|miniz_oxide|rustc_\\w+|hashbrown|(tokio|futures|serde|tracing|hyper|tower|axum|clap|regex|http"
-            + "|rustls|prost|parking_lot)(_\\w+)?|mio|h2|tonic|bytes|log|ring|reqwest");
+        + "|object|miniz_oxide|rustc_\\w+|hashbrown|(tokio|futures|serde|tracing|hyper|tower|axum|clap|regex|http"
+        + "|rustls|prost|parking_lot)(_\\w+)?|mio|h2|tonic|bytes|log|ring|reqwest|std_detect|adler2?|itoa|ryu|zmij|memchr"
+        + "|once_cell|smallvec|getrandom|fastrand|rustix|xxhash_rust|lz4_flex|anyhow|chrono");
 
     private static final Pattern FILES = Pattern.compile("(ba|da|z|k|a)?sh|busybox|env|setpriv|nsenter|timeout|sleep"
         + "|tee|cat|(lib)?(python|ruby|perl|node)[\\d.]*(so.*)?|.*\\.cpython-.*|beam\\.smp|ld-.*|lib(c|m|dl|rt|util"
@@ -32,7 +33,7 @@ final class OwnCode {
         + "|bz2|icu\\w+|xml2|expat|pcre.*|selinux|systemd|cap.*|tinfo|ffi|krb5\\w*|gssapi\\w*|\\w*malloc)\\.so.*");
 
     /** The first path of a C++ or Rust name. That of {@code <Type as Trait>::method} is the type's. */
-    private static final Pattern NAMESPACE = Pattern.compile("(\\w+)::");
+    private static final Pattern NAMESPACE = Pattern.compile("(?<![\\w:])(\\w+)::");
 
     private static final Pattern UNTRACED =
             Pattern.compile("java|strace|ltrace|gdb(server)?|lldb.*|rr|valgrind.*|docker|podman|rustc");
@@ -68,8 +69,11 @@ final class OwnCode {
 
     /** The crate or namespace of a function, or else its file, if it is the server's own. */
     static Optional<String> namespace(String function, Path file) {
-        Matcher path = NAMESPACE.matcher(function.replaceAll("(?<=\\W)(mut|dyn)_|_as_", "<"));
-        if (!path.find()) return Optional.of(file.getFileName().toString());
+        Matcher path = NAMESPACE.matcher(function.replaceAll("(?<=\\W)(mut_|dyn_)+|_as_", "<"));
+        if (!path.find())
+            return function.startsWith("<") // a method of one of Rust's primitive types
+                    ? Optional.empty()
+                    : Optional.of(file.getFileName().toString());
         return Optional.of(path.group(1)).filter(NAMESPACES.asMatchPredicate().negate());
     }
 }

@@ -21,6 +21,7 @@ class OwnCodeTest {
         "network/peer.Send[go.shape.*net/http.Client], network/peer",
         "main.main, main",
         "net/http.Get,",
+        "github.com/klauspost/compress/zstd.NewReader,",
         "type:.eq.example.org/store.Key,"
     })
     void goPackages(String function, String own) {
@@ -32,6 +33,9 @@ class OwnCodeTest {
         "commit_entry, server",
         "<&mut_my_store::Log_as_core::ops::Drop>::drop, my_store",
         "<T_as_core::any::Any>::type_id,",
+        "<[u8]>::copy_within::<core::ops::Range<usize>>,",
+        "<str>::trim_matches::<char>,",
+        "<&mut_dyn_core::fmt::Write>::write_str,",
         "std::vector<store::Key>::clear,"
     })
     void namespaces(String function, String own) {
