@@ -46,7 +46,7 @@ final class Mix {
     final int backupClients;
     final List<String> tasks;
     final Rate maintenance;
-    final Rate reopens;
+    private final Rate reopens;
     private final LoadShape load;
     private final int keys;
     private final int syncPercent;
@@ -90,6 +90,11 @@ final class Mix {
     /** The number of clients that need a connection. */
     int clients() {
         return writers + readers + maintainers() + backupClients;
+    }
+
+    /** The time until a clean close. It grows with that of an opening, so that a slow library gets writes, too. */
+    long uptimeMs(Dice dice, int openingMs) {
+        return Math.max(reopens.drawGapMs(dice), dice.between(0, 2 * openingMs));
     }
 
     int readGapMs(Dice dice) {

@@ -102,6 +102,7 @@ final class Openings implements Connector<Connection> {
     }
 
     private void beginOpening(Dice dice) throws IOException {
+        long beganMs = c.elapsedMs();
         Read contents = openAndCheck();
         var opening = new Opening();
         try {
@@ -112,7 +113,7 @@ final class Openings implements Connector<Connection> {
             throw e;
         }
         openedMs = c.elapsedMs();
-        reopenAfterMs = mix.reopens.drawGapMs(dice);
+        reopenAfterMs = mix.uptimeMs(dice, Math.toIntExact(openedMs - beganMs));
         current = Optional.of(opening);
     }
 
