@@ -12,13 +12,16 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
 import kit.Case;
 import kit.Inconclusive;
 import kit.Observation;
+import org.apache.commons.lang3.StringUtils;
 
 /** All that a case's rounds, shrinks and replays have found. Equal findings are counted together. */
 final class Findings {
     private static final Duration GRACE = Duration.ofSeconds(5);
+    private static final int MAX_LINE_CHARS = 400;
 
     private final Case c;
     private final LongSupplier huntedMs;
@@ -98,16 +101,21 @@ final class Findings {
     }
 
     private void announce(Group group) {
-        String headline = String.format(Locale.ROOT, "found after %.1f s: %s", group.atMs / 1e3, group.title);
+        String when =
+                group.atMs == 0 ? "before the search" : String.format(Locale.ROOT, "after %.1f s", group.atMs / 1e3);
+        String headline = "found " + when + ": " + group.title;
         c.announce(
                 group.first.known() || sought.isPresent()
                         ? headline
-                        : headline + "\n"
-                                + group.first
-                                        .failure()
-                                        .counterexample()
-                                        .indent(4)
-                                        .stripTrailing());
+                        : headline + "\n" + forConsole(group.first.failure().counterexample()));
+    }
+
+    /** An error may quote a whole value or page. The report has the full text. */
+    private static String forConsole(String counterexample) {
+        return counterexample
+                .lines()
+                .map(line -> "    " + StringUtils.abbreviateMiddle(line, " … ", MAX_LINE_CHARS))
+                .collect(Collectors.joining("\n"));
     }
 
     synchronized List<Group> all() {

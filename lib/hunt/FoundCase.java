@@ -3,6 +3,7 @@ package hunt;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import compile.CaseSource;
+import compile.Directives;
 import hunt.finding.Rate;
 import hunt.finding.ReplayFlags;
 import hunt.finding.SavedFinding;
@@ -13,6 +14,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.stream.Collectors;
 import kit.Case;
+import kit.DriverFiles;
 import kit.Header;
 import kit.Repository;
 import kit.Result;
@@ -86,13 +88,22 @@ record FoundCase(Case c, Findings.Group group, int number, HuntMemory memory, St
                 : huntId;
         String release = c.options()
                 .targetVersion()
-                .orElseGet(() -> c.release().lines().findFirst().orElse(""));
+                .or(() -> c.release().lines().findFirst())
+                .orElseGet(this::librariesOfDriver);
         return new SavedFinding.Origin(
                 hunt,
                 c.options().target(header),
                 release,
                 flags().stream().map(Secrets::mask).toList(),
                 source().getFileName().toString());
+    }
+
+    private String librariesOfDriver() {
+        return c.options()
+                .driver()
+                .filter(file -> Files.isRegularFile(file) && !DriverFiles.isYaml(file))
+                .map(file -> String.join(", ", Directives.of(file).libraries()))
+                .orElse("");
     }
 
     private static SavedFinding.Sighting sighting(Occurrence occurrence) {

@@ -13,7 +13,8 @@ final class Signature {
 
     private static final String KNOWN = ", known";
     private static final Pattern ANOMALY = Pattern.compile("(?:was not: )?([a-z -]+?) (?:of|on|in) ");
-    private static final Pattern ERROR = Pattern.compile("[\\w-]+ failed: .*");
+    private static final Pattern ERROR = Pattern.compile("([\\w-]+ failed: )(.*)");
+    private static final Pattern CAUSE = Pattern.compile("(?m)^\\s*caused by (.+)");
     private static final Pattern CODE = Pattern.compile("exited with code (\\d+)");
     /** Times, ids, addresses and data folders differ between equal crashes. Source lines do not. */
     private static final Pattern VARIABLE =
@@ -88,7 +89,16 @@ final class Signature {
                     .findFirst()
                     .map(Signature::normalized);
         var error = ERROR.matcher(got);
-        return error.lookingAt() ? Optional.of(normalized(error.group())) : Optional.empty();
+        if (!error.lookingAt()) return Optional.empty();
+        return Optional.of(normalized(error.group(1) + rootCause(finding).orElse(error.group(2))));
+    }
+
+    /** A library wraps different errors in one message, such as that it cannot start. */
+    private static Optional<String> rootCause(Observation.Finding finding) {
+        return CAUSE.matcher(finding.failure().counterexample())
+                .results()
+                .map(found -> found.group(1))
+                .reduce((_, inner) -> inner);
     }
 
     /** The last line before a fatal signal says nothing about its cause. */

@@ -104,7 +104,8 @@ record StepSyntax(Target target) {
             requireWithNodes(step, isNode ? namesNodes(word) : word.matches("-?\\d{1,9}"), kind.syntax());
             numbers.add(isNode ? 1 : Integer.parseInt(word));
         }
-        requireWithNodes(step, kind.accepts(numbers), kind.syntax());
+        String hint = numbers.contains(0) ? "; no number may be 0" : "";
+        requireWithNodes(step, kind.accepts(numbers), kind.syntax() + hint);
     }
 
     private boolean namesNodes(String word) {

@@ -29,7 +29,7 @@ final class Losses {
     /** One line, given the root that programs saw and the root that is left. */
     String describe(Entry before, Entry after) throws IOException {
         compareFolders("", before, after);
-        if (changes.isEmpty()) return "no file changed";
+        if (changes.isEmpty()) return "no file changed, unless it was memory-mapped";
         String first = changes.stream()
                 .limit(MAX_FILES)
                 .collect(Collectors.joining("; "))

@@ -24,6 +24,7 @@ import kit.Case;
 import kit.Result;
 import kit.TestCase;
 import nemesis.Journal;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,6 +34,7 @@ import systems.service.Service;
 import systems.service.ServiceCluster;
 
 /** Whatever a hunt, a shrink or a replay meets is reported, with its evidence. */
+@Tag("long")
 class HuntFindingsTest {
     private static final String ONE_ROUND = "--minutes 0 --shrink-minutes 0";
 
@@ -153,5 +155,29 @@ class HuntFindingsTest {
                 (c, _, _) -> c.check("first.bug", 1, is(2)));
         Result result = hunt.run("--choose disk-mode=" + mode, Idle.replaying(body, "power-loss 1"));
         assertThat(result.reason(), result.notes(), hasItem(startsWith(note)));
+    }
+
+    @Test
+    void anErrorIsNamedByItsRootCauseAndPrintedWithoutItsBulk() throws IOException {
+        String error = "open failed: cannot start\ncaused by bad page " + "ff".repeat(5000) + "\ncaused by end of file";
+        Result result = hunt.run(
+                ONE_ROUND,
+                FakeHunt.checking(
+                        (c, _, _) -> c.check("store.opens", List.of(error), Counterexamples.noneAgainst("it opens"))));
+        assertThat(hunt.titles(), contains("999/store.opens (open failed: end of file)"));
+        assertThat(result.notes(), hasItem(allOf(startsWith("found"), containsString("ff … ff"))));
+    }
+
+    @Test
+    void theLibrariesOfADriverStandForAnUnknownRelease() throws IOException {
+        Path driver = Files.writeString(hunt.folder().resolve("Mine.java"), "//DEPS org.example:store:1.2\n");
+        hunt.run(ONE_ROUND + " --driver " + driver, FakeHunt.checking((c, _, _) -> c.check("first.bug", 1, is(2))));
+        assertThat(Files.readString(hunt.file("finding.json")), containsString("org.example:store:1.2"));
+    }
+
+    @Test
+    void aStepWithAZeroSaysWhatIsWrong() {
+        Result result = hunt.run("", Idle.replaying(FakeHunt.checking((_, _, _) -> {}), "kill-at 1 any 1 0"));
+        assertThat(result.reason(), containsString("no number may be 0"));
     }
 }

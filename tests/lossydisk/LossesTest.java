@@ -53,6 +53,6 @@ class LossesTest {
         write("/a", 0, "synced");
         disk.fsync("/a", Optional.empty());
         write("/b", 0, "xxx");
-        assertThat(disk.command("lose", 0), endsWith(": no file changed"));
+        assertThat(disk.command("lose", 0), endsWith(": no file changed, unless it was memory-mapped"));
     }
 }

@@ -97,7 +97,7 @@ public final class DatabaseCluster extends JudgedCluster {
         // equal notes are printed once, and each server of a hunt has another address
         servers.forEach(server ->
                 c.note("database: " + server.described() + (Choices.isHunt(c) ? "" : " at " + server.address())));
-        if (!c.ledger().rows().isEmpty()) c.runsRelease(servers.getFirst().described());
+        c.runsRelease(servers.getFirst().described());
         writable = servers.stream().filter(Server::takesWrites).toList();
         if (writable.isEmpty())
             throw new SetupError("--at " + servers.getFirst().address()
