@@ -23,6 +23,7 @@ import kit.Case;
 import kit.Skipped;
 import kit.TestCase;
 import kit.Verdict;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,6 +32,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /**
  * A program replaces its file by a rename. Only a loss of power right after it shows that the new file was not fsynced.
  */
+@Tag("long")
 class BadMomentsTest {
     private static final int LOOKS = 1000;
 

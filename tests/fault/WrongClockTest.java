@@ -21,10 +21,12 @@ import kit.Result;
 import kit.TestCase;
 import kit.Unchecked;
 import kit.Verdict;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node whose clock is wrong prints what it reads, and a process that it started does, too. */
+@Tag("long")
 class WrongClockTest {
     private static final String TELLS =
             "$|=1; fork; while(1){print time,' ',$$,\"\\n\"; select undef,undef,undef,0.05}";

@@ -21,12 +21,14 @@ import kit.Inconclusive;
 import kit.Result;
 import kit.UsageError;
 import kit.Verdict;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A hunt or a replay passes only if it has tested what it was asked to. */
+@Tag("long")
 class HuntPassTest {
     /** Its action always fails on node 2. */
     private static final Case.Body WITH_ACTIONS = FakeHunt.of(

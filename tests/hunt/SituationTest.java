@@ -15,6 +15,7 @@ import kit.Case;
 import kit.Result;
 import kit.Verdict;
 import nemesis.kinds.FaultKinds;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,6 +25,7 @@ import search.Choices;
 import search.Dice;
 import search.ScheduleStep;
 
+@Tag("long")
 class SituationTest {
     private final FakeHunt hunt;
 

@@ -14,9 +14,11 @@ import kit.PackedCollection;
 import kit.Repository;
 import kit.TextFile;
 import kit.UsageError;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("long")
 class InstallTest {
     private static final Repository CHECKOUT = Repository.find();
 

@@ -33,10 +33,12 @@ import kit.Result;
 import kit.TestCase;
 import kit.Verdict;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Behaviour in which the kernel has a part: mapped files, flags of open files, sockets and FIFOs. */
+@Tag("long")
 class MountedDiskTest {
     private static final int REPLACEMENTS = 500;
 

@@ -11,10 +11,12 @@ import java.util.stream.Stream;
 import kit.Result.CheckResult;
 import kit.Verdict;
 import kit.text.Secrets;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** report.html: one page that loads nothing, runs nothing of what servers said, and begins with what failed. */
+@Tag("long")
 class HtmlReportTest {
     private static final long LIMIT_BYTES = 10_000_000;
     @TempDir Path temp;

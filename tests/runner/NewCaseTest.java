@@ -14,9 +14,11 @@ import kit.Repository;
 import kit.UsageError;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
+@Tag("long")
 class NewCaseTest {
     private SyntheticRepository synthetic;
     private Repository repository;

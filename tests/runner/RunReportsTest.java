@@ -9,9 +9,11 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The reports that a run of run_all leaves in its folder, and what never stands in them. */
+@Tag("long")
 class RunReportsTest {
     private SyntheticRepository repository;
 

@@ -16,10 +16,12 @@ import kit.Leftovers;
 import kit.TestCase;
 import kit.TextFile;
 import kit.text.Secrets;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Secrets that only a case knows stay out of all files of its run. */
+@Tag("long")
 class SecretsOfCasesTest {
     private static final String KEY = "k3y-of-the-store";
 

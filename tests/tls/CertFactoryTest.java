@@ -23,12 +23,14 @@ import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import kit.UsageError;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Certificates are what they are said to be, a self-check finds those that are not, and a client is as strict as it should be. */
+@Tag("long")
 class CertFactoryTest {
     private static final Duration LIMIT = Duration.ofSeconds(5);
     private final CertFactory factory = new CertFactory("CA", KeyKind.EC_P256);

@@ -13,6 +13,7 @@ import suite.Speed;
 
 /** Of one key that twelve clients use at once, with a fifth of all outcomes unknown, nearly every history is decided within a second, and none wrongly. */
 @Measures("it measures how long it takes")
+@Tag("long")
 class ManyUnknownOutcomesTest {
     private static final int HISTORIES = 60;
     private static final int OPERATIONS = 200;

@@ -18,6 +18,7 @@ import suite.Speed;
 
 /** Many transactions are judged in the time that docs/transactions.md promises, one wrong among them is found, and what is not decided in time is not called kept. */
 @Measures("it measures how long it takes")
+@Tag("long")
 class ManyTransactionsTest {
     private static final int SEED = 7;
     private static final double MOST_SECONDS = 3;

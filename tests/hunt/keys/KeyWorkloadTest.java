@@ -21,6 +21,7 @@ import java.util.List;
 import kit.Result;
 import kit.TestCase;
 import kit.Verdict;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,6 +29,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import systems.service.ServiceCluster;
 
+@Tag("long")
 class KeyWorkloadTest {
     @TempDir
     private Path folder;

@@ -19,6 +19,7 @@ import kit.Case;
 import kit.Result;
 import kit.TestCase;
 import kit.Verdict;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,6 +29,7 @@ import workload.ClientGroup;
 import workload.OpHistory;
 import workload.Workload;
 
+@Tag("long")
 class RevisionWorkloadsTest {
     @TempDir
     private Path folder;

@@ -19,11 +19,13 @@ import kit.Repository;
 import kit.cleanup.Lifeline;
 import kit.os.ClassPath;
 import org.apache.commons.lang3.StringUtils;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import runner.RunnerProcess;
 
 /** The parts of the benchmark that start processes. */
+@Tag("long")
 class RunnerProcessTest {
     private static final Duration MINUTE = Duration.ofMinutes(1);
     private static final int TERMINATED = 143;

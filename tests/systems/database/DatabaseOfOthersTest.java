@@ -21,12 +21,14 @@ import kit.SetupError;
 import kit.Skipped;
 import kit.TestCase;
 import kit.Verdict;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 import systems.Database;
 
 /** A database that {@code --at} names stays as it was for all who use it, and is not blamed for its settings. */
+@Tag("long")
 class DatabaseOfOthersTest {
     private static final String ROOM = "let the user have as many";
 

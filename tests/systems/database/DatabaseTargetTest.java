@@ -9,11 +9,13 @@ import java.nio.file.Path;
 import java.util.List;
 import kit.Result;
 import kit.TestCase;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import systems.Database;
 
 /** One round of a hunt with all workloads, on PostgreSQL. */
+@Tag("long")
 class DatabaseTargetTest {
     @TempDir
     private Path temp;

@@ -16,11 +16,13 @@ import kit.SetupError;
 import kit.TestCase;
 import kit.TextFile;
 import kit.Verdict;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import systems.Database;
 
 /** On a real PostgreSQL: what a story does when somebody waits or is refused, and in which words a database is refused that cannot be used. */
+@Tag("long")
 class DatabaseTest {
     @TempDir
     Path folder;

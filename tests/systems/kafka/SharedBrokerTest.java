@@ -16,10 +16,12 @@ import kit.cleanup.SharedProcesses;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One case after the other on one broker: none meets what another one left. */
+@Tag("long")
 class SharedBrokerTest {
     private interface Use {
         void of(SharedBroker lent) throws Exception;

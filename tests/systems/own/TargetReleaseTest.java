@@ -18,11 +18,13 @@ import kit.TestedSystem;
 import kit.TestedSystems;
 import kit.UsageError;
 import kit.cli.TargetValidator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /** A bundled driver runs the release that {@code --target} names. */
+@Tag("long")
 class TargetReleaseTest {
     private final Repository repository = Repository.find();
 

@@ -13,10 +13,12 @@ import kit.Ledger;
 import kit.Leftovers;
 import kit.Repository;
 import kit.TestCase;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import search.Choices;
 
+@Tag("long")
 class ArtemisPagingTest {
     @TempDir
     Path folder;

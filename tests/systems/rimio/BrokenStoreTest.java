@@ -10,10 +10,12 @@ import kit.Case;
 import kit.Result;
 import kit.TestCase;
 import kit.Verdict;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A store that served, and then leaves a case without what it needs to go on: the check that says so is red, and the set-up is not blamed. */
+@Tag("long")
 class BrokenStoreTest {
     private static final int NO_SUCH_SLOT = 9999;
     private static final String PATH = "box/a";
