@@ -506,3 +506,36 @@ bugs:
     symptom:
       check: 'backups\.are-consistent'
       text: 'FileNotFoundException|BlockNotFoundException'
+
+  etcd-lost-snapshot:
+    product: etcd
+    summary: After a power loss, a member drops its received snapshot and serves an empty store.
+    affected: 3.5.5
+    also: "3.5.33"
+    report: no report found
+    symptom:
+      check: 'replicas\.agree'
+      text: 'diverged replicas'
+      steps: '(?s)replace-member.*power-(loss|off)'
+
+  rocksdb-torn-manifest:
+    product: rocksdb
+    summary: A torn append to the manifest keeps the database from opening.
+    affected: 11.8.1
+    report: no report found
+    symptom:
+      check: 'recovery\.opens'
+      text: 'checksum mismatch.*MANIFEST'
+      steps: 'torn-write'
+
+  zookeeper-first-snapshot:
+    product: zookeeper
+    summary: An unsynced first snapshot keeps new followers from starting.
+    affected: 3.9.3
+    also: ">=3.9.3 <3.9.7"
+    unconfirmed: It was shown on 3.9.5 and 3.9.6, and is assumed for the releases before them.
+    report: no report found
+    symptom:
+      check: 'cluster\..*'
+      text: 'No snapshot found'
+      steps: 'power-loss|power-off|torn-write'

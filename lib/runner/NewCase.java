@@ -42,7 +42,7 @@ public final class NewCase {
     boolean faults;
     @Option(names = "--load", description = "write a load case, numbered from 601")
     boolean load;
-    @Option(names = "--words", description = "print the API for cases of this system; write nothing")
+    @Option(names = {"--api", "--words"}, description = "print the API for cases of this system; write nothing")
     boolean words;
     @Option(names = "--catalog", description = "only regenerate jbang-catalog.json from the files in cases/")
     boolean catalogOnly;
@@ -69,7 +69,7 @@ public final class NewCase {
             Path page = repository.root().resolve("docs/words/" + TestedSystems.called(system).name() + ".md");
             return Unchecked.orElse("See docs/writing-cases.md and the cases of " + system, () -> TextFile.of(page));
         }
-        if (system == null || name == null) throw new UsageError("give a system and a name, such as: rimio blob_overwrites; --help shows more");
+        if (system == null || name == null) throw new UsageError("give a system and a name, such as: object-store blob_overwrites; --help shows more");
         if (!name.matches("[a-z][a-z0-9]*(_[a-z0-9]+)*")) throw new UsageError(name + ": lower case words joined by underscores, please");
         TestedSystem about = TestedSystems.called(system);
         if (repository.isElsewhere()) return writeOwn(repository, about);
