@@ -23,6 +23,7 @@ import tls.ClientTls;
 final class ClientSocket extends Socket {
     static final int CONNECT_LIMIT_MS = 2000;
     static final String NO_CONNECTION = "no connection";
+    private static final String NOT_TAKEN = "the request was not taken";
     private final SocketChannel channel = SocketChannel.open();
     private final ClientTls tls;
     /** What is read and written: TLS, or the channel itself. */
@@ -66,6 +67,15 @@ final class ClientSocket extends Socket {
         return heard;
     }
 
+    /** Returns whether it has ended a write beside an unread answer. Unread bytes of TLS need not be an answer. */
+    boolean stopSendingIfAnswered() {
+        return Unchecked.orElse(false, () -> {
+            if (tls.on() || !missing.equals(NOT_TAKEN) || plain.getInputStream().available() == 0) return false;
+            channel.shutdownOutput();
+            return true;
+        });
+    }
+
     boolean isGone() {
         return gone;
     }
@@ -101,7 +111,7 @@ final class ClientSocket extends Socket {
             @Override
             public void write(byte[] bytes, int from, int length) throws IOException {
                 heard = false;
-                missing = "the request was not taken";
+                missing = NOT_TAKEN;
                 out.write(bytes, from, length);
                 missing = "no whole answer";
             }

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import kit.Patience;
 import okhttp3.Call;
@@ -36,7 +37,7 @@ final class OkHttpRequest {
     private static final Set<String> ACTED_UPON = Set.of("connection", "expect", "transfer-encoding");
     private static final int KEPT_CONNECTIONS = 100;
     private Request request;
-    private ClientSocket socket;
+    private volatile ClientSocket socket;
     private Answer answer;
     /** Whether the server closed a kept connection just when it was asked for what can be asked again without harm. */
     private boolean unheard;
@@ -96,7 +97,7 @@ final class OkHttpRequest {
     Answer send(OkHttpClient client, Patience patience) throws IOException {
         for (; ; unheard = false) { // an attempt that gets no connection is the last one
             Call call = client.newCall(request);
-            var alarm = patience.whenOver(call::cancel);
+            var alarm = patience.whenOver(() -> giveUp(call));
             try {
                 call.execute().close();
                 return answer;
@@ -106,6 +107,13 @@ final class OkHttpRequest {
                 alarm.cancel(false);
             }
         }
+    }
+
+    /** A server may refuse a large body and stop reading it. okhttp reads that answer only once its write fails. */
+    private void giveUp(Call call) {
+        if (socket != null && socket.stopSendingIfAnswered())
+            CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS).execute(call::cancel);
+        else call.cancel();
     }
 
     /** Without the sentence that okhttp puts before it. */

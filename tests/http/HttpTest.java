@@ -148,13 +148,15 @@ class HttpTest extends ByteServer {
     }
 
     /** Such as that of a server that refuses a body by its length, and neither reads it nor closes. */
-    @Test void theRawClientHearsAnAnswerWhileItStillSends() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void hearsAnAnswerWhileItStillSends(boolean raw) {
         script = (socket, in) -> {
             while (in.read() != '\n') continue;
             socket.getOutputStream().write("HTTP/1.1 413 Too Large\r\ncontent-length: 0\r\n\r\n".getBytes());
             Thread.sleep(5_000);
         };
-        assertThat(client.put("/x", new byte[32 << 20]).raw().send().status(), is(413));
+        assertThat(sent(client.within(Duration.ofSeconds(2)).put("/x", new byte[32 << 20]), raw).status(), is(413));
     }
 
     @Test void aResetInMidRequestIsSaid() {
