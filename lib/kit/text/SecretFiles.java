@@ -76,10 +76,13 @@ public final class SecretFiles {
         char[] buffer = new char[8192];
         try (Reader in = Files.newBufferedReader(file, ISO_8859_1)) {
             for (int count = in.read(buffer); count >= 0; count = in.read(buffer)) {
-                for (int i = 0; i < count; i++) {
-                    line.append(buffer[i]);
-                    if (buffer[i] == '\n' || line.length() == MAX_LINE_CHARS) differs |= flush(line, mask, out);
+                String chunk = new String(buffer, 0, count);
+                int from = 0;
+                for (int end = chunk.indexOf('\n'); end >= 0; end = chunk.indexOf('\n', from)) {
+                    differs |= flush(line.append(chunk.substring(from, end + 1)), mask, out);
+                    from = end + 1;
                 }
+                if (line.append(chunk.substring(from)).length() >= MAX_LINE_CHARS) differs |= flush(line, mask, out);
             }
         }
         return flush(line, mask, out) || differs;

@@ -70,7 +70,8 @@ public final class Secrets {
         if (text == null) return null;
         String masked = maskValues(text, values);
         if (masked.contains("@")) masked = URL_PASSWORD.matcher(masked).replaceAll("$1:" + MASK + "@");
-        if (masked.contains("=")) masked = PARAMETER.matcher(masked).replaceAll("$1" + Matcher.quoteReplacement(MASK));
+        if (masked.contains("?") || masked.contains("&"))
+            masked = PARAMETER.matcher(masked).replaceAll("$1" + Matcher.quoteReplacement(MASK));
         if (masked.contains("--")) masked = OPTION.matcher(masked).replaceAll("$1$2" + Matcher.quoteReplacement(MASK));
         return masked;
     }
