@@ -30,6 +30,7 @@ import kit.verdict.Ending;
 import kit.verdict.FailedRequests;
 import kit.verdict.HostLost;
 import kit.verdict.Starved;
+import kit.verdict.TimingAdapter;
 import org.apache.commons.lang3.exception.ExceptionUtils;
 
 /** One execution of a case: its state, its deadline, and how it ends. */
@@ -419,6 +420,8 @@ final class CaseRun {
     boolean passed(String id, Claim claim) {
         stopIfAbandoned();
         String full = recorder.record(id, null, elapsedMs(), claim);
+        if (ledger.find(full).isPresent() && TimingAdapter.isTimingId(id) && slowdown.getAsDouble() > 1)
+            recorder.boundWasStretched(full);
         host.ifPresent(h -> h.checked(full, Optional.empty()));
         return true;
     }

@@ -28,6 +28,7 @@ final class Recorder {
         int evaluations;
         int failed;
         int undecided;
+        boolean stretched;
         final List<Failure> failures = new ArrayList<>();
         /** The first of each answer. */
         final Map<String, Failure> different = new LinkedHashMap<>();
@@ -81,6 +82,9 @@ final class Recorder {
         }
         return id;
     }
+
+    /** A busy machine widens time bounds, so this check's pass does not show that a known delay is gone. */
+    synchronized void boundWasStretched(String id) { entries.get(id).stretched = true; }
 
     synchronized FaultBand add(FaultBand fault) {
         if (faults.isEmpty()) evaluationsAtFirstFault = evaluations();
@@ -136,7 +140,7 @@ final class Recorder {
 
     private static CheckResult judge(String id, Entry e, Ledger ledger, boolean whole) {
         var row = ledger.find(id);
-        if (whole && row.isPresent() && e.failed == 0 && !row.get().sometimes()) {
+        if (whole && row.isPresent() && e.failed == 0 && !e.stretched && !row.get().sometimes()) {
             var stale = new Failure("", List.of(), "to fail as the ledger " + ledger.target() + ".yaml says: " + row.get().seen(), "it passed: the row is out of date");
             return new CheckResult(id, Verdict.FAIL, e.evaluations, 0, e.atMs, List.of(stale));
         }

@@ -11,9 +11,11 @@ import history.Append;
 import http.Http;
 import http.NoAnswer;
 import http.Reply;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.http.HttpHeaders;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -218,5 +220,18 @@ class StarvedTest {
         var periods = new ArrayDeque<>(
                 Stream.of(slowdowns.split(" ")).map(Double::valueOf).toList());
         assertThat(Processors.unstretched(Duration.ofSeconds(3), periods).toMillis(), is(quietMs));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"stop.ends-in-time-ms, 1, FAIL", "stop.ends-in-time-ms, 3, PASS", "get.last-value, 3, FAIL"})
+    void aPassWithinAStretchedBoundOutdatesNoLedgerRow(String check, int slowdown, Verdict verdict) throws IOException {
+        Files.writeString(
+                folder.resolve("Mine.ledger.yaml"),
+                "rows: [{check: 999/" + check + ", clause: K4, seen: it, since: '1', reproduce: it}]");
+        List<String> flags = List.of("--driver", folder.resolve("Mine.java").toString());
+        assertThat(
+                TestCase.run(folder, flags, slowdown, c -> c.check(check, 1, is(1)))
+                        .verdict(),
+                is(verdict));
     }
 }

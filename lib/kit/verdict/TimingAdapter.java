@@ -4,7 +4,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /** Maps the conventions of released cases onto {@link FailureKind}. New checks use {@link FailureKind#liveness}. */
-final class TimingAdapter {
+public final class TimingAdapter {
     private static final Pattern TIMING_ID = Pattern.compile("(.*[.-])?(ms|in-time|at-the-same-time|same-leader"
             + "|same-term|leader-stays|gets-an-answer|finds-a-rate|goals-are-kept|errors-are-few|nothing-failed)");
     /** Released methods return these constants when their time limit passes. */
@@ -12,7 +12,7 @@ final class TimingAdapter {
 
     private TimingAdapter() {}
 
-    static boolean isTimingId(String checkId) {
+    public static boolean isTimingId(String checkId) {
         return TIMING_ID.matcher(checkId).matches();
     }
 
