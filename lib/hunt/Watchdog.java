@@ -96,11 +96,11 @@ final class Watchdog extends WaitObserver {
                 + (polling ? "waits until " + condition.lines().findFirst().orElseThrow() : "is in " + caller());
     }
 
-    /** The innermost frame outside the JDK and the kit's helpers. */
+    /** The innermost frame outside the JDK, the kit's helpers and the runner of clients. */
     private String caller() {
         return Stream.of(watched.getStackTrace())
                 .filter(frame ->
-                        frame.getModuleName() == null && !frame.getClassName().startsWith("kit."))
+                        frame.getModuleName() == null && !frame.getClassName().matches("(kit|workload)\\..*"))
                 .findFirst()
                 .map(frame -> frame.getMethodName() + " at " + frame.getFileName() + ":" + frame.getLineNumber())
                 .orElse("an unknown place");
