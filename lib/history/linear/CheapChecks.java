@@ -45,21 +45,24 @@ public final class CheapChecks {
     public static List<Finding> findings(History history) {
         var checks = new CheapChecks(history);
         List<Finding> found = new ArrayList<>();
-        history.byKey().forEach((key, operations) -> found.addAll(checks.of(operations)));
+        history.byKey().forEach((key, operations) -> found.addAll(checks.of(operations, checks.firstSight)));
         return found;
     }
 
-    /** What is wrong with some operations of one key, which are part of a history. */
-    static List<Finding> findings(History whole, List<Operation> operations) { return new CheapChecks(whole).of(operations); }
+    /** What is wrong with some operations of one key, which are part of a history. They show no torn batch. */
+    static List<Finding> findings(History whole, List<Operation> operations) {
+        return new CheapChecks(whole).of(operations, Map.of());
+    }
 
-    private List<Finding> of(List<Operation> operations) {
+    private List<Finding> of(List<Operation> operations, Map<Long, Operation> batchSights) {
         List<Finding> found = new ArrayList<>();
         for (Operation o : operations) {
             if (found.size() == SHOWN_PER_KEY) break;
             Finding unwritten = unwritten(o);
             if (unwritten != null) found.add(unwritten);
         }
-        new KeySights(operations, firstSight, value -> seen.contains(at(operations.getFirst().key(), value))).findings().stream().limit(SHOWN_PER_KEY - found.size()).forEach(found::add);
+        new KeySights(operations, batchSights, value -> seen.contains(at(operations.getFirst().key(), value)))
+            .findings().stream().limit(SHOWN_PER_KEY - found.size()).forEach(found::add);
         return found;
     }
 

@@ -84,6 +84,15 @@ class PlantedHistoriesTest {
         isSeenAtFirstSight("torn batch");
     }
 
+    @Test void aBatchThatIsLostWholeIsNotCalledTorn() {
+        add("a", 1, 0, 1, new Set("a1"), Outcome.OK, Answer.done());
+        add("b", 1, 0, 1, new Set("b1"), Outcome.OK, Answer.done());
+        add("a", 0, 2, 3, new Get(), Outcome.OK, Answer.read("a1"));
+        add("a", 0, 6, 7, new Get(), Outcome.OK, Answer.read(null));
+        add("b", 0, 6, 7, new Get(), Outcome.OK, Answer.read(null));
+        isRejectedAs("lost acknowledged write", 2);
+    }
+
     @Test void wholeBatchPasses() {
         add("a", 0, 0, 1, new Set("a0"), Outcome.OK, Answer.done()).add("b", 0, 0, 1, new Set("b0"), Outcome.OK, Answer.done());
         add("a", 1, 2, 20, new Set("a1"), Outcome.UNKNOWN, null).add("b", 1, 2, 20, new Set("b1"), Outcome.UNKNOWN, null);
