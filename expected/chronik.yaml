@@ -178,6 +178,12 @@ rows:
     since: 2.10.4
     reproduce: ./jbang cases/113_consistency.java --target chronik --chronik-binary CHRONIK
     sometimes: true
+  - check: 113/replica.one-checksum-on-all
+    clause: R12
+    seen: "Two reads of one replica return different records."
+    since: 2.10.4
+    reproduce: ./jbang run_all.java 113 --target chronik --chronik-binary CHRONIK
+    sometimes: true
   - check: 114/cluster.replica-in-time
     clause: R12
     seen: "A record that is acknowledged for acks=all is on the leader of its partition only, and stays there."
@@ -230,11 +236,6 @@ rows:
     since: 2.10.4
     reproduce: ./jbang cases/118_partition_healing.java --target chronik --chronik-binary CHRONIK
     sometimes: true
-  - check: 118/r12.replicas-agree
-    clause: R12
-    seen: "Records that were acknowledged are on the leader of their partition only."
-    since: 2.10.4
-    reproduce: ./jbang cases/118_partition_healing.java --target chronik --chronik-binary CHRONIK
   - check: 119/cluster.step-down-in-time
     clause: R7
     seen: "A leader without a quorum goes on claiming to lead."
@@ -260,18 +261,6 @@ rows:
     seen: "Records that were acknowledged are on the leader of their partition only."
     since: 2.10.4
     reproduce: ./jbang cases/121_flapping_links.java --target chronik --chronik-binary CHRONIK
-  - check: 122/slow-follower.slower-by-ms
-    clause: R6
-    seen: "Acknowledgements of acks=all do not wait for any follower: slow links between nodes do not slow them."
-    since: 2.10.4
-    reproduce: ./jbang cases/122_latency.java --target chronik --chronik-binary CHRONIK
-    sometimes: true
-  - check: 122/slow-leader.slower-by-ms
-    clause: R6
-    seen: "Acknowledgements of acks=all do not wait for any follower: slow links between nodes do not slow them."
-    since: 2.10.4
-    reproduce: ./jbang cases/122_latency.java --target chronik --chronik-binary CHRONIK
-    sometimes: true
   - check: 123/cluster.consensus-in-time
     clause: R19
     seen: "Followers that cannot dial their leader still hear of it, so that no other one is elected, and it serves nobody."
@@ -417,16 +406,6 @@ rows:
     since: 2.10.4
     reproduce: ./jbang cases/133_random_links_and_nodes.java --target chronik --chronik-binary CHRONIK --slow
     sometimes: true
-  - check: 134/before.2-mib-refused-by-the-usual-limit
-    clause: "134"
-    seen: "The usual limit of a record, 1 MiB, is not kept."
-    since: 2.10.4
-    reproduce: ./jbang cases/134_big_records.java --target chronik --chronik-binary CHRONIK
-  - check: 134/cluster.in-sync-in-time
-    clause: R23
-    seen: "A partition whose leader was killed keeps the dead node as its leader."
-    since: 2.10.4
-    reproduce: ./jbang cases/134_big_records.java --target chronik --chronik-binary CHRONIK
   - check: 135/cluster.connections-in-time
     clause: R15
     seen: "After the links are back, nodes neither list the same topics nor connect to each other within the bound."
@@ -477,4 +456,40 @@ rows:
     seen: "What a leader did without a quorum stays visible at some nodes, and what the majority did is not visible at others."
     since: 2.10.4
     reproduce: ./jbang cases/135_minority_metadata.java --target chronik --chronik-binary CHRONIK
+    sometimes: true
+  - check: 138/cluster.in-sync-in-time
+    clause: R14
+    seen: "Followers do not get the records that the leader of a partition acknowledged."
+    since: 2.10.4
+    reproduce: ./jbang run_all.java 138 --target chronik --chronik-binary CHRONIK
+    sometimes: true
+  - check: 142/confirmed.is-there
+    clause: R9
+    seen: "Acknowledged records are gone after the restarts that follow each clock jump."
+    since: 2.10.4
+    reproduce: ./jbang run_all.java 142 --target chronik --chronik-binary CHRONIK
+    sometimes: true
+  - check: 144/r13.reads-stay
+    clause: R13
+    seen: "Records that were read are gone after a node was killed."
+    since: 2.10.4
+    reproduce: ./jbang run_all.java 144 --target chronik --chronik-binary CHRONIK
+    sometimes: true
+  - check: 144/group.skips-nothing
+    clause: R25
+    seen: "A fetch leaves out records, so a consumer skips their offsets."
+    since: 2.10.4
+    reproduce: ./jbang run_all.java 144 --target chronik --chronik-binary CHRONIK
+    sometimes: true
+  - check: 144/offsets.are-resumed
+    clause: R43
+    seen: "After a node was killed, a group resumes before its committed offsets, or after records that are lost."
+    since: 2.10.4
+    reproduce: ./jbang run_all.java 144 --target chronik --chronik-binary CHRONIK
+    sometimes: true
+  - check: 144/offsets.are-kept
+    clause: R43
+    seen: "After a node was killed, a group resumes before its committed offsets, or after records that are lost."
+    since: 2.10.4
+    reproduce: ./jbang run_all.java 144 --target chronik --chronik-binary CHRONIK
     sometimes: true

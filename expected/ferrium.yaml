@@ -268,3 +268,56 @@ rows:
     seen: "A node that starts after its log was purged takes part no more: it looks for entry 0, and shuts its Raft down."
     since: c5a0f45
     reproduce: ./jbang cases/229_kv_snapshot.java --target ferrium --ferrium-binary FERRIUM --slow
+  - check: 234/all.acked-key-is-there
+    clause: K37
+    seen: "The setting sync_writes is never read, so a power loss takes acknowledged writes."
+    since: c5a0f45
+    kind: bug
+    reproduce: ./jbang run_all.java 234 --target ferrium --ferrium-binary FERRIUM
+    got: 'was "absent"'
+    sometimes: true
+  - check: 234/leader.acked-key-is-there
+    clause: K37
+    seen: "The setting sync_writes is never read, so a power loss takes acknowledged writes."
+    since: c5a0f45
+    kind: bug
+    reproduce: ./jbang run_all.java 234 --target ferrium --ferrium-binary FERRIUM
+    got: 'was "absent"'
+    sometimes: true
+  - check: 234/k4.nothing-is-wrong-at-first-sight
+    clause: K37
+    seen: "The setting sync_writes is never read, so a power loss takes acknowledged writes."
+    since: c5a0f45
+    kind: bug
+    reproduce: ./jbang run_all.java 234 --target ferrium --ferrium-binary FERRIUM
+    sometimes: true
+  - check: 234/k4.history-is-linearizable
+    clause: K37
+    seen: "The setting sync_writes is never read, so a power loss takes acknowledged writes."
+    since: c5a0f45
+    kind: bug
+    reproduce: ./jbang run_all.java 234 --target ferrium --ferrium-binary FERRIUM
+    sometimes: true
+  - check: 244/fill.acked
+    clause: K31
+    seen: "The leader serializes its snapshot for a dead follower without a pause, and writes of an unoptimized build time out."
+    since: c5a0f45
+    kind: bug
+    reproduce: ./jbang run_all.java 244 --target ferrium --ferrium-binary FERRIUM
+    got: "{text}DEADLINE_EXCEEDED{text}"
+    sometimes: true
+  - check: 248/history.is-linearizable
+    clause: K37
+    seen: "The setting sync_writes is never read, so a power loss takes acknowledged writes."
+    since: c5a0f45
+    kind: bug
+    reproduce: ./jbang run_all.java 248 --target ferrium --ferrium-binary FERRIUM
+    got: ["was not: lost acknowledged write of {text}", "was not: acknowledged then gone of {text}"]
+    sometimes: true
+  - check: 248/cluster.catches-up-in-time
+    clause: K18
+    seen: "A follower that lags by more than 2 MiB never catches up, since the leader's request exceeds its body limit."
+    since: c5a0f45
+    kind: bug
+    reproduce: ./jbang run_all.java 248 --target ferrium --ferrium-binary FERRIUM
+    sometimes: true

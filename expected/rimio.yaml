@@ -1733,6 +1733,13 @@ rows:
     got: 'was "5xx"'
     sometimes: true
     about: 0.9
+  - check: 077/history.is-linearizable
+    clause: "1"
+    seen: "Concurrent writes at two nodes share a generation, so replicas diverge or mix two bodies. A returning node serves old objects."
+    since: 7a82d65
+    kind: bug
+    reproduce: ./jbang run_all.java 77 --binary RIMIO
+    sometimes: true
   - check: 603/read-back.is-right
     clause: "3"
     seen: "The node that was killed under load answers reads from its own disk when it is back: versions from before its death."
