@@ -18,6 +18,7 @@ products:
   mapdb: {case: 802, target: mapdb}
   xodus: {case: 802, target: xodus}
   fjall: {case: 802, driver: drivers/fjall/fjall.yaml, program: fjall-engine}
+  pebble: {case: 802, driver: drivers/pebble/pebble.yaml, program: pebble-engine}
 
 bugs:
   h2-synced-commits:
@@ -539,3 +540,12 @@ bugs:
       check: 'cluster\..*'
       text: 'No snapshot found'
       steps: 'power-loss|power-off|torn-write'
+
+  pebble-checkpoint-hole:
+    product: pebble
+    summary: A checkpoint has a later write, but lacks an earlier ingestion.
+    affected: 2.1.7
+    report: https://github.com/cockroachdb/pebble/pull/5177
+    symptom:
+      check: 'backups\.are-consistent'
+      text: '(?s)hole in a backup.*ingest=true'
