@@ -69,7 +69,8 @@ public final class NewCase {
             Path page = repository.root().resolve("docs/words/" + TestedSystems.called(system).name() + ".md");
             return Unchecked.orElse("See docs/writing-cases.md and the cases of " + system, () -> TextFile.of(page));
         }
-        if (system == null || name == null) throw new UsageError("give a system and a name, such as: object-store blob_overwrites; --help shows more");
+        if (system == null || name == null)
+            throw new UsageError("give a system and a name, such as: object-store blob_overwrites; --help shows more");
         if (!name.matches("[a-z][a-z0-9]*(_[a-z0-9]+)*")) throw new UsageError(name + ": lower case words joined by underscores, please");
         TestedSystem about = TestedSystems.called(system);
         if (repository.isElsewhere()) return writeOwn(repository, about);
