@@ -549,3 +549,12 @@ bugs:
     symptom:
       check: 'backups\.are-consistent'
       text: '(?s)hole in a backup.*ingest=true'
+
+  derby-unsynced-recovery:
+    product: derby
+    summary: A recovery from a kill leaves pages unsynced, and a later power loss takes them.
+    affected: 10.17.1.0
+    report: no report found
+    symptom:
+      check: 'recovery\..*|integrity\.check-passes'
+      steps: '(?s)kill.*power-(loss|off)'
