@@ -41,7 +41,8 @@ public class RocksDbTornManifest {
                 var flush = new FlushOptions();
                 var db = RocksDB.open(options, live.toString())) {
             db.disableFileDeletions(); // a flush deletes its WAL only after the manifest's sync
-            Path manifest = live.resolve(Files.readString(live.resolve("CURRENT")).strip());
+            Path manifest =
+                    live.resolve(Files.readString(live.resolve("CURRENT")).strip());
             for (int i = 0; i < 15; i++) {
                 byte[] key = ("key" + i).getBytes(UTF_8);
                 db.put(synced, key, key);
