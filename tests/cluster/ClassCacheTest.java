@@ -15,10 +15,12 @@ import java.util.concurrent.FutureTask;
 import java.util.spi.ToolProvider;
 import kit.ChildProcess;
 import kit.cleanup.SharedProcesses;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A program lists its classes in ordinary runs, and later starts from an archive of them. */
+@Tag("long")
 class ClassCacheTest {
     private static final String JAVA =
             Path.of(System.getProperty("java.home"), "bin", "java").toString();

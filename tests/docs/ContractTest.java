@@ -15,11 +15,13 @@ import kit.Header;
 import kit.Repository;
 import kit.TestedSystem;
 import kit.TestedSystems;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import runner.ClauseScore;
 import runner.Contract;
 
 /** Contracts, cases and code speak of the same clauses: each is judged or says why not, and whoever names one finds it. */
+@Tag("long")
 class ContractTest {
     private final Repository repository = Repository.find();
     private final List<Contract> contracts = Contract.all(repository);

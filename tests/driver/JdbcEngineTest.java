@@ -29,12 +29,14 @@ import kit.Repository;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("long")
 class JdbcEngineTest {
     private static final String SQLITE = "jdbc:sqlite:{data}/db?busy_timeout=1";
     private static final String H2 = "jdbc:h2:{data}/db";

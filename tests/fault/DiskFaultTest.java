@@ -26,10 +26,12 @@ import kit.Case;
 import kit.Result;
 import kit.TestCase;
 import kit.Verdict;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Disks that lose power, run full and are slow, as a case has them; each of these faults has a witness. */
+@Tag("long")
 class DiskFaultTest {
     @TempDir
     private Path temp;

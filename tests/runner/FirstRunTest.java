@@ -13,9 +13,11 @@ import java.util.Map;
 import kit.Repository;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A run says what it fetches, builds and waits for, while it does so. */
+@Tag("long")
 class FirstRunTest {
     private SyntheticRepository repository;
 

@@ -8,9 +8,11 @@ import java.util.ArrayList;
 import java.util.List;
 import kit.Repository;
 import kit.Verdict;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A trial notices a defect only where a user's run of the case would report it. */
+@Tag("long")
 class TrialLanesTest {
     private static Trial.Outcome trialOf(String body) throws Exception {
         try (var checkout = new SyntheticRepository().with("001_tried", "", body)) {

@@ -8,9 +8,11 @@ import java.io.IOException;
 import java.util.List;
 import kit.ChildProcess;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What a lane tells of planted tests, which run nowhere else. */
+@Tag("long")
 class LaneTest {
     private final Lane lane = new Lane(List.of());
 

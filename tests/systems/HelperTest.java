@@ -8,10 +8,12 @@ import java.util.List;
 import kit.TestCase;
 import kit.Verdict;
 import kit.cleanup.SharedProcesses;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Real servers beside those that a case judges are ready, tell where they are, and come back after a kill. */
+@Tag("long")
 class HelperTest {
     @Test
     void eachServesAgainAfterAKill(@TempDir Path temp) {

@@ -25,6 +25,7 @@ import kit.Repository;
 import kit.TestCase;
 import kit.UsageError;
 import kit.Verdict;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,6 +33,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 import runner.UserFolder;
 
+@Tag("long")
 class DriverFileTest {
     @TempDir
     private Path folder;

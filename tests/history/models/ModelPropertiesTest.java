@@ -25,11 +25,13 @@ import java.util.SplittableRandom;
 import java.util.function.BiFunction;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** No history of a simulated correct server is a violation, and broken servers are caught, for every model. */
+@Tag("long")
 class ModelPropertiesTest {
     private static final int SEEDS = 100;
     private static final int OPERATIONS = 40;

@@ -5,9 +5,11 @@ import static org.hamcrest.Matchers.*;
 
 import history.linear.Budget;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The judge and a search through all orders agree at every level, with every order, on small random histories, legal and illegal. */
+@Tag("long")
 class TransactionAgreementTest {
     private static final int HISTORIES = Integer.parseInt(System.getenv().getOrDefault("AGREEMENT_HISTORIES", "5000"));
 

@@ -10,10 +10,12 @@ import kit.Result;
 import kit.TestCase;
 import kit.Verdict;
 import kit.os.ProcessTable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import systems.s3.S3Bucket;
 
+@Tag("long")
 class RootsOfNodesTest {
     @TempDir
     private Path folder;
