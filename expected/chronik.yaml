@@ -261,6 +261,19 @@ rows:
     seen: "Records that were acknowledged are on the leader of their partition only."
     since: 2.10.4
     reproduce: ./jbang cases/121_flapping_links.java --target chronik --chronik-binary CHRONIK
+  # Case 122 of earlier releases reaches these checks.
+  - check: 122/slow-follower.slower-by-ms
+    clause: R6
+    seen: "Acknowledgements of acks=all do not wait for any follower: slow links between nodes do not slow them."
+    since: 2.10.4
+    reproduce: ./jbang cases/122_latency.java --target chronik --chronik-binary CHRONIK
+    sometimes: true
+  - check: 122/slow-leader.slower-by-ms
+    clause: R6
+    seen: "Acknowledgements of acks=all do not wait for any follower: slow links between nodes do not slow them."
+    since: 2.10.4
+    reproduce: ./jbang cases/122_latency.java --target chronik --chronik-binary CHRONIK
+    sometimes: true
   - check: 123/cluster.consensus-in-time
     clause: R19
     seen: "Followers that cannot dial their leader still hear of it, so that no other one is elected, and it serves nobody."
@@ -406,6 +419,17 @@ rows:
     since: 2.10.4
     reproduce: ./jbang cases/133_random_links_and_nodes.java --target chronik --chronik-binary CHRONIK --slow
     sometimes: true
+  # Case 134 of earlier releases reaches these checks.
+  - check: 134/before.2-mib-refused-by-the-usual-limit
+    clause: "134"
+    seen: "The usual limit of a record, 1 MiB, is not kept."
+    since: 2.10.4
+    reproduce: ./jbang cases/134_big_records.java --target chronik --chronik-binary CHRONIK
+  - check: 134/cluster.in-sync-in-time
+    clause: R23
+    seen: "A partition whose leader was killed keeps the dead node as its leader."
+    since: 2.10.4
+    reproduce: ./jbang cases/134_big_records.java --target chronik --chronik-binary CHRONIK
   - check: 135/cluster.connections-in-time
     clause: R15
     seen: "After the links are back, nodes neither list the same topics nor connect to each other within the bound."
