@@ -420,8 +420,7 @@ final class CaseRun {
     boolean passed(String id, Claim claim) {
         stopIfAbandoned();
         String full = recorder.record(id, null, elapsedMs(), claim);
-        if (ledger.find(full).isPresent() && TimingAdapter.isTimingId(id) && slowdown.getAsDouble() > 1)
-            recorder.boundWasStretched(full);
+        if (TimingAdapter.isTimingId(id) && slowdown.getAsDouble() > 1) recorder.boundWasStretched(full);
         host.ifPresent(h -> h.checked(full, Optional.empty()));
         return true;
     }

@@ -117,7 +117,7 @@ public class EtcdLosesSnapshot {
             throw new TimeoutException(name + " did not log: " + text);
         }
 
-        /** By a linearizable read. */
+        /** Returns whether a linearizable read at this member finds the key. */
         boolean hasKey() throws Exception {
             String reply = post("kv/range", "{\"key\":\"a2V5\"}");
             boolean found = reply.contains("\"kvs\"");

@@ -49,7 +49,7 @@ public final class CheapChecks {
         return found;
     }
 
-    /** What is wrong with some operations of one key, which are part of a history. They show no torn batch. */
+    /** Returns the anomalies in these operations of one key. A torn batch needs two keys, and is not reported. */
     static List<Finding> findings(History whole, List<Operation> operations) {
         return new CheapChecks(whole).of(operations, Map.of());
     }
