@@ -4,8 +4,7 @@ rem Needs a JDK 25 or newer in JAVA_HOME or on PATH, and mvn on PATH for the fir
 setlocal
 set "need=25"
 set "version=0.132.1"
-set "gson=2.13.2"
-if defined JBANG_BOOT_DIR (set "cache=%JBANG_BOOT_DIR%") else (set "cache=%LOCALAPPDATA%\jbang-boot\%version%-gson%gson%")
+if defined JBANG_BOOT_DIR (set "cache=%JBANG_BOOT_DIR%") else (set "cache=%LOCALAPPDATA%\jbang-boot\%version%-all")
 
 if not defined JAVA_HOME for /f "delims=" %%j in ('where javac 2^>nul') do if not defined JAVA_HOME for %%b in ("%%~dpj..") do set "JAVA_HOME=%%~fb"
 rem It fetches a JDK where there is none.
@@ -21,7 +20,7 @@ if exist "%cache%\cp" goto run
 where mvn >nul 2>nul || (echo jbang: neither jbang nor mvn is on PATH; install one of them 1>&2& exit /b 3)
 mkdir "%cache%" 2>nul
 echo jbang: fetching JBang %version% from Maven Central (once) 1>&2
-> "%cache%\pom.xml" echo ^<project^>^<modelVersion^>4.0.0^</modelVersion^>^<groupId^>boot^</groupId^>^<artifactId^>jbang^</artifactId^>^<version^>1^</version^>^<packaging^>pom^</packaging^>^<dependencies^>^<dependency^>^<groupId^>com.google.code.gson^</groupId^>^<artifactId^>gson^</artifactId^>^<version^>%gson%^</version^>^</dependency^>^<dependency^>^<groupId^>dev.jbang^</groupId^>^<artifactId^>jbang-cli^</artifactId^>^<version^>%version%^</version^>^</dependency^>^</dependencies^>^</project^>
+> "%cache%\pom.xml" echo ^<project^>^<modelVersion^>4.0.0^</modelVersion^>^<groupId^>boot^</groupId^>^<artifactId^>jbang^</artifactId^>^<version^>1^</version^>^<packaging^>pom^</packaging^>^<dependencies^>^<dependency^>^<groupId^>dev.jbang^</groupId^>^<artifactId^>jbang-cli^</artifactId^>^<version^>%version%^</version^>^<classifier^>all^</classifier^>^<exclusions^>^<exclusion^>^<groupId^>*^</groupId^>^<artifactId^>*^</artifactId^>^</exclusion^>^</exclusions^>^</dependency^>^</dependencies^>^</project^>
 call mvn -B -q -f "%cache%\pom.xml" org.apache.maven.plugins:maven-dependency-plugin:3.6.1:build-classpath "-Dmdep.outputFile=%cache%\cp" 1>&2
 if errorlevel 1 (echo jbang: Maven could not fetch JBang 1>&2& exit /b 3)
 
