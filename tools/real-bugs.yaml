@@ -558,3 +558,13 @@ bugs:
     symptom:
       check: 'recovery\..*|integrity\.check-passes'
       steps: '(?s)kill.*power-(loss|off)'
+
+  derby-stale-page:
+    product: derby
+    summary: In-place compression leaves a stale page, and a power loss takes the rows that reuse it.
+    affected: 10.17.1.0
+    report: no report found
+    symptom:
+      check: 'recovery\.keeps-synced-writes|integrity\.check-passes|requests\.succeed'
+      text: 'missing write|X0X62|X0Y55|restoreLongRecordFromSlot'
+      steps: '(?s)(compress-in-place|truncate-end).*power-(loss|off)'
