@@ -486,6 +486,7 @@ rows:
     seen: "Followers do not get the records that the leader of a partition acknowledged."
     since: 2.10.4
     reproduce: ./jbang run_all.java 138 --target chronik --chronik-binary CHRONIK
+    got: "{text}of which nodes hold so many{text}"
     sometimes: true
   - check: 142/confirmed.is-there
     clause: R9
@@ -498,22 +499,28 @@ rows:
     seen: "Records that were read are gone after a node was killed."
     since: 2.10.4
     reproduce: ./jbang run_all.java 144 --target chronik --chronik-binary CHRONIK
+    got: "{text}which is gone at the end{text}"
     sometimes: true
   - check: 144/group.skips-nothing
     clause: R25
     seen: "A fetch leaves out records, so a consumer skips their offsets."
     since: 2.10.4
     reproduce: ./jbang run_all.java 144 --target chronik --chronik-binary CHRONIK
+    got: "jump in partition {text}"
     sometimes: true
   - check: 144/offsets.are-resumed
     clause: R43
     seen: "After a node was killed, a group resumes before its committed offsets, or after records that are lost."
     since: 2.10.4
     reproduce: ./jbang run_all.java 144 --target chronik --chronik-binary CHRONIK
+    got:
+      - "uncommitted offset in partition {text}"
+      - "lost commit in partition {text}"
     sometimes: true
   - check: 144/offsets.are-kept
     clause: R43
     seen: "After a node was killed, a group resumes before its committed offsets, or after records that are lost."
     since: 2.10.4
     reproduce: ./jbang run_all.java 144 --target chronik --chronik-binary CHRONIK
+    got: "lost commit in partition {text}"
     sometimes: true

@@ -290,6 +290,7 @@ rows:
     since: c5a0f45
     kind: bug
     reproduce: ./jbang run_all.java 234 --target ferrium --ferrium-binary FERRIUM
+    got: "{text}lost acknowledged write of {text}"
     sometimes: true
   - check: 234/k4.history-is-linearizable
     clause: K37
@@ -297,6 +298,9 @@ rows:
     since: c5a0f45
     kind: bug
     reproduce: ./jbang run_all.java 234 --target ferrium --ferrium-binary FERRIUM
+    got:
+      - "was not: lost acknowledged write of {text}"
+      - "was not: acknowledged then gone of {text}"
     sometimes: true
   - check: 244/fill.acked
     clause: K31
@@ -320,4 +324,5 @@ rows:
     since: c5a0f45
     kind: bug
     reproduce: ./jbang run_all.java 248 --target ferrium --ferrium-binary FERRIUM
+    got: "{text}it has applied {number}, and the leader {number}"
     sometimes: true

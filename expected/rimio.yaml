@@ -1739,6 +1739,10 @@ rows:
     since: 7a82d65
     kind: bug
     reproduce: ./jbang run_all.java 77 --binary RIMIO
+    got:
+      - "was not: contradictory {text}"
+      - "was not: value never written of {text}"
+      - "was not: resurrected delete of {text}"
     sometimes: true
   - check: 603/read-back.is-right
     clause: "3"
