@@ -85,6 +85,29 @@ class WrapperKitTest {
         assertThat(builtKit(), is(not(built)));
     }
 
+    @Test
+    void theKitIsBuiltByItsOwnCompiler() throws Exception {
+        checkout.write("lib/runner/Uncached.java", "// " + root);
+        checkout.write("lib/compile/ParallelJavac.java", """
+            void main(String[] args) throws Exception {
+                Files.write(Path.of("arguments"), List.of(args));
+                System.exit(1);
+            }
+            """);
+        assertThat("a failed build starts nothing", start(), is(""));
+        assertThat(
+                Files.readAllLines(root.resolve("arguments")),
+                hasItems("jdk.compiler/com.sun.tools.javac.Main", "--source-path=lib"));
+    }
+
+    @Test
+    void aLibraryThatIsNamedTwiceKeepsItsDependencies() throws Exception {
+        String libraries = "//DEPS org.slf4j:slf4j-nop:1.7.36 org.slf4j:slf4j-nop:2.0.18\n";
+        checkout.write("lib/Casebook.java", libraries + Files.readString(root.resolve("lib/Casebook.java")));
+        checkout.said(Map.of("JBANG_CACHE_DIR", root.resolve("empty").toString()), "cases/a.java");
+        assertThat(Files.readString(checkout.kept("kit")), containsString("slf4j-api"));
+    }
+
     /** A jar that names the libraries of JBang takes the place of the one that holds them all. */
     @Test
     void anInstalledJBangBuildsTheKitAlone() throws Exception {
