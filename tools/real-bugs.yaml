@@ -359,7 +359,6 @@ bugs:
     summary: DropPrefix deadlocks with a concurrent commit.
     affected: 4.9.6
     report: no report found
-    unconfirmed: A program shows the bug, but no hunt or replay has, so the symptom is a prediction.
     symptom:
       check: 'requests\.end-in-time'
       steps: 'drop-prefix'
