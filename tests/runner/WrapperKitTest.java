@@ -87,7 +87,7 @@ class WrapperKitTest {
 
     @Test
     void theKitIsBuiltByItsOwnCompiler() throws Exception {
-        checkout.write("lib/runner/Uncached.java", "// " + root);
+        checkout.write("lib/Casebook.java", "class Casebook {} // not in JBang's cache: " + root);
         checkout.write("lib/compile/ParallelJavac.java", """
             void main(String[] args) throws Exception {
                 Files.write(Path.of("arguments"), List.of(args));
