@@ -41,6 +41,21 @@ class ParallelJavacTest {
     }
 
     @Test
+    void validShardsNeedNoSerialPassAndWriteEachClassOnce() throws IOException {
+        write("A", "class A { B next; }");
+        write("B", "class B { A next; }");
+        String log = compile(2, "-verbose").messages();
+        assertThat(
+                "compilers",
+                log.lines().filter(line -> line.startsWith("[total ")).count(),
+                is(2L));
+        assertThat(
+                "class files",
+                log.lines().filter(line -> line.startsWith("[wrote ")).count(),
+                is(2L));
+    }
+
+    @Test
     void anErrorThatSeveralShardsSeeIsReportedOnce() throws IOException {
         write("A", "class A { B next; }");
         write("B", "class B extends Missing {}");
@@ -62,8 +77,9 @@ class ParallelJavacTest {
         files.add(Files.writeString(root.resolve(name + ".java"), text).toString());
     }
 
-    private Result compile(int shards) {
+    private Result compile(int shards, String... options) {
         List<String> arguments = new ArrayList<>(files);
+        arguments.addAll(List.of(options));
         arguments.addAll(List.of(
                 "--source-path=" + root,
                 "--class-path=" + root,
