@@ -1,13 +1,17 @@
 package simulation;
 
 import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import kit.simulated.Simulator;
+import simulation.checkpoint.Checkpoint;
 import simulation.kernel.Command;
 import simulation.kernel.Ending;
 import simulation.kernel.Kernel;
@@ -25,6 +29,9 @@ public final class Simulation {
     private final boolean ownsSandbox;
     private final List<Consumer<Kernel>> settings = new ArrayList<>();
     private final List<Consumer<Kernel>> extensions = new ArrayList<>();
+    private final List<Consumer<Kernel>> resumeActions = new ArrayList<>();
+    private Optional<Checkpoint> origin = Optional.empty();
+    private String reply = "";
     private long seed;
     private OutputStream output = OutputStream.nullOutputStream();
     private Optional<OutputStream> errors = Optional.empty();
@@ -92,6 +99,22 @@ public final class Simulation {
         return this;
     }
 
+    /**
+     * Starts at the checkpoint, whose request gets this reply. The sandbox must have the warm-up's specification. If
+     * there is an {@linkplain Checkpoint#obstacle obstacle}, the extensions see the warm-up again.
+     */
+    public Simulation resume(Checkpoint checkpoint, String givenReply) {
+        origin = Optional.of(checkpoint);
+        reply = givenReply;
+        return this;
+    }
+
+    /** The action runs just before the reply of {@link #resume}. It is too late for handlers and trace listeners. */
+    public Simulation onResume(Consumer<Kernel> action) {
+        resumeActions.add(action);
+        return this;
+    }
+
     /** Ends the run soon, from any thread. So does an interrupt of the thread in {@link #run}. */
     public void cancel() {
         isCancelled = true;
@@ -99,6 +122,27 @@ public final class Simulation {
 
     /** Returns when the command has ended or cannot go on. All its descendants are dead by then. */
     public Outcome run() {
+        return runWith(kernel -> {
+            if (origin.isPresent()) kernel.serve(Simulator.CHECKPOINT_REQUEST, (_, _, _) -> answerCheckpoint(kernel));
+        });
+    }
+
+    /** As {@link #run}, but a call of {@link Simulator#checkpoint} ends it as {@link Ending#STOPPED}. */
+    public WarmUp runToCheckpoint() {
+        if (origin.isPresent()) throw new IllegalStateException("a resumed run cannot have a further checkpoint");
+        var taken = new AtomicReference<Checkpoint>();
+        Outcome outcome = runWith(kernel -> Checkpoint.take(kernel, taken::set));
+        return new WarmUp(outcome, Optional.ofNullable(taken.get()));
+    }
+
+    private String answerCheckpoint(Kernel kernel) {
+        byte[] bytes = reply.getBytes(StandardCharsets.UTF_8);
+        kernel.trace().note("checkpoint reply", bytes, 0, bytes.length);
+        resumeActions.forEach(it -> it.accept(kernel));
+        return reply;
+    }
+
+    private Outcome runWith(Consumer<Kernel> checkpointService) {
         Sandbox started;
         try {
             started = sandbox.get();
@@ -106,14 +150,14 @@ public final class Simulation {
             return new Outcome(Ending.UNAVAILABLE, -1, e.getMessage(), "", Duration.ZERO, 0);
         }
         try {
-            return runIn(started);
+            return runIn(started, checkpointService);
         } finally {
             if (ownsSandbox) started.close();
         }
     }
 
-    private Outcome runIn(Sandbox box) {
-        var kernel = new Kernel(seed);
+    private Outcome runIn(Sandbox box, Consumer<Kernel> checkpointService) {
+        Kernel kernel = origin.map(it -> it.newKernel(seed)).orElseGet(() -> new Kernel(seed));
         var command = new Command(box.command(), box.environment(), box.directory(), output, errors.orElse(output));
         try (var run = new KernelRun(kernel, command, spinLimit)) {
             callLog.ifPresent(run::logCallsTo);
@@ -121,6 +165,7 @@ public final class Simulation {
             settings.forEach(it -> it.accept(kernel));
             Families.install(kernel);
             extensions.forEach(it -> it.accept(kernel));
+            checkpointService.accept(kernel);
             run.run(box.initPid(), () -> isCancelled);
             Trace trace = kernel.trace();
             Duration time = Duration.ofNanos(kernel.now());

@@ -25,6 +25,9 @@ public final class Simulator {
      */
     public static final int CONTROL_CALL = 1000;
 
+    /** The request of {@link #checkpoint}. */
+    public static final String CHECKPOINT_REQUEST = "checkpoint";
+
     public static final String OK = "+";
     public static final String ERROR = "-";
 
@@ -61,6 +64,11 @@ public final class Simulator {
             if (text.startsWith(ERROR)) throw new KitFailure("simulator", text.substring(ERROR.length()));
             return text.substring(OK.length());
         }
+    }
+
+    /** Saves the simulation once all other threads wait. Returns in each run from there, with that run's reply. */
+    public static String checkpoint() {
+        return ask(CHECKPOINT_REQUEST);
     }
 
     private static long call(MemorySegment request, MemorySegment reply) {

@@ -8,6 +8,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import trace.TraceListener;
 
 /**
@@ -23,6 +25,9 @@ public final class Kernel {
     private final Map<String, SimNode> nodes = new LinkedHashMap<>();
     private final Map<Class<?>, Object> parts = new HashMap<>();
     private final SimNode defaultNode = node("");
+    private final List<Runnable> checkpointActions = new ArrayList<>();
+    private final Map<Class<?>, Object> carried = new HashMap<>();
+    private long streamSeed;
     private NodeClocks clocks;
     private SignalPolicy signals;
 
@@ -36,6 +41,7 @@ public final class Kernel {
 
     public Kernel(long seed) {
         this.seed = seed;
+        streamSeed = seed;
         ready = new ReadyThreads(random("scheduling"));
         scheduler = new Scheduler(this);
         handle(Sys.CONTROL, control);
@@ -118,7 +124,33 @@ public final class Kernel {
 
     /** Each purpose has one stream, which draws for other purposes do not affect. */
     public RandomStream random(String purpose) {
-        return streams.computeIfAbsent(purpose, _ -> new RandomStream(seed, purpose));
+        return streams.computeIfAbsent(purpose, _ -> new RandomStream(streamSeed, purpose));
+    }
+
+    /** From now on, all streams follow this seed. A timer that calls this leaves the run the same until then. */
+    public void reseed(long next) {
+        streamSeed = next;
+        streams.forEach((purpose, stream) -> stream.restart(next, purpose));
+    }
+
+    /**
+     * A run from a checkpoint has a new kernel. There, {@link #find} gives the value that this one had at the
+     * checkpoint. Parallel runs share it, so it must not change. The supplier may throw {@link NotRestorable}.
+     */
+    public <T> void carry(Class<T> type, Supplier<T> state) {
+        beforeCheckpoint(() -> carried.put(type, state.get()));
+    }
+
+    /** The check throws {@link NotRestorable} if the processes rely on state that a new kernel would lack. */
+    public void beforeCheckpoint(Runnable check) {
+        checkpointActions.add(check);
+    }
+
+    /** Runs those checks, and returns the action that gives a new kernel the carried state. */
+    public Consumer<Kernel> saveState() {
+        checkpointActions.forEach(Runnable::run);
+        Map<Class<?>, Object> saved = Map.copyOf(carried);
+        return next -> next.parts.putAll(saved);
     }
 
     public Trace trace() {

@@ -85,7 +85,9 @@ public final class KernelRun implements ThreadScheduler, AutoCloseable {
 
     @Override
     public void schedule(ScheduledThread first) throws IOException {
-        CorePinning.pinWith(first.tracee().id());
+        var core = new CorePinning();
+        kernel.onClose(core);
+        core.pinWith(first.tracee().id());
         try {
             process = new Init(kernel, first, command).startCommand();
             scheduler.runUntilEndOf(process);

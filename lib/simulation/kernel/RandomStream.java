@@ -9,6 +9,10 @@ public final class RandomStream implements RandomGenerator {
     private long state;
 
     public RandomStream(long seed, String purpose) {
+        restart(seed, purpose);
+    }
+
+    void restart(long seed, String purpose) {
         state = mix(seed);
         for (int i = 0; i < purpose.length(); i++) state = mix(state ^ purpose.charAt(i));
     }

@@ -1,0 +1,64 @@
+package simulation.checkpoint;
+
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.Consumer;
+import kit.simulated.Simulator;
+import simulation.kernel.Call;
+import simulation.kernel.CallHandler;
+import simulation.kernel.Kernel;
+import simulation.kernel.SimThread;
+import simulation.kernel.Sys;
+import simulation.kernel.Wait;
+import simulation.kernel.WaitQueue;
+
+/** Delays the first request for a checkpoint until all other threads wait in a call, which each can simply repeat. */
+final class CheckpointCall implements CallHandler {
+    private static final byte[] REQUEST = Simulator.CHECKPOINT_REQUEST.getBytes(StandardCharsets.UTF_8);
+    private static final Duration MAX_DELAY = Duration.ofSeconds(1);
+
+    private final Kernel kernel;
+    private final Consumer<SimThread> action;
+    private final WaitQueue idle = new WaitQueue();
+    private boolean isReached;
+
+    private CheckpointCall(Kernel kernel, Consumer<SimThread> action) {
+        this.kernel = kernel;
+        this.action = action;
+    }
+
+    /** The action gets the calling thread. It also runs if another thread stays busy. */
+    static void install(Kernel kernel, Consumer<SimThread> action) {
+        var handler = new CheckpointCall(kernel, action);
+        kernel.handleFirst(Sys.CONTROL, handler);
+        kernel.onIdle(() -> {
+            if (!handler.idle.isEmpty() && busyThreads(kernel).isEmpty()) handler.idle.wakeAll();
+        });
+    }
+
+    static List<SimThread> busyThreads(Kernel kernel) {
+        return kernel.processes().stream()
+                .flatMap(process -> process.threads().stream())
+                .filter(it -> it.isReady() || it.waiting() == null || !it.waiting().isPending())
+                .toList();
+    }
+
+    @Override
+    public void handle(Call call) {
+        if (isReached || !isRequest(call)) return;
+        long deadline = call.startedAt() + MAX_DELAY.toNanos();
+        if (busyThreads(kernel).size() > 1 && kernel.now() < deadline) {
+            call.block(Wait.of("a checkpoint").on(idle).until(deadline));
+            return;
+        }
+        isReached = true;
+        action.accept(call.thread());
+    }
+
+    private static boolean isRequest(Call call) {
+        return call.argument(1) == REQUEST.length
+                && Arrays.equals(call.memory().readBytes(call.argument(0), REQUEST.length), REQUEST);
+    }
+}
