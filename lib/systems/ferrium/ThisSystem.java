@@ -27,8 +27,12 @@ public final class ThisSystem implements TestedSystem {
     private static final String MONGODB = "mongodb";
     private static final String ZOOKEEPER = "zookeeper-kv";
     private static final String JGROUPS_RAFT = "jgroups-raft";
-    private static final Map<String, String> DRIVERS =
-            Map.of(MONGODB, "MongoReplicaSet", ZOOKEEPER, "ApacheZooKeeper", JGROUPS_RAFT, "JGroupsRaft");
+    private static final String HASHICORP_RAFT = "hashicorp-raft";
+    private static final Map<String, String> DRIVERS = Map.of(
+            MONGODB, "MongoReplicaSet",
+            ZOOKEEPER, "ApacheZooKeeper",
+            JGROUPS_RAFT, "JGroupsRaft",
+            HASHICORP_RAFT, "HashicorpRaft");
     /** Targets whose nodes read a configuration file. */
     static final Set<String> HAVE_FILES = Set.of(REFERENCE, FERRIUM);
 
@@ -77,7 +81,7 @@ public final class ThisSystem implements TestedSystem {
 
     @Override
     public List<String> targets(Repository repository) {
-        return List.of(REFERENCE, FERRIUM, ETCD, MONGODB, ZOOKEEPER, JGROUPS_RAFT);
+        return List.of(REFERENCE, FERRIUM, ETCD, MONGODB, ZOOKEEPER, JGROUPS_RAFT, HASHICORP_RAFT);
     }
 
     @Override

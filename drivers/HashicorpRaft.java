@@ -1,0 +1,166 @@
+//DESCRIPTION An example store on hashicorp/raft: ./jbang run_all.java hunt --target hashicorp-raft --simulate
+//SOURCES nodes/WordSocket.java
+
+import driver.KeyValueServer;
+import driver.Place;
+import driver.Refused;
+import driver.Told;
+import java.io.IOException;
+import java.net.Socket;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import kit.Repository;
+
+/** The store is in {@code hashicorp-raft/}. Go builds it on demand, unless {@code --binary} names a build. */
+public class HashicorpRaft implements KeyValueServer {
+    private static final Path MODULE = Repository.find().root().resolve("drivers/hashicorp-raft/go.mod");
+    /** A row of a reply has a key, its value and its version. */
+    private static final int ROW_WORDS = 3;
+
+    @Override
+    public Set<Feature> features() {
+        return Set.of(Feature.LOCAL_READS, Feature.DELETES_TELL);
+    }
+
+    @Override
+    public List<String> command(Place node, List<Integer> members) {
+        List<String> line = new ArrayList<>(List.of(
+                node.program(MODULE.toString()),
+                "--id=" + node.id(),
+                "--data=" + node.folder(),
+                "--listen=" + node.at("client"),
+                "--bootstrap=" + (node.id() == members.getFirst()),
+                "--election-timeout=" + (node.isHunted() ? "200ms" : "1s"),
+                "--snapshot-threshold=" + node.choose("snapshot-threshold", 64, 8, 8192),
+                "--trailing-logs=" + node.choose("trailing-logs", 32, 2, 10_240),
+                "--max-append-entries=" + node.choose("max-append-entries", 64, 2),
+                "--pre-vote=" + node.choose("pre-vote", "true", "false")));
+        members.forEach(id -> line.add("--peer=" + id + "=" + node.peer(id, "peer")));
+        return line;
+    }
+
+    @Override
+    public Told tell(Place node) throws Exception {
+        List<String> status = askOnce(node, "status");
+        String leader = status.get(0);
+        String term = status.get(1);
+        Told told = leader.isEmpty() ? Told.noLeader() : Told.leader(Integer.parseInt(leader));
+        return (term.isEmpty() ? told : told.inTerm(Integer.parseInt(term))).applied(Long.parseLong(status.get(2)));
+    }
+
+    @Override
+    public void compact(Place node) throws Exception {
+        askOnce(node, "snapshot");
+    }
+
+    @Override
+    public void transferLeadership(Place leader, Place successor) throws Exception {
+        askOnce(leader, "transfer", String.valueOf(successor.id()), successor.at("peer"));
+    }
+
+    @Override
+    public Set<Integer> members(Place node) throws Exception {
+        return askOnce(node, "members").stream().map(Integer::valueOf).collect(Collectors.toSet());
+    }
+
+    @Override
+    public void addMember(Place via, Place added) throws Exception {
+        askOnce(leaderOf(via), "add-member", String.valueOf(added.id()), added.at("peer"));
+    }
+
+    @Override
+    public void removeMember(Place via, Place removed) throws Exception {
+        askOnce(leaderOf(via), "remove-member", String.valueOf(removed.id()));
+    }
+
+    private Place leaderOf(Place node) throws Exception {
+        return node.member(tell(node).leader().orElseThrow(() -> new NotTaken("the node knows no leader")));
+    }
+
+    private static List<String> askOnce(Place node, String... request) throws Exception {
+        try (var connection = Connection.to(node)) {
+            return connection.ask(request);
+        }
+    }
+
+    @Override
+    public Client connect(Place node) throws IOException {
+        return Connection.to(node);
+    }
+
+    private record Connection(WordSocket socket) implements Client {
+        static Connection to(Place node) throws IOException {
+            return new Connection(new WordSocket(new Socket(node.hostOf("client"), node.portOf("client"))));
+        }
+
+        List<String> ask(String... request) throws Exception {
+            socket.send(List.of(request));
+            List<String> reply = socket.receive();
+            return switch (reply.getFirst()) {
+                case "ok" -> reply.subList(1, reply.size());
+                case "not-taken" -> throw new NotTaken(reply.getLast());
+                case "refused" -> throw new Refused(reply.getLast());
+                default -> throw new IOException(reply.getLast());
+            };
+        }
+
+        private Map<String, Versioned> askForRows(String... request) throws Exception {
+            List<String> words = ask(request);
+            Map<String, Versioned> rows = new TreeMap<>();
+            for (int i = 0; i < words.size(); i += ROW_WORDS)
+                rows.put(words.get(i), new Versioned(words.get(i + 1), Long.parseLong(words.get(i + 2))));
+            return rows;
+        }
+
+        @Override
+        public void set(String key, String value) throws Exception {
+            ask("set", key, value);
+        }
+
+        @Override
+        public void append(String key, String suffix) throws Exception {
+            ask("append", key, suffix);
+        }
+
+        @Override
+        public boolean compareAndSet(String key, String expected, String value) throws Exception {
+            return Boolean.parseBoolean(ask("compare-and-set", key, expected, value).getFirst());
+        }
+
+        @Override
+        public boolean delete(String key) throws Exception {
+            return Boolean.parseBoolean(ask("delete", key).getFirst());
+        }
+
+        @Override
+        public Optional<String> get(String key) throws Exception {
+            return getVersioned(key, false).map(Versioned::value);
+        }
+
+        @Override
+        public Optional<String> getLocally(String key) throws Exception {
+            return getVersioned(key, true).map(Versioned::value);
+        }
+
+        @Override
+        public Optional<Versioned> getVersioned(String key, boolean locally) throws Exception {
+            return Optional.ofNullable(askForRows(locally ? "get-locally" : "get", key).get(key));
+        }
+
+        @Override
+        public Map<String, Versioned> scanLocally(String prefix) throws Exception {
+            return askForRows("scan-locally", prefix);
+        }
+
+        @Override
+        public void close() throws IOException {
+            socket.close();
+        }
+    }
+}
