@@ -21,10 +21,12 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kit.Case;
+import kit.simulated.Simulator;
 import nemesis.kinds.FaultKinds;
 import nemesis.kinds.Trait;
 import search.Choices;
 import search.ScheduleStep;
+import workload.LeanClients;
 import workload.LoadControl;
 import workload.LoadShape;
 import workload.Refusals;
@@ -43,6 +45,15 @@ public final class Round implements LoadControl {
             LoadShape.LIGHT,
             LoadShape.SLOW_CONSUMERS,
             LoadShape.SATURATED);
+
+    /** A burst costs as much as several faults, so most lean rounds have none. */
+    private static final List<LoadShape> LEAN_LOADS = Stream.of(LoadShape.values())
+            .flatMap(shape -> Stream.of(LoadShape.LIGHT, LoadShape.LIGHT, shape))
+            .skip(2)
+            .toList();
+
+    private static final String LEAN = "lean";
+    private static final List<String> PACES = List.of("steady", LEAN);
 
     private final Case c;
     private final Target target;
@@ -99,8 +110,19 @@ public final class Round implements LoadControl {
     /** The drawn shape of its load. */
     @Override
     public LoadShape load() {
-        if (load == null) load = choices.rotate("load", LOADS);
+        if (load == null) load = choices.rotate("load", isLean() ? LEAN_LOADS : LOADS);
         return load;
+    }
+
+    /** Whether its clients sleep until a step needs operations. That is the default in a simulation. */
+    public boolean isLean() {
+        return !target.isEmbedded()
+                && choices.fixedOrFirst("pace", Simulator.isInside() ? PACES.reversed() : PACES)
+                        .equals(LEAN);
+    }
+
+    void placeTurnsOf(LeanClients clients) {
+        runner.control().placeTurnsOf(clients, load(), seed());
     }
 
     /** Whether it has this optional workload, as every second round does. A schedule says {@code NAME=on}. */

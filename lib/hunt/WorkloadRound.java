@@ -11,6 +11,7 @@ import kit.Inconclusive;
 import kit.SetupError;
 import kit.text.Secrets;
 import org.apache.commons.lang3.StringUtils;
+import workload.LeanClients;
 import workload.LoadControl;
 import workload.LoadShape;
 import workload.OpHistory;
@@ -78,8 +79,12 @@ public final class WorkloadRound {
     }
 
     private void exercise(Runnable faults) throws Exception {
+        boolean isLean = keepsHistory && round.filter(Round::isLean).isPresent();
+        if (isLean) round.orElseThrow().placeTurnsOf(LeanClients.of(runner));
         for (Workload workload : workloads) workload.clients().forEach(runner::start);
-        if (keepsHistory && round.filter(it -> it.load() == LoadShape.GROWTH).isPresent()) Thread.sleep(GROWTH_TIME);
+        if (keepsHistory
+                && !isLean
+                && round.filter(it -> it.load() == LoadShape.GROWTH).isPresent()) Thread.sleep(GROWTH_TIME);
         for (Workload workload : workloads) workload.beforeFaults();
         faults.run();
         runner.lightenLoad();

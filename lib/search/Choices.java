@@ -84,6 +84,11 @@ public final class Choices implements CaseContext.SelfBinding {
         return values.get(words.indexOf(word));
     }
 
+    /** A setting that is never drawn: its fixed value, or else the first. Only a fixed one counts as chosen. */
+    public synchronized <T> T fixedOrFirst(String name, List<T> values) {
+        return fixed.containsKey(name) ? rotate(name, values) : values.getFirst();
+    }
+
     /** A subset that is not empty, written with commas; all values if nothing is drawn. */
     public synchronized <T> List<T> subset(String name, List<T> values) {
         List<String> words = declare(name, values);

@@ -37,13 +37,20 @@ final class ClientLoop<C> {
     void run() throws Exception {
         group.withCaller(number, dice, caller -> {
             if (spec.role == ClientGroup.Role.BACKGROUND) rest(spec.restMs);
-            while (!runner.isStopped() && !(isExtra() && load() == LoadShape.LIGHT)) {
+            while (awaitTurn(caller)) {
                 caller.dropClosedConnection();
-                if (isHeld()) runner.sleep(isExtra() ? HELD_POLL.multipliedBy(10) : HELD_POLL);
+                if (isHeld())
+                    runner.sleep(isExtra() || runner.lean.limitsLoad() ? HELD_POLL.multipliedBy(10) : HELD_POLL);
                 else if (overlapping.isPresent()) rest(overlapping.get().take(restMs()));
                 else rest(take(caller));
             }
         });
+    }
+
+    /** Returns false if the client has taken its last turn. */
+    private boolean awaitTurn(Caller<C> caller) {
+        runner.lean.awaitTurn(group, caller.node(), isExtra(), dice);
+        return !runner.isStopped() && !(isExtra() && load() == LoadShape.LIGHT);
     }
 
     private LoadShape load() {
@@ -72,7 +79,7 @@ final class ClientLoop<C> {
     }
 
     private int restMs() {
-        LoadShape load = load();
+        LoadShape load = runner.lean.limitsLoad() ? LoadShape.LIGHT : load();
         if (runner.control.awaitsSlowStart()) return Math.max(spec.restMs, SLOW_START_REST_MS);
         return switch (spec.role) {
             case WRITER -> load == LoadShape.LIGHT ? spec.restMs : 0;

@@ -93,13 +93,10 @@ final class OverlappingTurns<C> {
         var ended = new CountDownLatch(turns);
         var served = new AtomicInteger();
         for (int i = 0; i < turns; i++) {
-            var own = new Dice(dice.random().split());
-            group.runner.spawn(group.clientName(number), () -> {
-                long start = System.nanoTime();
-                group.withCaller(number, own, caller -> {
-                    if (caller.takeTurn()) served.incrementAndGet();
-                    else failureMs = (System.nanoTime() - start) / 1_000_000;
-                });
+            long start = System.nanoTime();
+            group.beginTurn(number, new Dice(dice.random().split()), success -> {
+                if (success) served.incrementAndGet();
+                else failureMs = (System.nanoTime() - start) / 1_000_000;
                 permits.release();
                 ended.countDown();
             });

@@ -4,7 +4,9 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import kit.ClientThreads;
 import kit.SetupError;
 import search.Dice;
@@ -43,6 +45,15 @@ final class RunningGroup<C> {
             callers.remove(caller);
             caller.release();
         }
+    }
+
+    /** Begins a turn on a connection of its own. The listener learns whether no operation threw. */
+    void beginTurn(int number, Dice dice, Consumer<Boolean> onEnd) {
+        runner.spawn(clientName(number), () -> {
+            var served = new AtomicBoolean();
+            withCaller(number, dice, caller -> served.set(caller.takeTurn()));
+            onEnd.accept(served.get());
+        });
     }
 
     void abortAfter(Duration limit) {

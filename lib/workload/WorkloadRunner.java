@@ -21,12 +21,13 @@ import kit.ClientThreads;
 import kit.Processors;
 import kit.SetupError;
 import kit.Unchecked;
+import kit.simulated.Simulator;
 import org.apache.commons.lang3.exception.ExceptionUtils;
 import search.Dice;
 
 /** Runs clients, and owns their threads, pace, timeouts, connections and history. Its clients are stopped once. */
 public final class WorkloadRunner implements AutoCloseable {
-    private static final int SWEEP_MS = 50;
+    private static final int SWEEP_MS = Simulator.isInside() ? 250 : 50;
     private static final Duration CLOSING = Duration.ofSeconds(2);
     private static final Duration POLL = Duration.ofMillis(5);
     /** A last turn may consist of several operations. */
@@ -34,6 +35,7 @@ public final class WorkloadRunner implements AutoCloseable {
 
     final LoadControl control;
     final Recorder recorder;
+    final LeanClients lean = new LeanClients(this);
     /** The nodes that acknowledged the last write of their overlapping client. */
     final Set<Integer> writableNodes = ConcurrentHashMap.newKeySet();
 
@@ -74,13 +76,14 @@ public final class WorkloadRunner implements AutoCloseable {
         return Processors.stretched(c.options().requestTimeout(group.spec.connector.timeout()));
     }
 
-    private synchronized Dice newDice() {
+    synchronized Dice newDice() {
         return new Dice(random.split());
     }
 
     public <C> void start(ClientGroup<C> clients) {
         var group = new RunningGroup<>(this, clients);
         groups.add(group);
+        lean.add(group);
         int count = Math.max(clients.count, shape.hasManyClients() ? clients.saturatedCount : 0);
         for (int number = 1; number <= count; number++) {
             Thread thread = spawn(group.clientName(number), new ClientLoop<>(group, number, newDice())::run);
@@ -113,6 +116,7 @@ public final class WorkloadRunner implements AutoCloseable {
     /** Ends the load shape: further clients leave, the others rest again, and consumers catch up. */
     public void lightenLoad() {
         recovering = true;
+        lean.enter(LeanClients.Mode.FULL);
     }
 
     /** Lightens the load, and waits until each group has a new successful operation; for writers, a write. */
@@ -139,7 +143,7 @@ public final class WorkloadRunner implements AutoCloseable {
 
     /** Lets each client finish its turn. The operations of overlapping clients stay pending. */
     public void stop() {
-        stopped.countDown();
+        signalStop();
         long since = System.nanoTime();
         awaited.forEach((thread, limit) -> join(thread, limit.minusNanos(System.nanoTime() - since)));
         requireWorking();
@@ -147,9 +151,14 @@ public final class WorkloadRunner implements AutoCloseable {
 
     /** As {@link #stop()}, with this limit for the turn of each client. */
     public void stop(Duration limitPerClient) {
-        stopped.countDown();
+        signalStop();
         awaited.keySet().forEach(thread -> join(thread, limitPerClient));
         requireWorking();
+    }
+
+    private void signalStop() {
+        stopped.countDown();
+        lean.enter(LeanClients.Mode.FULL);
     }
 
     private static void join(Thread thread, Duration limit) {
@@ -208,7 +217,7 @@ public final class WorkloadRunner implements AutoCloseable {
     private void fail(Throwable error) {
         if (timer.isShutdown()) return;
         failure.compareAndSet(null, error);
-        stopped.countDown();
+        signalStop();
         control.skipRemainingSteps();
     }
 
@@ -220,7 +229,7 @@ public final class WorkloadRunner implements AutoCloseable {
     /** Aborts pending operations, and closes the connections. */
     @Override
     public void close() {
-        stopped.countDown();
+        signalStop();
         timer.shutdownNow();
         long end = System.nanoTime() + CLOSING.toNanos();
         do {

@@ -8,7 +8,6 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
-import kit.Unchecked;
 import kit.WaitObserver;
 import nemesis.kinds.FaultKind;
 import nemesis.kinds.Trait;
@@ -47,9 +46,13 @@ final class Awaits {
             case "write" -> write();
             case "writes" -> writes(step.number(0));
             case "actions" -> until(longestMs(), cluster.actions::areDone);
-            case "failpoint" -> until(FAILPOINT_MS + pace.failoverMs(), () -> !injector.isArmed(Trait.NEEDS_PROBE));
+            case "failpoint" ->
+                until(
+                        Demand.WRITES_MEANWHILE,
+                        FAILPOINT_MS + pace.failoverMs(),
+                        () -> !injector.isArmed(Trait.NEEDS_PROBE));
             case "crash" -> crash();
-            default -> cluster.leadership.urgently(() -> until(longestMs(), cluster::hasLeader));
+            default -> cluster.leadership.urgently(() -> until(Demand.LEADER, longestMs(), cluster::hasLeader));
         }
     }
 
@@ -82,10 +85,11 @@ final class Awaits {
         Optional<FaultKind> cause = injector.soleKind().filter(_ -> outageBegan);
         boolean patient =
                 injector.isHealed() || cause.filter(pace::takeFirstTurn).isPresent();
-        servedJustNow = until(patient ? cluster.target.longestOutage().toMillis() : longestMs(), () -> {
-            WaitObserver.poll("a write is acknowledged");
-            return servesSince(from) && !isFailoverDue();
-        });
+        servedJustNow =
+                until(Demand.WRITE, patient ? cluster.target.longestOutage().toMillis() : longestMs(), () -> {
+                    WaitObserver.poll("a write is acknowledged");
+                    return servesSince(from) && !isFailoverDue();
+                });
         long millis = (System.nanoTime() - from) / 1_000_000;
         if (servedJustNow && cause.isPresent()) pace.addFailover(cause.get(), millis);
         else if (outageBegan && (servedJustNow || !pace.isMeasured())) pace.add(millis);
@@ -95,7 +99,8 @@ final class Awaits {
 
     /** The status polls may lag behind a write. */
     void currentLeader() {
-        if (servedJustNow && cluster.target.hasLeader()) until(pace.failoverMs() / 4, cluster::hasLeader);
+        if (servedJustNow && cluster.target.hasLeader())
+            until(Demand.LEADER, pace.failoverMs() / 4, cluster::hasLeader);
         servedJustNow = false;
     }
 
@@ -106,23 +111,27 @@ final class Awaits {
 
     /** A user's workload need not record its requests. */
     private boolean servesSince(long nanos) {
-        if (!requests.isEmpty()) return requests.wasServedSince(nanos);
+        if (!requests.isEmpty() || cluster.placement.isPresent()) return requests.wasServedSince(nanos);
         return injector.isHealed() && cluster.deployment.nodes().stream().allMatch(BreakableNode::isReady);
     }
 
     private void writes(int count) {
         cluster.releaseClients();
         long wanted = requests.writes() + count;
-        until(longestMs(), () -> requests.writes() >= wanted);
+        until(Demand.MANY_WRITES, longestMs(), () -> requests.writes() >= wanted);
     }
 
     /** Once the majority is gone, the other nodes have nothing more to write. */
     private void crash() {
         long limitMs = pace.measuredMs() * 3 / 2 + CRASH_POINT_MS;
         if (cluster.target.isEmbedded() || !injector.isArmed(FaultTraits::isCrashPoint))
-            until(limitMs, () -> !cluster.deployment.nodes().stream().allMatch(BreakableNode::runs));
+            until(
+                    Demand.WRITES_MEANWHILE,
+                    limitMs,
+                    () -> !cluster.deployment.nodes().stream().allMatch(BreakableNode::runs));
         else
             until(
+                    Demand.WRITES_MEANWHILE,
                     limitMs + FAILPOINT_MS / 2,
                     () -> !injector.isArmed(FaultTraits::isCrashPoint) || !cluster.hasMajority());
     }
@@ -133,8 +142,8 @@ final class Awaits {
         BooleanSupplier done = () ->
                 !cluster.actions.holdsNodes() && cluster.recoveries.behind().isEmpty();
         return write()
-                && cluster.leadership.urgently(
-                        () -> until(cluster.target.longestOutage().toMillis(), done));
+                && cluster.leadership.urgently(() ->
+                        until(Demand.CATCH_UP, cluster.target.longestOutage().toMillis(), done));
     }
 
     /** Without a majority there is little to wait for. */
@@ -151,11 +160,27 @@ final class Awaits {
     }
 
     boolean until(long limitMs, BooleanSupplier condition) {
-        for (long end = System.nanoTime() + limitMs * 1_000_000; !condition.getAsBoolean(); cluster.requireAlive()) {
-            if (System.nanoTime() >= end || skipping.getAsBoolean()) return false;
+        return until(Demand.TRICKLE, limitMs, condition);
+    }
+
+    boolean until(Demand demand, long limitMs, BooleanSupplier condition) {
+        long end = System.nanoTime() + limitMs * 1_000_000;
+        cluster.placement.ifPresent(it -> it.waitBegins(demand));
+        boolean holds = condition.getAsBoolean();
+        while (!holds && System.nanoTime() < end && !skipping.getAsBoolean()) {
             injector.followArmed();
-            Unchecked.run(() -> Thread.sleep(cluster.target.isEmbedded() ? EMBEDDED_POLL : POLL));
+            cluster.wakeup.await(Math.min(advance(demand), end - System.nanoTime()));
+            cluster.requireAlive();
+            holds = condition.getAsBoolean();
         }
-        return true;
+        cluster.placement.ifPresent(Placement::waitEnds);
+        return holds;
+    }
+
+    /** Returns the nanoseconds until the next look. Armed faults and actions do not signal their end. */
+    private long advance(Demand demand) {
+        long pollNanos = (cluster.target.isEmbedded() ? EMBEDDED_POLL : POLL).toNanos();
+        long dueNanos = cluster.placement.map(it -> it.advance(demand)).orElse(pollNanos);
+        return demand == Demand.WRITES_MEANWHILE || !cluster.actions.areDone() ? pollNanos : dueNanos;
     }
 }

@@ -14,6 +14,8 @@ import java.util.function.BooleanSupplier;
 import kit.Case;
 import nemesis.kinds.FaultKind;
 import nemesis.kinds.Trait;
+import workload.LeanClients;
+import workload.LoadShape;
 
 /** The faults, actions and clients of one cluster, with the state that follows from them. */
 public final class ClusterControl implements Injector.Listener, AutoCloseable {
@@ -25,6 +27,9 @@ public final class ClusterControl implements Injector.Listener, AutoCloseable {
     public final Injector injector;
     final ActionRunner actions;
     final EventLog events = new EventLog();
+    final Wakeup wakeup = new Wakeup();
+    /** Present during the steps of a lean round. */
+    Optional<Placement> placement = Optional.empty();
     /** Whether clients hold their writes back. */
     volatile boolean idle;
     /** Whether nothing may be sent to the cluster, not even a read or a status poll. */
@@ -43,7 +48,19 @@ public final class ClusterControl implements Injector.Listener, AutoCloseable {
         recoveries = new Recoveries(leadership, coverage.requests);
         injector = new Injector(c, deployment, coverage, this::state, this, events);
         actions = new ActionRunner(c, target, coverage, leadership, this::actionSucceeded, events);
-        if (target.hasLeader()) leadership.follow(target, () -> silent);
+        if (target.hasLeader()) leadership.follow(target, () -> silent, wakeup::signal);
+    }
+
+    /** Makes the next round a lean one. Its clients have yet to start. */
+    public void placeTurnsOf(LeanClients clients, LoadShape load, long seed) {
+        clients.enter(LeanClients.Mode.LIGHT);
+        placement = Optional.of(new Placement(this, clients, load, seed));
+    }
+
+    void stepsEnded() {
+        releaseClients();
+        placement.ifPresent(Placement::end);
+        placement = Optional.empty();
     }
 
     private ClusterState state() {
@@ -72,6 +89,7 @@ public final class ClusterControl implements Injector.Listener, AutoCloseable {
 
     @Override
     public void undone(FaultKind kind, List<Integer> nodes) {
+        if (kind.has(Trait.RESTARTS) && placement.isPresent()) nodes.forEach(leadership::forgetClaim);
         if (kind.has(Trait.DISABLES_NODE)) nodes.forEach(node -> recoveries.begin(node, kind.has(Trait.RESTARTS)));
     }
 

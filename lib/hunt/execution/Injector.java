@@ -239,6 +239,11 @@ public final class Injector implements AutoCloseable {
                 .collect(Collectors.toSet());
     }
 
+    /** The nodes that have any fault now. */
+    Set<Integer> victims() {
+        return active.stream().flatMap(it -> it.nodes().stream()).collect(Collectors.toSet());
+    }
+
     boolean silences(int node) {
         return active.stream()
                 .anyMatch(it -> it.kind.has(Trait.SILENCES_NODE) && it.nodes().contains(node));

@@ -4,7 +4,6 @@ import driver.Told;
 import hunt.Target;
 import hunt.steps.Role;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -14,13 +13,13 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
 /** The last known leader and progress of each node. Without a leader, the nodes' order stands in for it. */
 final class Leadership implements AutoCloseable {
     private static final Duration POLL = Duration.ofMillis(60);
     private static final Duration URGENT_POLL = Duration.ofMillis(15);
+    private static final Duration UNREQUESTED_POLL = Duration.ofSeconds(2);
     /** A status that is costly is asked for less often. */
     private static final int PAUSE_PER_ANSWER = 8;
 
@@ -28,7 +27,8 @@ final class Leadership implements AutoCloseable {
     private final Map<Integer, Long> applied = new HashMap<>();
     private final Map<Integer, OptionalInt> claims = new HashMap<>();
     private final Map<Integer, Long> answeredNanos = new ConcurrentHashMap<>();
-    private final List<Thread> pollers = new ArrayList<>();
+    private final Map<Integer, Long> polledNanos = new ConcurrentHashMap<>();
+    private final Map<Integer, Wakeup> requests = new HashMap<>();
     private final AtomicInteger changes;
     private final EventLog events;
     private int leader;
@@ -36,6 +36,8 @@ final class Leadership implements AutoCloseable {
     private int term = -1;
     private boolean known;
     private boolean advanced;
+    private int turns;
+    private volatile boolean onRequest;
     private volatile boolean urgent;
     private volatile boolean closed;
 
@@ -48,24 +50,45 @@ final class Leadership implements AutoCloseable {
     }
 
     /** Polls each node in a thread of its own, since a paused one does not answer. */
-    void follow(Target target, BooleanSupplier silent) {
+    void follow(Target target, BooleanSupplier silent, Runnable onPolled) {
+        ids.forEach(id -> requests.put(id, new Wakeup()));
         for (int id : ids) {
             ask(target, id);
-            pollers.add(Thread.ofPlatform().daemon().name("status-" + id).start(() -> {
+            Thread.ofPlatform().daemon().name("status-" + id).start(() -> {
                 while (!closed) {
                     long from = System.nanoTime();
                     if (!silent.getAsBoolean()) ask(target, id);
-                    long least = (urgent ? URGENT_POLL : POLL).toNanos();
-                    LockSupport.parkNanos(Math.clamp(PAUSE_PER_ANSWER * (System.nanoTime() - from), least, 4 * least));
+                    if (onRequest) onPolled.run();
+                    requests.get(id).await(pauseNanos(System.nanoTime() - from));
                 }
-            }));
+            });
         }
+    }
+
+    private long pauseNanos(long answerNanos) {
+        if (onRequest) return UNREQUESTED_POLL.toNanos();
+        long least = (urgent ? URGENT_POLL : POLL).toNanos();
+        return Math.clamp(PAUSE_PER_ANSWER * answerNanos, least, 4 * least);
+    }
+
+    /** Whether nodes are hardly polled without a {@link #request}. */
+    void pollOnRequest(boolean wanted) {
+        onRequest = wanted;
+    }
+
+    void request(int id) {
+        if (requests.containsKey(id)) requests.get(id).signal();
+    }
+
+    /** Polls these nodes in turn, one for each call. */
+    void requestNextOf(List<Integer> nodes) {
+        request(nodes.get(turns++ % nodes.size()));
     }
 
     /** Polls more often during a wait for a status. */
     boolean urgently(BooleanSupplier wait) {
         urgent = true;
-        pollers.forEach(LockSupport::unpark);
+        if (!onRequest) ids.forEach(this::request);
         try {
             return wait.getAsBoolean();
         } finally {
@@ -76,11 +99,34 @@ final class Leadership implements AutoCloseable {
     private void ask(Target target, int id) {
         try {
             long asked = System.nanoTime();
-            update(id, target.status(id));
+            Told told = target.status(id);
+            update(id, told);
             answeredNanos.put(id, asked);
+            if (onRequest) told.leader().stream().filter(named -> named != id).forEach(this::confirm);
         } catch (Exception e) {
             update(id, Told.noLeader());
         }
+        polledNanos.put(id, System.nanoTime());
+    }
+
+    /** Asks a node that another has named as the leader. Two nodes may name each other, hence the pause. */
+    private void confirm(int named) {
+        if ((named != leader() || !claims(named)) && !wasPolledSince(named, System.nanoTime() - URGENT_POLL.toNanos()))
+            request(named);
+    }
+
+    /** Whether a poll has ended since then, with an answer or without. */
+    boolean wasPolledSince(int id, long nanos) {
+        return polledNanos.getOrDefault(id, nanos) - nanos > 0;
+    }
+
+    /** Whether it claimed to lead in its last answer. */
+    synchronized boolean claims(int id) {
+        return claims.containsKey(id);
+    }
+
+    synchronized void forgetClaim(int id) {
+        claims.remove(id);
     }
 
     /** A deposed leader may go on claiming, so only a new claim counts, and none of an older term. */
@@ -159,5 +205,6 @@ final class Leadership implements AutoCloseable {
     @Override
     public void close() {
         closed = true;
+        ids.forEach(this::request);
     }
 }

@@ -33,7 +33,11 @@ public record Liveness(Case c, ClusterControl cluster, Awaits awaits) {
                 "cluster.majority-serves-in-time",
                 "a write is acknowledged without the nodes " + cluster.injector.disabled(),
                 POLL,
-                () -> Seen.when(requests.wasServedSince(since) || awaits.isSkipping(), "none"));
+                () -> {
+                    if (requests.wasServedSince(since) || awaits.isSkipping()) return Seen.done(true);
+                    cluster.placement.ifPresent(it -> it.advance(Demand.WRITE));
+                    return Seen.notYet("none");
+                });
         return requests.wasServedSince(since);
     }
 
@@ -58,6 +62,7 @@ public record Liveness(Case c, ClusterControl cluster, Awaits awaits) {
 
     /** The node's role may have changed since the first attempt. */
     private Seen<Boolean> retry(ActionRunner.Task task) {
+        cluster.placement.ifPresent(it -> it.advance(Demand.WRITE));
         Optional<String> failure = cluster.actions.attempt(task);
         return Seen.when(
                 failure.isEmpty() || !cluster.actions.isKnownToWork(task) || awaits.isSkipping(), failure.orElse(""));

@@ -68,7 +68,7 @@ public final class StepRunner implements AutoCloseable {
     void run(RoundPlan plan, List<TakenStep> taken, BooleanSupplier skipsRest) {
         skipping = skipsRest;
         try {
-            awaitFirstRequest();
+            cluster.placement.ifPresentOrElse(Placement::begin, this::awaitFirstRequest);
             awaits.write();
             coverage.time.enter(TimeProfile.Phase.FAULTS);
             plan.onStart().run();
@@ -85,7 +85,7 @@ public final class StepRunner implements AutoCloseable {
             throw e;
         } finally {
             healing = false;
-            cluster.releaseClients();
+            cluster.stepsEnded();
             healedNanos = OptionalLong.empty();
             coverage.time.enter(TimeProfile.Phase.FINAL_READS);
         }
@@ -213,6 +213,7 @@ public final class StepRunner implements AutoCloseable {
     }
 
     private void recover(String which) {
+        cluster.placement.ifPresent(Placement::beforeRecovery);
         switch (which) {
             case "" -> injector.undoAll();
             case "oldest", "newest" -> injector.undoBatch(which.equals("oldest"));
@@ -222,6 +223,7 @@ public final class StepRunner implements AutoCloseable {
 
     private List<Integer> resolve(String word) {
         awaits.currentLeader();
+        cluster.placement.ifPresent(it -> Role.find(word).ifPresent(it::beforeAiming));
         return Role.find(word)
                 .map(role -> cluster.leadership.resolve(role, injector.disabled(), lastAimed))
                 .orElseGet(() -> List.of(Integer.valueOf(word)));
@@ -267,7 +269,10 @@ public final class StepRunner implements AutoCloseable {
                         Stream.concat(Stream.of("" + node), rest.stream()).toList()));
         }
         lastAimed = nodes;
+        Optional<Placement> placement = cluster.placement.filter(_ -> Placement.surrounds(kind));
+        placement.ifPresent(Placement::beforeFault);
         injector.inject(kind, steps, taken);
+        placement.ifPresent(it -> it.afterFault(nodes));
     }
 
     private void perform(TakenStep taken) {

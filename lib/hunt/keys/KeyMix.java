@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
@@ -28,22 +29,31 @@ final class KeyMix {
 
     private static final int BATCH_SIZE = 3;
 
+    private static final int UNIQUE_PERCENT = 40;
+    /** A lean round has too few reads to see a lost write before it is overwritten. */
+    private static final int LEAN_UNIQUE_PERCENT = 65;
+
+    private static final int LEAN_LATEST_PERCENT = 85;
+
     private final Round round;
     private final Abilities abilities;
     private final List<KeyOperation> writes;
     private final boolean localReads;
     private final int largeBytes;
     private final boolean hot;
+    private final boolean lean;
     private final List<Key> written;
     private final AtomicInteger numbers = new AtomicInteger();
     private final AtomicLong paddedBytes = new AtomicLong();
     private final SharedKey register;
     private final SharedKey list = new SharedKey(Key.Use.LIST);
     private volatile String registerValue = "none";
+    private volatile Optional<Key> latest = Optional.empty();
 
     /** A key that all clients use. Unless it is hot, it is replaced before its history gets hard to check. */
     private final class SharedKey {
         private static final int MAX_WRITES = 60;
+        private static final int MAX_LEAN_WRITES = 4;
         private static final int MAX_OPEN = 6;
 
         private final Key.Use use;
@@ -69,7 +79,8 @@ final class KeyMix {
         }
 
         private synchronized int begin() {
-            if (use != Key.Use.HOT && (acknowledged >= MAX_WRITES || open >= MAX_OPEN)) {
+            int maxWrites = lean && use == Key.Use.REGISTER ? MAX_LEAN_WRITES : MAX_WRITES;
+            if (use != Key.Use.HOT && (acknowledged >= maxWrites || open >= MAX_OPEN)) {
                 generation++;
                 acknowledged = 0;
                 open = 0;
@@ -94,6 +105,7 @@ final class KeyMix {
         localReads = writes.remove(KeyOperation.LOCAL_GET);
         if (round.load() == LoadShape.GROWTH) writes.retainAll(List.of(KeyOperation.BATCH));
         largeBytes = round.choices().choose("large-values", 0, 3000, 100_000);
+        lean = round.isLean();
         hot = round.load() == LoadShape.HOT_KEY;
         register = new SharedKey(hot ? Key.Use.HOT : Key.Use.REGISTER);
         written = Collections.synchronizedList(new ArrayList<>(olderKeys));
@@ -106,6 +118,7 @@ final class KeyMix {
                 && dice.random().nextInt(largeBytes) < MAX_MEAN_BYTES
                 && paddedBytes.get() < MAX_PADDED_BYTES;
         Event<KeyOp, Answer> done = write(caller, number, "v" + number + (large ? "~" + largeBytes : ""));
+        if (lean && done.ok()) latest = done.op().actions().keySet().stream().findFirst();
         if (large && done.ok()) paddedBytes.addAndGet(largeBytes);
     }
 
@@ -113,7 +126,8 @@ final class KeyMix {
         Dice dice = caller.dice();
         if (hot) return overwrite(caller, value, writes.contains(KeyOperation.CAS) && dice.chance(60));
         Key unique = Key.of(round, Key.Use.UNIQUE, number);
-        if (writes.isEmpty() || dice.chance(40)) return add(caller, new KeyOp.Set(unique, value));
+        if (writes.isEmpty() || dice.chance(lean ? LEAN_UNIQUE_PERCENT : UNIQUE_PERCENT))
+            return add(caller, new KeyOp.Set(unique, value));
         return switch (dice.oneOf(writes)) {
             case APPEND -> list.write(caller, key -> new KeyOp.Append(key, "v" + number));
             case BATCH ->
@@ -158,6 +172,7 @@ final class KeyMix {
     /** Most reads ask for the latest writes, which a stale node lacks. */
     private Key toRead(Dice dice) {
         if (hot) return register.toRead();
+        if (latest.isPresent() && dice.chance(LEAN_LATEST_PERCENT)) return latest.orElseThrow();
         int choice = dice.random().nextInt(10);
         if (choice < 2 && writes.contains(KeyOperation.APPEND)) return list.toRead();
         boolean registerUsed = writes.contains(KeyOperation.SET) || writes.contains(KeyOperation.CAS);

@@ -33,6 +33,7 @@ import workload.WorkloadRunner;
 /** Reads and writes of single keys, over the rounds of one cluster (docs/workloads.md). */
 public final class KeyWorkload {
     private static final int OLDER_KEYS = 60;
+    private static final int LEAN_OLDER_KEYS = 16;
     /** After a round of growth. */
     private static final int MANY_OLDER_KEYS = 300;
 
@@ -140,12 +141,13 @@ public final class KeyWorkload {
                 c.check("replicas.agree", differences, Counterexamples.none("the same data on each node"));
             new KeyChecks(c, round, store, abilities, new KeyOperations(older, history)).run();
             hasGrown |= round.load() == LoadShape.GROWTH;
-            keepSample(Stream.concat(older.stream(), history.of(KeyOp.class).stream()), round.seed());
+            keepSample(Stream.concat(older.stream(), history.of(KeyOp.class).stream()), round);
         }
     }
 
     /** Half of the sample stays, so that some keys live as long as the cluster. */
-    private void keepSample(Stream<Event<KeyOp, Answer>> events, long seed) {
+    private void keepSample(Stream<Event<KeyOp, Answer>> events, Round round) {
+        int size = round.isLean() ? LEAN_OLDER_KEYS : hasGrown ? MANY_OLDER_KEYS : OLDER_KEYS;
         Map<Key, List<Event<KeyOp, Answer>>> writes = new LinkedHashMap<>();
         events.filter(event -> !event.rejected()).forEach(event -> {
             if (event.op() instanceof KeyOp.Set set && set.key().use() == Key.Use.UNIQUE)
@@ -154,9 +156,9 @@ public final class KeyWorkload {
                 writes.get(delete.key()).add(event);
         });
         List<Key> keys = new ArrayList<>(writes.keySet());
-        Collections.shuffle(keys, new SplittableRandom(seed));
+        Collections.shuffle(keys, new SplittableRandom(round.seed()));
         sample = keys.stream().collect(Collectors.partitioningBy(sample::containsKey)).values().stream()
-                .flatMap(part -> part.stream().limit((hasGrown ? MANY_OLDER_KEYS : OLDER_KEYS) / 2))
+                .flatMap(part -> part.stream().limit(size / 2))
                 .collect(Collectors.toMap(key -> key, writes::get));
     }
 }

@@ -19,7 +19,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import kit.simulated.Simulator;
 import systems.quorum.LeaderSampler;
 import workload.Workload;
 
@@ -33,6 +36,7 @@ final class KvTarget implements Target {
     private final KeyWorkload keys;
     private final RevisionWorkloads revisions;
     private final Map<String, AdminAction> actions;
+    private final Map<Integer, OptionalInt> claimedTerms = new ConcurrentHashMap<>();
 
     KvTarget(KvCluster cluster, Driver driver, LeaderSampler sampler, Optional<KvBackups> backups) {
         this.backups = backups;
@@ -84,7 +88,12 @@ final class KvTarget implements Target {
 
     @Override
     public Told status(int node) {
-        return driver.glance(node);
+        Told told = driver.glance(node);
+        // the term of a glance need not belong to its leader, so a new claim gets a sample of its own
+        if (Simulator.isInside()
+                && told.leader().equals(OptionalInt.of(node))
+                && !told.term().equals(claimedTerms.put(node, told.term()))) sampler.sampleOnRequest(node);
+        return told;
     }
 
     @Override

@@ -37,6 +37,7 @@ public final class LeaderSampler implements AutoCloseable {
             Thread.ofPlatform().daemon().name("leader-sampler").factory());
     private Patience pause = Patience.of(Duration.ZERO);
     private volatile boolean observed;
+    private volatile boolean onRequest;
 
     /** @param ask asks one node, which may take a while */
     LeaderSampler(Collection<Integer> ids, IntFunction<NodeView> ask, Path file) {
@@ -51,11 +52,24 @@ public final class LeaderSampler implements AutoCloseable {
 
     /** Schedules the next round first, so that one which fails does not end the sampling. */
     private void round() {
+        if (onRequest) return;
         var _ = rounds.schedule(this::round, PERIOD_MS, TimeUnit.MILLISECONDS);
         if (!observed && !pause.isOver()) return;
         pause = Patience.of(Simulator.isInside() && ids.size() == 1 ? SINGLE_SIMULATED_PAUSE : PAUSE);
-        List<LeaderSample> seen = Together.atOnce(
-                ids.size(), i -> ask.apply(ids.get(i)).at((System.nanoTime() - startNanos) / 1_000_000));
+        keep(Together.atOnce(ids.size(), i -> sampleOf(ids.get(i))));
+    }
+
+    /** Samples one node now, and ends the regular rounds. For a caller that follows the elections itself. */
+    public void sampleOnRequest(int id) {
+        onRequest = true;
+        keep(List.of(sampleOf(id)));
+    }
+
+    private LeaderSample sampleOf(int id) {
+        return ask.apply(id).at((System.nanoTime() - startNanos) / 1_000_000);
+    }
+
+    private void keep(List<LeaderSample> seen) {
         samples.addAll(seen);
         Unchecked.run(() -> Files.write(
                 file,

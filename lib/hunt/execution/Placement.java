@@ -1,0 +1,277 @@
+package hunt.execution;
+
+import hunt.steps.Role;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
+import nemesis.kinds.FaultKind;
+import nemesis.kinds.Trait;
+import search.Dice;
+import workload.LeanClients;
+import workload.LeanClients.Mode;
+import workload.LoadShape;
+
+/** Places the few requests of a lean round where they say most about a fault (docs/workloads.md). */
+final class Placement {
+    private static final int TICKS_PER_FAILOVER = 8;
+    private static final int TICKS_PER_TRICKLE = 6;
+    /** Writes go on without a known leader, since a status may be wrong. */
+    private static final int TICKS_PER_BLIND_WRITE = 4;
+
+    private static final int OTHER_NODE_PERCENT = 20;
+    private static final int IN_FLIGHT_PERCENT = 60;
+    private static final int BURST_PERCENT = 25;
+    private static final int BURST_WRITES = 40;
+    private static final int GROWTH_WRITES = 300;
+    private static final int MAX_WRITES_AT_ONCE = 8;
+    private static final long BURST_POLL_NANOS = Duration.ofMillis(1).toNanos();
+    private static final long STATUS_NANOS = Duration.ofMillis(5).toNanos();
+
+    private final ClusterControl cluster;
+    private final Leadership leadership;
+    private final LeanClients clients;
+    private final LoadShape load;
+    private final Dice dice;
+    private Writes last = new Writes(0, 0);
+    private long latencyNanos = Duration.ofMillis(2).toNanos();
+    private long nextTickNanos = System.nanoTime();
+    private int ticks;
+    private int blindWrites;
+    private int knownLeader;
+    private Set<Integer> starting = Set.of();
+
+    /** Writes that began together. */
+    private final class Writes {
+        final int node;
+        final long beganNanos = System.nanoTime();
+        final AtomicInteger pending;
+        volatile boolean served;
+        boolean followedUp;
+
+        Writes(int node, int count) {
+            this.node = node;
+            pending = new AtomicInteger(count);
+            served = count == 0;
+            followedUp = count == 0;
+        }
+
+        void ended(boolean success) {
+            if (success) served = true;
+            if (pending.decrementAndGet() == 0) cluster.wakeup.signal();
+        }
+
+        boolean haveEnded() {
+            return pending.get() == 0;
+        }
+    }
+
+    Placement(ClusterControl cluster, LeanClients clients, LoadShape load, long seed) {
+        this.cluster = cluster;
+        this.clients = clients;
+        this.load = load;
+        leadership = cluster.leadership;
+        knownLeader = leadership.leader();
+        dice = new Dice(seed);
+    }
+
+    /** Whether such a fault acts at once, so that the requests of that moment matter. */
+    static boolean surrounds(FaultKind kind) {
+        return (kind.has(Trait.DISABLES_NODE) || kind.has(Trait.PARTITIONS)) && !kind.has(Trait.STRIKES_LATER);
+    }
+
+    void begin() {
+        leadership.pollOnRequest(true);
+        if (load == LoadShape.GROWTH) burst(GROWTH_WRITES, TICKS_PER_FAILOVER * tickNanos());
+        clients.enter(Mode.ASLEEP);
+    }
+
+    void end() {
+        leadership.pollOnRequest(false);
+        clients.enter(Mode.LIGHT);
+    }
+
+    /** Asks the nodes on whose status this role depends. */
+    void beforeAiming(Role role) {
+        if (!cluster.target.hasLeader() || cluster.silent) return;
+        List<Integer> nodes = switch (role) {
+            case SAME, PREVIOUS_LEADER -> List.of();
+            case LEADER, FOLLOWER, FOLLOWERS, MINORITY -> List.of(leadership.leader());
+            case LAGGING, WEAKEST_MAJORITY, ALL -> cluster.deployment.ids();
+        };
+        long since = System.nanoTime() - tickNanos();
+        List<Integer> stale = healthy(nodes).stream()
+                .filter(node -> !leadership.wasPolledSince(node, since))
+                .toList();
+        stale.forEach(leadership::request);
+        pause(STATUS_NANOS, () -> stale.stream().allMatch(node -> leadership.wasPolledSince(node, since)));
+    }
+
+    /** Returns while writes are in flight, or just after their acknowledgement. */
+    void beforeFault() {
+        if (!mayWrite() || !cluster.hasMajority() || !hasLeader()) return;
+        if (load != LoadShape.LIGHT && dice.chance(BURST_PERCENT)) {
+            burst(BURST_WRITES, tickNanos());
+            return;
+        }
+        write(servingNode(), writesAtOnce());
+        clients.wake(last.node);
+        pause(dice.chance(IN_FLIGHT_PERCENT) ? dice.random().nextLong(latencyNanos + 1) : tickNanos(), last::haveEnded);
+    }
+
+    /** A leader that has just been cut off piles up entries that it cannot commit. */
+    void afterFault(List<Integer> victims) {
+        int leader = cluster.target.hasLeader() ? leadership.leader() : victims.getFirst();
+        if (!mayWrite() || !victims.contains(leader) || !runs(leader)) return;
+        for (int i = writesAtOnce(); i > 0; i--) clients.write(leader, _ -> {});
+    }
+
+    /** A paused or isolated node meets requests before it has heard from its peers. */
+    void beforeRecovery() {
+        List<Integer> victims = running(cluster.injector.victims());
+        if (victims.isEmpty()) return;
+        int node = dice.oneOf(victims);
+        read(node);
+        if (mayWrite() && leadership.claims(node)) clients.write(node, _ -> {});
+        pause(dice.random().nextLong(latencyNanos + 1), () -> false);
+    }
+
+    void waitBegins(Demand demand) {
+        if (demand != Demand.TRICKLE) nextTickNanos = System.nanoTime();
+    }
+
+    /** The reads that follow an acknowledged write must arrive before the next step undoes the fault. */
+    void waitEnds() {
+        clients.enter(Mode.ASLEEP);
+        if (followUp()) pause(latencyNanos, () -> false);
+    }
+
+    /** Sends the requests that are due in a wait. Returns the nanoseconds until the next ones. */
+    long advance(Demand demand) {
+        boolean needsWrites = List.of(Demand.WRITE, Demand.WRITES_MEANWHILE, Demand.MANY_WRITES)
+                .contains(demand);
+        if (needsWrites && clients.nodes().isEmpty()) clients.enter(Mode.LIGHT);
+        boolean hasNewLeader = knownLeader != leadership.leader();
+        if (demand == Demand.MANY_WRITES && last.served && last.haveEnded()) {
+            write(servingNode(), MAX_WRITES_AT_ONCE);
+            nextTickNanos = System.nanoTime() + tickNanos();
+        }
+        var _ = followUp();
+        boolean wasMisdirected = last.haveEnded() && !last.served && last.node != knownLeader;
+        if (System.nanoTime() - nextTickNanos >= 0) tick(demand, needsWrites);
+        else if (hasNewLeader || (wasMisdirected && cluster.target.hasLeader() && hasLeader())) write(knownLeader, 1);
+        return nextTickNanos - System.nanoTime();
+    }
+
+    private void tick(Demand demand, boolean needsWrites) {
+        nextTickNanos = System.nanoTime() + tickNanos();
+        boolean trickles = ++ticks % TICKS_PER_TRICKLE == 0;
+        List<Integer> healthy = healthy(cluster.deployment.ids());
+        if (cluster.silent || healthy.isEmpty()) return;
+        boolean isUrgent = needsWrites || demand == Demand.LEADER;
+        if ((!hasLeader() || !last.served) && (isUrgent || trickles)) leadership.requestNextOf(healthy);
+        if (demand == Demand.CATCH_UP || trickles)
+            healthy(cluster.recoveries.behind()).forEach(leadership::request);
+        if (needsWrites && (!hasLeader() || !last.served) && ticks % TICKS_PER_BLIND_WRITE == 0)
+            write(healthy.get(blindWrites++ % healthy.size()), 1);
+        else if (hasLeader() && (needsWrites || trickles)) write(servingNode(), 1);
+        if ((demand == Demand.WRITES_MEANWHILE || cluster.idle) && ticks % 2 == 0) read(dice.oneOf(healthy));
+    }
+
+    /** Reads the latest write at the nodes that may lack it. Returns whether there were any. */
+    private boolean followUp() {
+        Set<Integer> stillStarting = cluster.recoveries.starting();
+        Set<Integer> suspects = new TreeSet<>(starting);
+        suspects.removeAll(stillStarting);
+        starting = stillStarting;
+        if (knownLeader != leadership.leader()) {
+            knownLeader = leadership.leader();
+            suspects.add(knownLeader);
+        }
+        if (last.served && !last.followedUp) {
+            last.followedUp = true;
+            latencyNanos = Math.min(tickNanos(), System.nanoTime() - last.beganNanos);
+            Set<Integer> others = new TreeSet<>(cluster.injector.victims());
+            others.addAll(cluster.recoveries.behind());
+            if (dice.chance(OTHER_NODE_PERCENT)) others.add(dice.oneOf(cluster.deployment.ids()));
+            List<Integer> candidates = running(others);
+            candidates.stream()
+                    .filter(node -> node != last.node && leadership.claims(node))
+                    .forEach(suspects::add);
+            if (suspects.isEmpty() && !candidates.isEmpty()) suspects.add(dice.oneOf(candidates));
+        }
+        suspects.forEach(this::read);
+        return !suspects.isEmpty();
+    }
+
+    /** The round's load runs for so many writes, and its last requests stay in flight. */
+    private void burst(int writes, long limitNanos) {
+        long wanted = cluster.coverage.requests.writes() + writes;
+        long end = System.nanoTime() + limitNanos;
+        clients.enter(Mode.FULL);
+        while (cluster.coverage.requests.writes() < wanted && System.nanoTime() - end < 0)
+            cluster.wakeup.await(BURST_POLL_NANOS);
+        clients.enter(Mode.ASLEEP);
+    }
+
+    private void write(int node, int count) {
+        if (!mayWrite()) return;
+        last = new Writes(node, count);
+        for (int i = 0; i < count; i++) clients.write(node, last::ended);
+    }
+
+    private void read(int node) {
+        if (cluster.silent) return;
+        clients.read(node);
+        clients.wake(node);
+    }
+
+    private int writesAtOnce() {
+        return switch (clients.rhythm()) {
+            case SPARSE -> 1;
+            case STEADY -> dice.between(1, 2);
+            case BURSTS -> dice.between(1, dice.between(1, MAX_WRITES_AT_ONCE));
+        };
+    }
+
+    private int servingNode() {
+        List<Integer> healthy = healthy(clients.nodes());
+        boolean asksLeader =
+                cluster.target.hasLeader() && healthy.contains(leadership.leader()) && !dice.chance(OTHER_NODE_PERCENT);
+        return asksLeader || healthy.isEmpty() ? leadership.leader() : dice.oneOf(healthy);
+    }
+
+    /** A cluster without elections lacks none. */
+    private boolean hasLeader() {
+        return !cluster.target.hasLeader() || (cluster.hasLeader() && leadership.claims(leadership.leader()));
+    }
+
+    private boolean mayWrite() {
+        return !cluster.idle && !cluster.silent;
+    }
+
+    private List<Integer> healthy(Collection<Integer> nodes) {
+        Set<Integer> disabled = cluster.injector.disabled();
+        return running(nodes).stream().filter(node -> !disabled.contains(node)).toList();
+    }
+
+    private List<Integer> running(Collection<Integer> nodes) {
+        return nodes.stream().filter(this::runs).sorted().toList();
+    }
+
+    private boolean runs(int node) {
+        return cluster.deployment.node(node).runs();
+    }
+
+    private long tickNanos() {
+        return Duration.ofMillis(cluster.coverage.pace.failoverMs()).toNanos() / TICKS_PER_FAILOVER;
+    }
+
+    private void pause(long limitNanos, BooleanSupplier isOver) {
+        long end = System.nanoTime() + limitNanos;
+        while (!isOver.getAsBoolean() && System.nanoTime() - end < 0) cluster.wakeup.await(end - System.nanoTime());
+    }
+}

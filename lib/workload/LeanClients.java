@@ -1,0 +1,119 @@
+package workload;
+
+import com.google.common.collect.ConcurrentHashMultiset;
+import com.google.common.collect.Multiset;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import kit.Unchecked;
+import search.Dice;
+
+/**
+ * Lets a hunt place the turns of a runner's clients. Turns of the first overlapping writers and readers go to any node
+ * on request. Other clients keep their connections and state, and are only woken. Internal.
+ */
+public final class LeanClients {
+    /** For each node. */
+    private static final int MAX_PENDING = 32;
+
+    /** Sessions, locks and watches stay in use. */
+    private static final int MAX_SLEEP_MS = 800;
+
+    private final WorkloadRunner runner;
+    private final List<Sleeper> sleepers = new CopyOnWriteArrayList<>();
+    private final Multiset<Integer> pending = ConcurrentHashMultiset.create();
+    private volatile Optional<RunningGroup<?>> writers = Optional.empty();
+    private volatile Optional<RunningGroup<?>> readers = Optional.empty();
+    private volatile Mode mode = Mode.FULL;
+
+    public enum Mode {
+        /** Clients run as their load shape says. */
+        FULL,
+        /** Clients run as under a light load, except for those whose turns are placed. */
+        LIGHT,
+        ASLEEP
+    }
+
+    private record Sleeper(int node, boolean takesPart, Semaphore alarm) {}
+
+    LeanClients(WorkloadRunner runner) {
+        this.runner = runner;
+    }
+
+    public static LeanClients of(WorkloadRunner runner) {
+        return runner.lean;
+    }
+
+    void add(RunningGroup<?> group) {
+        if (group.spec.rhythm.isEmpty()) return;
+        if (group.spec.role == ClientGroup.Role.WRITER) writers = writers.or(() -> Optional.of(group));
+        else readers = readers.or(() -> Optional.of(group));
+    }
+
+    public void enter(Mode next) {
+        if (next == mode) return;
+        mode = next;
+        for (Sleeper sleeper : sleepers)
+            if (next == Mode.FULL || (next == Mode.LIGHT && sleeper.takesPart)) sleeper.alarm.release();
+    }
+
+    boolean limitsLoad() {
+        return mode != Mode.FULL;
+    }
+
+    /** The nodes at which a write can be placed. There are none without overlapping writers. */
+    public List<Integer> nodes() {
+        return writers.map(group -> group.spec.nodes).orElse(List.of());
+    }
+
+    public Rhythm rhythm() {
+        return writers.flatMap(group -> group.spec.rhythm).orElse(Rhythm.SPARSE);
+    }
+
+    /** Begins a write. The listener learns whether it was served. */
+    public void write(int node, Consumer<Boolean> onEnd) {
+        writers.ifPresent(group -> begin(group, node, onEnd));
+    }
+
+    public void read(int node) {
+        readers.ifPresent(group -> begin(group, node, _ -> {}));
+    }
+
+    /** Gives one turn to the other clients of this node. */
+    public void wake(int node) {
+        for (Sleeper sleeper : sleepers)
+            if (sleeper.takesPart && (sleeper.node == node || writers.isEmpty())) sleeper.alarm.release();
+    }
+
+    private void begin(RunningGroup<?> group, int node, Consumer<Boolean> onEnd) {
+        int number = group.spec.nodes.indexOf(node) + 1;
+        if (number == 0 || runner.isStopped() || pending.count(node) >= MAX_PENDING) {
+            onEnd.accept(false);
+            return;
+        }
+        pending.add(node);
+        group.beginTurn(number, runner.newDice(), served -> {
+            pending.remove(node);
+            onEnd.accept(served);
+        });
+    }
+
+    /** Blocks a client until its next turn is due. */
+    void awaitTurn(RunningGroup<?> group, int node, boolean isExtra, Dice dice) {
+        if (mode == Mode.FULL || group.spec.role == ClientGroup.Role.BACKGROUND) return;
+        boolean isPlaced = List.of(writers, readers).contains(Optional.of(group));
+        var sleeper = new Sleeper(node, !isPlaced && !isExtra, new Semaphore(0));
+        sleepers.add(sleeper);
+        try {
+            if (runner.isStopped() || mode == Mode.FULL || (mode == Mode.LIGHT && sleeper.takesPart)) return;
+            Duration limit = sleeper.takesPart ? Duration.ofMillis(dice.between(1, MAX_SLEEP_MS)) : Connector.NO_LIMIT;
+            Unchecked.get(() -> sleeper.alarm.tryAcquire(limit.toNanos(), TimeUnit.NANOSECONDS));
+        } finally {
+            sleepers.remove(sleeper);
+        }
+    }
+}
