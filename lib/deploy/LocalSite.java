@@ -13,10 +13,12 @@ import java.util.function.Function;
 import kit.Case;
 import kit.Leftovers;
 import kit.Trail;
+import kit.simulated.Simulator;
 import links.Link;
 import links.Links;
 import links.Question;
 import probe.Probes;
+import search.Choices;
 import wire.Wire;
 
 /** Runs the nodes of one deployment as child processes, on loopback or on a private network. */
@@ -85,7 +87,7 @@ public final class LocalSite implements Site {
             adapted = adapted.andThen(user::command);
         }
         List<Port> ports = launch.ports().isEmpty() ? context.ports() : launch.ports();
-        var node = new Node(c, context.name(), ports, adapted.apply(launch.firstCommand()), launch.environment());
+        var node = new Node(c, context.name(), ports, adapted.apply(launch.firstCommand()), environment(c, launch));
         node.restartsBy(adapted.apply(launch.restartCommand()));
         if (launch.runsInNodeFolder()) node.worksIn(context.folder());
         working.ifPresent(own -> {
@@ -98,6 +100,14 @@ public final class LocalSite implements Site {
         c.context().find(Probes.class).ifPresent(probes -> addProbe(c, probes, node, launch));
         context.servesAt(node.address());
         return new Placed(context, node);
+    }
+
+    /** A runtime that sees one CPU, such as Go's, runs no other task while a thread is preempted. */
+    private static Map<String, String> environment(Case c, Launch launch) {
+        if (!Simulator.isInside()) return launch.environment();
+        Map<String, String> variables = new TreeMap<>(launch.environment());
+        variables.put(Simulator.CPUS_VARIABLE, Choices.of(c).choose("cpus", "1", "2", "4"));
+        return variables;
     }
 
     private static void addProbe(Case c, Probes probes, Node node, Launch launch) {

@@ -14,6 +14,7 @@ import kit.Patience;
 import kit.Skipped;
 import kit.Together;
 import kit.UsageError;
+import kit.simulated.Simulator;
 import probe.NodeProbe;
 
 /**
@@ -21,7 +22,9 @@ import probe.NodeProbe;
  * such as a kill, and lets the thread continue (docs/failpoints.md).
  */
 public final class Failpoint implements Fault {
-    private static final Duration POLL = Duration.ofMillis(3);
+    /** In a simulation, each poll costs several trapped calls. */
+    private static final Duration POLL = Duration.ofMillis(Simulator.isInside() ? 10 : 3);
+
     private static final Duration SHORT_HOLD = Duration.ofMillis(300);
     private static final Duration HIT_LIMIT = Duration.ofSeconds(30);
 

@@ -3,6 +3,7 @@ package probe;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -68,12 +69,14 @@ final class AddressSpace {
         return mappings.stream().map(Mapping::image);
     }
 
-    /** Sets many traps with one write, in code that has not run yet. */
-    void prepare(Mapping mapping, Predicate<String> wanted) throws IOException {
+    /** Sets many traps with one write, in code that has not run yet. The candidates are in ascending order. */
+    void prepare(Mapping mapping, Collection<Entry> candidates, Predicate<String> wanted) throws IOException {
         ElfImage image = mapping.image();
         if (image.loaderHook().isPresent()) write(mapping, image.loaderHook().orElseThrow(), ElfImage.TRAP);
         Region region = mapping.region();
-        List<Entry> entries = image.entriesBetween(region.offset(), region.end() - region.bias() - Long.BYTES).stream()
+        List<Entry> entries = candidates.stream()
+                .filter(entry -> entry.offset() >= region.offset())
+                .filter(entry -> mapping.addressOf(entry) + Long.BYTES < region.end())
                 .filter(entry -> wanted.test(entry.function()))
                 .toList();
         if (entries.isEmpty()) return;
@@ -90,9 +93,12 @@ final class AddressSpace {
     }
 
     void setTrap(String function, boolean set) throws IOException {
-        for (Mapping mapping : mappings)
-            for (Entry entry : mapping.image().entriesOf(function))
-                write(mapping, entry, set ? ElfImage.TRAP : entry.original());
+        for (Mapping mapping : mappings) setTrap(mapping, function, set);
+    }
+
+    void setTrap(Mapping mapping, String function, boolean set) throws IOException {
+        for (Entry entry : mapping.image().entriesOf(function))
+            write(mapping, entry, set ? ElfImage.TRAP : entry.original());
     }
 
     private void write(Mapping mapping, Entry entry, byte value) throws IOException {

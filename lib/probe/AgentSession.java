@@ -80,9 +80,8 @@ final class AgentSession {
         }
     }
 
-    void setArmed(String function, boolean armed) {
-        for (int id : ids.getOrDefault(function, List.of()))
-            flags.put(2 * id + SharedFiles.ARMED, (byte) (armed ? 1 : 0));
+    void setArmed(String function, int purpose, boolean armed) {
+        for (int id : ids.getOrDefault(function, List.of())) SharedFiles.setArmed(flags, id, purpose, armed);
     }
 
     void close() {

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -14,6 +15,7 @@ import java.util.function.Consumer;
 import kit.Case;
 import kit.Leftovers;
 import kit.Unchecked;
+import kit.simulated.Simulator;
 import probe.agent.SharedFiles;
 
 /** The JVM back end. Each JVM that a node starts loads the agent, also behind a script. */
@@ -28,6 +30,7 @@ final class Agents implements Backend {
     private final ByteBuffer control;
     private final List<AgentSession> sessions = new ArrayList<>();
     private Optional<Breakpoint> breakpoint = Optional.empty();
+    private List<String> followed = List.of();
 
     Agents(Case c, Path folder, JvmClasses classes, ProbeFailures failures, Consumer<String> calls) throws IOException {
         this.folder = folder;
@@ -44,6 +47,7 @@ final class Agents implements Backend {
                         kit.toString(),
                         Files.createDirectories(classStore(c)).toString()));
         Files.createFile(folder.resolve(SharedFiles.WANTED));
+        if (Simulator.isInside()) Files.createFile(folder.resolve(SharedFiles.FOLLOWED));
         Path controlFile = Files.write(folder.resolve(SharedFiles.CONTROL), new byte[SharedFiles.CONTROL_BYTES]);
         control = SharedFiles.map(controlFile.toFile(), SharedFiles.CONTROL_BYTES);
     }
@@ -87,7 +91,23 @@ final class Agents implements Backend {
             Files.writeString(folder.resolve(SharedFiles.WANTED), function + "\n", StandardOpenOption.APPEND);
             readEvents();
         });
-        sessions.forEach(session -> session.setArmed(function, true));
+        setArmed(List.of(function), SharedFiles.FOR_BREAKPOINT, true);
+    }
+
+    /** The JVMs tell the simulator of the entries of exactly these functions. */
+    void reportEntries(List<String> functions) {
+        useFiles(() -> {
+            Files.write(folder.resolve(SharedFiles.FOLLOWED), functions);
+            control.putInt(SharedFiles.FOLLOWED_GENERATION, control.getInt(SharedFiles.FOLLOWED_GENERATION) + 1);
+            readEvents();
+        });
+        setArmed(followed, SharedFiles.FOR_SIMULATOR, false);
+        followed = functions;
+        setArmed(followed, SharedFiles.FOR_SIMULATOR, true);
+    }
+
+    private void setArmed(Collection<String> functions, int purpose, boolean armed) {
+        sessions.forEach(session -> functions.forEach(function -> session.setArmed(function, purpose, armed)));
     }
 
     @Override
@@ -109,6 +129,7 @@ final class Agents implements Backend {
     }
 
     private void readEvents() throws IOException {
+        if (control.getInt(SharedFiles.HAS_JVM) == 0) return;
         for (Path file : Leftovers.entries(folder))
             if (file.toString().endsWith(SharedFiles.EVENTS)) sessions.add(new AgentSession(file, classes));
         for (AgentSession session : sessions)
@@ -121,7 +142,7 @@ final class Agents implements Backend {
         control.putInt(SharedFiles.CALLS_LEFT, 0);
         Files.writeString(folder.resolve(SharedFiles.WANTED), "");
         readEvents();
-        sessions.forEach(session -> ended.functions.forEach(function -> session.setArmed(function, false)));
+        setArmed(ended.functions, SharedFiles.FOR_BREAKPOINT, false);
         control.putInt(SharedFiles.GENERATION, control.getInt(SharedFiles.GENERATION) + 1);
     }
 }

@@ -1,20 +1,12 @@
 package probe;
 
-import java.io.IOException;
-import java.lang.foreign.Arena;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
-import java.nio.file.Files;
-import java.nio.file.InvalidPathException;
-import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.UnaryOperator;
+import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
-import java.util.zip.CRC32;
 import kit.UsageError;
 import kit.cli.CommandText;
 import org.apache.commons.lang3.StringUtils;
@@ -22,7 +14,6 @@ import org.apache.commons.lang3.StringUtils;
 /** The functions of all probed nodes of a case, and those of them that have run. */
 final class Catalog {
     private static final int SUGGESTIONS = 3;
-    private static final int BLOCK_BYTES = 1 << 16;
 
     final JvmClasses classes = new JvmClasses();
     final SimulatedCatalog simulated = new SimulatedCatalog();
@@ -30,41 +21,21 @@ final class Catalog {
     /** The code of running servers. The short-lived tools of a start script are not among it. */
     final Set<FunctionTable> tables = ConcurrentHashMap.newKeySet();
 
-    private final Map<Content, Optional<ElfImage>> images = new ConcurrentHashMap<>();
-
-    private final UnaryOperator<Path> files;
-
-    /** Identifies a file. One that is overwritten may keep its inode, its size and its time. */
-    private record Content(Path name, long size, long checksum) {}
+    private final ElfImages images;
+    /** If present, a program that starts gets only a drawn part of the traps for coverage. */
+    Optional<RandomGenerator> coverageSample = Optional.empty();
 
     Catalog() {
-        this(UnaryOperator.identity());
+        this(ElfImages.ofRealFiles());
     }
 
-    /** The operator turns a traced process's path into one of this JVM. */
-    Catalog(UnaryOperator<Path> files) {
-        this.files = files;
+    Catalog(ElfImages images) {
+        this.images = images;
     }
 
     /** Empty if the file cannot be read. */
     Optional<ElfImage> image(String path) {
-        try {
-            Path file = files.apply(Path.of(path));
-            return Files.isRegularFile(file) ? read(file) : Optional.empty();
-        } catch (IOException | InvalidPathException _) {
-            return Optional.empty();
-        }
-    }
-
-    private Optional<ElfImage> read(Path file) throws IOException {
-        try (var channel = FileChannel.open(file);
-                var arena = Arena.ofConfined()) {
-            ByteBuffer block = arena.allocate(BLOCK_BYTES).asByteBuffer();
-            var checksum = new CRC32();
-            while (channel.read(block.clear()) > 0) checksum.update(block.flip());
-            var content = new Content(file.getFileName(), channel.size(), checksum.getValue());
-            return images.computeIfAbsent(content, _ -> ElfImage.read(file, channel));
-        }
+        return images.at(path);
     }
 
     Map<String, String> ownFunctions() {

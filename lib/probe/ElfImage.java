@@ -5,6 +5,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.MappedByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -15,6 +16,8 @@ import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import net.fornwall.jelf.ElfFile;
 import net.fornwall.jelf.ElfSection;
@@ -32,6 +35,8 @@ final class ElfImage implements FunctionTable {
     private final Map<String, List<Entry>> byName = new HashMap<>();
     private final Map<String, String> packages = new HashMap<>();
     private final Map<String, String> goSources = new HashMap<>();
+    private final Map<String, Optional<String>> otherSources = new ConcurrentHashMap<>();
+    private final List<Entry> ownEntries = new ArrayList<>();
     private final ElfSectionHeader text;
     private Optional<Entry> loaderHook = Optional.empty();
     private Optional<String> project = Optional.empty();
@@ -139,6 +144,7 @@ final class ElfImage implements FunctionTable {
         if (entry.original() == TRAP || entries.putIfAbsent(offset, entry) != null) return;
         byName.computeIfAbsent(name, _ -> new ArrayList<>()).add(entry);
         ownPackage.ifPresent(it -> packages.put(name, it));
+        if (ownPackage.isPresent()) ownEntries.add(entry);
     }
 
     private static String asWord(String name) {
@@ -155,6 +161,13 @@ final class ElfImage implements FunctionTable {
 
     Collection<Entry> entriesBetween(long from, long to) {
         return entries.subMap((int) from, (int) to).values();
+    }
+
+    /** The entries in so many bytes around a drawn own function. Their traps dirty only a few pages. */
+    Collection<Entry> drawNeighbours(RandomGenerator random, int bytes) {
+        if (ownEntries.isEmpty()) return List.of();
+        long middle = ownEntries.get(random.nextInt(ownEntries.size())).offset();
+        return entriesBetween(middle - bytes / 2, middle + bytes / 2);
     }
 
     Optional<Entry> entryAt(long offset) {
@@ -200,7 +213,14 @@ final class ElfImage implements FunctionTable {
 
     @Override
     public Optional<String> source(String function) {
+        return source(function, path);
+    }
+
+    /** The file is a copy of the one that was read. */
+    Optional<String> source(String function, Path file) {
         if (!goSources.isEmpty() || !has(function)) return Optional.ofNullable(goSources.get(function));
-        return Binutils.source(path, entriesOf(function).getFirst().offset() - text.sh_offset + text.sh_addr);
+        if (!Files.exists(file)) return Optional.empty();
+        long address = entriesOf(function).getFirst().offset() - text.sh_offset + text.sh_addr;
+        return otherSources.computeIfAbsent(function, _ -> Binutils.source(file, address));
     }
 }

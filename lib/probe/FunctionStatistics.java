@@ -25,10 +25,14 @@ final class FunctionStatistics {
     private final Map<String, Integer> sightings = new HashMap<>();
     private final Map<String, Integer> tries = new HashMap<>();
     private final Map<String, Set<String>> ofActivity = new HashMap<>();
-    private final RandomGenerator random;
+    private RandomGenerator random;
     private int surveys;
 
     FunctionStatistics(long seed) {
+        random = new SplittableRandom(seed);
+    }
+
+    synchronized void reseed(long seed) {
         random = new SplittableRandom(seed);
     }
 

@@ -1,10 +1,11 @@
 package probe;
 
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Set;
 
 /** The probe of one node in the simulator. It keeps its events until the {@link SimulatedProbe} asks for them. */
-final class HostedProbe {
+public final class HostedProbe {
     final NativeProbe listener;
     private final Catalog catalog;
     private final Set<String> events = new LinkedHashSet<>();
@@ -32,8 +33,18 @@ final class HostedProbe {
         events.add(event + " " + text);
     }
 
+    /** Replaces the earlier listener. */
+    public void reportEntriesTo(EntryListener entries) {
+        listener.reportEntriesTo(entries);
+    }
+
+    /** The listener calls this when it begins to await a function. */
+    public void setTrap(String function) {
+        listener.setTrap(function, true);
+    }
+
     void breakAt(int call) {
-        release();
+        breakpoint.release();
         breakpoint = new Breakpoint(call);
     }
 
@@ -44,6 +55,7 @@ final class HostedProbe {
 
     void release() {
         breakpoint.release();
+        listener.watch(List.of());
     }
 
     /** One event on each line. */

@@ -21,6 +21,8 @@ final class NativeProbe implements NativeBackend, TraceListener {
     /** Each process needs its own trap for each function. */
     private static final int MAX_WATCHED_TRAPS = 10_000;
 
+    private static final int SAMPLED_CODE_BYTES = 1 << 17;
+
     private final Consumer<String> notes;
     private final Catalog catalog;
     private final Consumer<Throwable> failures;
@@ -31,6 +33,7 @@ final class NativeProbe implements NativeBackend, TraceListener {
     /** They also get traps in a program that is still loading. */
     private Set<String> watched = Set.of();
 
+    private EntryListener entries = Set::of;
     private volatile Breakpoint breakpoint = new Breakpoint(1);
     private volatile Optional<Tracer> tracer = Optional.empty();
 
@@ -111,13 +114,24 @@ final class NativeProbe implements NativeBackend, TraceListener {
 
     private void prepare(AddressSpace space, List<AddressSpace.Mapping> loaded) throws IOException {
         for (AddressSpace.Mapping mapping : loaded) {
-            Set<String> own = mapping.image().ownFunctions().keySet();
+            ElfImage image = mapping.image();
+            Set<String> own = image.ownFunctions().keySet();
             space.prepare(
                     mapping,
-                    it -> breakpoint.awaits(it)
-                            || watched.contains(it)
-                            || (own.contains(it) && !catalog.reached.contains(it)));
+                    catalog.coverageSample
+                            .map(random -> image.drawNeighbours(random, SAMPLED_CODE_BYTES))
+                            .orElseGet(() -> image.entriesBetween(0, Integer.MAX_VALUE)),
+                    it -> watched.contains(it) || (own.contains(it) && !catalog.reached.contains(it)));
+            for (String function : awaited()) space.setTrap(mapping, function, true);
+            if (catalog.coverageSample.isPresent())
+                for (String function : watched) space.setTrap(mapping, function, true);
         }
+    }
+
+    private List<String> awaited() {
+        Breakpoint current = breakpoint;
+        return Stream.concat(current.functions.stream().filter(current::awaits), entries.awaited().stream())
+                .toList();
     }
 
     @Override
@@ -128,7 +142,7 @@ final class NativeProbe implements NativeBackend, TraceListener {
         processes.put(program, forked);
         if (!program.isAccessible()) return; // that does no harm unless it meets a trap
         forked.scan();
-        for (String function : breakpoint.functions) if (breakpoint.awaits(function)) forked.setTrap(function, true);
+        for (String function : awaited()) forked.setTrap(function, true);
     }
 
     @Override
@@ -161,12 +175,17 @@ final class NativeProbe implements NativeBackend, TraceListener {
         setTrap(function, false);
         calls.accept(function);
         Breakpoint current = breakpoint;
-        if (!current.awaits(function)) return;
-        if (current.count(function)) thread.holdUntil(current::isReleased);
-        else thread.step(() -> setTrap(function, true));
+        if (current.awaits(function) && current.count(function)) thread.holdUntil(current::isReleased);
+        if (entries.awaited().contains(function)) entries.entered(thread, function);
+        if (current.awaits(function) || entries.awaited().contains(function))
+            thread.step(() -> setTrap(function, true));
     }
 
-    private void setTrap(String function, boolean set) {
+    void reportEntriesTo(EntryListener listener) {
+        entries = listener;
+    }
+
+    void setTrap(String function, boolean set) {
         for (AddressSpace space : processes.values()) {
             try {
                 space.setTrap(function, set);

@@ -2,12 +2,12 @@ package probe;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kit.Case;
 import kit.UsageError;
@@ -115,6 +115,26 @@ public final class NodeProbe {
         catalog.require(function);
     }
 
+    /** The selection is a {@link FunctionSample} of the functions that have run, or names with a | between them. */
+    public List<String> select(String selection) {
+        Optional<FunctionSample> sample = FunctionSample.parse(selection);
+        refresh();
+        if (sample.isPresent()) return sample.orElseThrow().of(reached());
+        List<String> names = catalog.hasLoaded(selection) ? List.of(selection) : List.of(selection.split("\\|", -1));
+        names.forEach(catalog::require);
+        return names;
+    }
+
+    /** The node's JVMs tell the simulator when they enter these functions, and no longer the earlier ones. */
+    public synchronized void reportJvmEntries(List<String> functions) {
+        if (nativeProbe.isPresent() && catalog.tables.contains(catalog.classes)) agents.reportEntries(functions);
+    }
+
+    /** The number of its {@link HostedProbe}, for a simulated node that has started. */
+    public String numberInSimulator() {
+        return ((SimulatedProbe) nativeProbe.orElseThrow()).number;
+    }
+
     /** The name with its file and line, where the program has them. */
     public String describe(String function) {
         return catalog.describe(function);
@@ -172,7 +192,10 @@ public final class NodeProbe {
 
     /** Leaves out the tools of a start script. */
     private Set<String> ofServer(Set<String> functions) {
-        return functions.stream().filter(catalog::hasLoaded).collect(Collectors.toSet());
+        Set<String> known = HashSet.newHashSet(functions.size());
+        for (FunctionTable table : catalog.tables)
+            for (String function : functions) if (table.hasLoaded(function)) known.add(function);
+        return known;
     }
 
     /** Whether a signal has stopped this traced process. */

@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SplittableRandom;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import kit.simulated.Simulator;
@@ -19,7 +20,7 @@ public final class ProbeService {
     /** A program that starts with this variable has the probe of that number, and so do its descendants. */
     public static final String VARIABLE = "CASEBOOK_SIMULATED_PROBE";
 
-    private final UnaryOperator<Path> files;
+    private final ElfImages images;
     private final Map<String, Catalog> catalogs = new HashMap<>();
     private final Map<String, HostedProbe> probes = new HashMap<>();
     private final Map<String, ElfImage> tables = new HashMap<>();
@@ -28,7 +29,34 @@ public final class ProbeService {
 
     /** The operator turns a simulated path into one of this JVM. */
     public ProbeService(UnaryOperator<Path> files) {
-        this.files = files;
+        images = ElfImages.ofSimulation(files);
+    }
+
+    /** A copy of its catalogs and tables, for the runs from a checkpoint. */
+    public ProbeService save() {
+        var copy = new ProbeService(UnaryOperator.identity());
+        copy.continueFrom(this);
+        return copy;
+    }
+
+    /** Takes over the catalogs and tables of a service without probes, which stays unchanged. */
+    public void continueFrom(ProbeService earlier) {
+        images.addAll(earlier.images);
+        tables.putAll(earlier.tables);
+        tableNumbers.putAll(earlier.tableNumbers);
+        lastNumber = earlier.lastNumber;
+        earlier.catalogs.forEach((number, catalog) -> {
+            catalogs.put(number, new Catalog(images));
+            catalogs.get(number).reached.addAll(catalog.reached);
+        });
+    }
+
+    public boolean hasProbes() {
+        return !probes.isEmpty();
+    }
+
+    public HostedProbe probe(String number) {
+        return find(probes, number);
     }
 
     /** Sends a request from inside the simulation. */
@@ -45,14 +73,20 @@ public final class ProbeService {
         String number = StringUtils.substringBefore(arguments, " ");
         String argument = StringUtils.substringAfter(arguments, " ");
         return switch (verb) {
-            case "catalog" -> add(catalogs, new Catalog(files));
+            case "catalog" -> add(catalogs, new Catalog(images));
+            case "sample" -> sampleCoverage(find(catalogs, number), Long.parseLong(argument));
             case "open" -> add(probes, new HostedProbe(find(catalogs, number)));
             case "tables" -> tablesOf(find(probes, number));
             case "functions" -> functionsOf(find(tables, number));
-            case "source" -> find(tables, number).source(argument).orElse("");
+            case "source" -> images.source(find(tables, number), argument).orElse("");
             case "events" -> find(probes, number).takeEvents();
             default -> control(verb, number, argument);
         };
+    }
+
+    private static String sampleCoverage(Catalog catalog, long seed) {
+        catalog.coverageSample = Optional.of(new SplittableRandom(seed));
+        return "";
     }
 
     private String control(String verb, String number, String argument) {

@@ -8,6 +8,7 @@ import java.util.concurrent.Callable;
 import kit.Case;
 import kit.Leftovers;
 import kit.Unchecked;
+import kit.simulated.Simulator;
 
 /** The probes of a case. They share their knowledge of the server's functions (docs/failpoints.md). */
 public final class Probes {
@@ -40,6 +41,12 @@ public final class Probes {
     /** If the tracer fails and this start with it, that is only a set-up error. It may be repeated without probes. */
     public <T> T tryStart(Callable<T> start) throws Exception {
         return failures.tryStart(start);
+    }
+
+    /** Begins a run of a simulated hunt. Nodes start often in it, so each start adds only a sample to the coverage. */
+    public void reseed(long seed) {
+        statistics.reseed(seed);
+        if (Simulator.isInside()) ProbeService.ask("sample", catalog.simulated.number(), String.valueOf(seed));
     }
 
     /** Whether any node has had one. */

@@ -11,10 +11,13 @@ import trace.TracedProcess;
 
 /** The native back end of a simulated case, which cannot trace. It controls a {@link HostedProbe}. */
 final class SimulatedProbe implements NativeBackend {
+    /** A survey of all functions would cost more than several faults. */
+    private static final int MAX_WATCHED = 128;
+
     private final SimulatedCatalog catalog;
     private final Consumer<String> calls;
     private final Consumer<String> obstacles;
-    private final String number;
+    final String number;
     private Optional<Breakpoint> breakpoint = Optional.empty();
 
     SimulatedProbe(SimulatedCatalog catalog, Consumer<String> calls, Consumer<String> obstacles) {
@@ -37,7 +40,7 @@ final class SimulatedProbe implements NativeBackend {
 
     @Override
     public void watch(List<String> functions) {
-        ProbeService.ask("watch", number, String.join("\n", functions));
+        ProbeService.ask("watch", number, functions.stream().limit(MAX_WATCHED).collect(Collectors.joining("\n")));
     }
 
     @Override

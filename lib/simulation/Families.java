@@ -9,6 +9,7 @@ import simulation.signal.SignalCalls;
 import simulation.socket.SocketCalls;
 import simulation.storage.SparseAllocation;
 import simulation.storage.StorageCalls;
+import simulation.threads.ThreadFaults;
 import simulation.time.TimeCalls;
 
 /** The families of emulated calls. Those that share a call are asked in this order. */
@@ -25,5 +26,6 @@ final class Families {
         StorageCalls.install(kernel);
         SparseAllocation.install(kernel);
         Failpoints.install(kernel);
+        ThreadFaults.install(kernel);
     }
 }

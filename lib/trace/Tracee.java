@@ -53,6 +53,11 @@ public final class Tracee {
         holds.add(released);
     }
 
+    /** Makes a running thread stop, so that a hold takes effect. */
+    public void interrupt() {
+        ptrace.stopAgain(id);
+    }
+
     /** Lets it run one instruction after the current trap. The action runs at its next stop, or at its end. */
     public void step(Runnable afterwards) {
         afterStep.add(afterwards);

@@ -7,14 +7,24 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import simulation.Programs;
 import simulation.failpoint.LedgerScenario;
+import simulation.threads.BankScenario;
 
 /** A case's side of the simulated probes and disks. */
 class SimulatedFailpointTest {
     private static final String NAME = "001_ledger";
 
     @Test
+    void preemptionShowsARaceInAJvm() throws Exception {
+        Programs.assumeSupported();
+        assertPasses(BankScenario.class.getName() + ".run(c);");
+    }
+
+    @Test
     void aNativeServerLosesPowerAtAFailpoint() throws Exception {
-        String body = LedgerScenario.class.getName() + ".run(c, \"" + Programs.compile("ledger") + "\");";
+        assertPasses(LedgerScenario.class.getName() + ".run(c, \"" + Programs.compile("ledger") + "\");");
+    }
+
+    private static void assertPasses(String body) throws Exception {
         try (var repository = new SyntheticRepository().with(NAME, "", body)) {
             var ended = repository.run("--simulate", "--seed", "7");
             assertThat(ended.output(), ended.verdicts(), is(Map.of(NAME, "PASS")));

@@ -19,6 +19,8 @@ public final class Simulator {
     public static final String INSIDE_VARIABLE = "CASEBOOK_SIMULATED";
     /** A program that starts with this variable belongs to the node of that name, and so do its descendants. */
     public static final String NODE_VARIABLE = "CASEBOOK_SIMULATED_NODE";
+    /** A program that starts with this variable gives its node so many CPUs. */
+    public static final String CPUS_VARIABLE = "CASEBOOK_SIMULATED_CPUS";
     /**
      * {@code syscall(CONTROL_CALL, request, length, reply, capacity)} returns the full length of the reply, which
      * begins with {@link #OK} or {@link #ERROR}. An empty request fetches the thread's last reply again.

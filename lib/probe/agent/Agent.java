@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.ProtectionDomain;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -21,7 +22,10 @@ public final class Agent implements ClassFileTransformer {
     private final String kitLocation;
     private final ClassStore store;
     private final File wantedFile;
+    private final boolean isSimulated;
     private final Set<String> locations = new HashSet<>();
+    private Set<String> followed = new HashSet<>();
+    private int followedGeneration;
     private int nextId;
 
     private Agent(Path folder) throws IOException {
@@ -31,6 +35,7 @@ public final class Agent implements ClassFileTransformer {
         kitLocation = lines.get(1);
         store = new ClassStore(folder.toFile(), new File(lines.get(2)));
         wantedFile = new File(folder.toFile(), SharedFiles.WANTED);
+        isSimulated = Files.exists(folder.resolve(SharedFiles.FOLLOWED));
     }
 
     /** A line that is still being written may end within a character, which must not throw. */
@@ -75,15 +80,26 @@ public final class Agent implements ClassFileTransformer {
         Hook.allocate(firstId, changed.functionCount);
         nextId += changed.functionCount;
         if (locations.add(location)) Hook.report("code " + location + "\n");
+        if (isSimulated) EntryReports.addClass(firstId, changed.events);
         Hook.report(changed.events);
-        if (wantedFile.length() > 0) armWanted(changed, firstId);
+        if (wantedFile.length() > 0) arm(changed, firstId, readLines(SharedFiles.WANTED), SharedFiles.FOR_BREAKPOINT);
+        if (isSimulated) arm(changed, firstId, followed(), SharedFiles.FOR_SIMULATOR);
         return changed.withFirstId(firstId);
     }
 
-    private void armWanted(InstrumentedClass changed, int firstId) throws IOException {
-        List<String> wanted = readLines(SharedFiles.WANTED);
-        String[] events = new String(changed.events, StandardCharsets.UTF_8).split("\n", -1);
-        for (int i = 0; i < changed.functionCount; i++)
-            if (wanted.contains(events[i].split(" ", 3)[1])) Hook.arm(firstId + i);
+    private Set<String> followed() throws IOException {
+        while (followedGeneration != Hook.followedGeneration()) {
+            followedGeneration = Hook.followedGeneration();
+            followed = new HashSet<>(readLines(SharedFiles.FOLLOWED));
+            followed.remove("");
+        }
+        return followed;
+    }
+
+    private static void arm(InstrumentedClass changed, int firstId, Collection<String> wanted, int purpose) {
+        if (wanted.isEmpty()) return;
+        List<String> functions = InstrumentedClass.functions(changed.events);
+        for (int i = 0; i < functions.size(); i++)
+            if (wanted.contains(functions.get(i))) Hook.arm(firstId + i, purpose);
     }
 }

@@ -15,6 +15,7 @@ public final class Hook {
     private static final short QUIET = 0x0100;
 
     private static final long POLL_NANOS = 500_000;
+    private static final long MAX_POLL_NANOS = 5_000_000;
 
     private static ByteBuffer flags;
     private static RandomAccessFile flagBlocks;
@@ -30,6 +31,7 @@ public final class Hook {
         flags = SharedFiles.map(flagFile, 2 * SharedFiles.MAX_FUNCTIONS);
         flagBlocks = new RandomAccessFile(flagFile, "rw");
         events = new FileOutputStream(new File(folder, name + SharedFiles.EVENTS), true);
+        control.putInt(SharedFiles.HAS_JVM, 1);
     }
 
     static boolean isOpen() {
@@ -48,11 +50,21 @@ public final class Hook {
 
     private static void notice(int function) {
         flags.put(2 * function + SharedFiles.SEEN, (byte) 1);
+        if (isArmed(function, SharedFiles.FOR_SIMULATOR)) EntryReports.entered(function, followedGeneration());
         int generation = control.getInt(SharedFiles.GENERATION);
-        if (flags.get(2 * function + SharedFiles.ARMED) == 0 || !isLastCall()) return;
+        if (!isArmed(function, SharedFiles.FOR_BREAKPOINT) || !isLastCall()) return;
         if (!report("hit " + function + " " + generation + "\n")) return;
-        while (control.getInt(SharedFiles.GENERATION) == generation) LockSupport.parkNanos(POLL_NANOS);
+        for (long nanos = POLL_NANOS; control.getInt(SharedFiles.GENERATION) == generation; nanos += POLL_NANOS)
+            LockSupport.parkNanos(Math.min(nanos, MAX_POLL_NANOS));
         LockSupport.unpark(Thread.currentThread()); // the wait may have consumed a permit of the server's
+    }
+
+    static int followedGeneration() {
+        return control.getInt(SharedFiles.FOLLOWED_GENERATION);
+    }
+
+    private static boolean isArmed(int function, int purpose) {
+        return (flags.get(2 * function + SharedFiles.ARMED) & purpose) != 0;
     }
 
     private static synchronized boolean isLastCall() {
@@ -61,8 +73,8 @@ public final class Hook {
         return left == 1;
     }
 
-    static void arm(int function) {
-        flags.put(2 * function + SharedFiles.ARMED, (byte) 1);
+    static void arm(int function, int purpose) {
+        SharedFiles.setArmed(flags, function, purpose, true);
     }
 
     static boolean report(String lines) {

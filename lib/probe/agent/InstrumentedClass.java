@@ -2,6 +2,7 @@ package probe.agent;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
@@ -32,6 +33,14 @@ final class InstrumentedClass {
                 .put(events)
                 .put(classFile)
                 .array();
+    }
+
+    /** The names of the methods with these events. */
+    static List<String> functions(byte[] events) {
+        List<String> names = new ArrayList<>();
+        for (String event : new String(events, StandardCharsets.UTF_8).split("\n", -1))
+            if (!event.isEmpty()) names.add(event.split(" ", 3)[1]);
+        return names;
     }
 
     byte[] withFirstId(int id) {

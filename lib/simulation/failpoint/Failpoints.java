@@ -7,6 +7,7 @@ import probe.ProbeService;
 import simulation.kernel.Kernel;
 import simulation.kernel.Key;
 import simulation.kernel.Lifecycle;
+import simulation.kernel.NotRestorable;
 import simulation.kernel.SimProcess;
 import simulation.kernel.SimThread;
 import simulation.machine.Sandbox;
@@ -28,6 +29,12 @@ public final class Failpoints implements Lifecycle, TraceListener {
     public static void install(Kernel kernel) {
         var service = new ProbeService(kernel.get(Sandbox.class)::outerPath);
         var failpoints = new Failpoints(service);
+        kernel.find(ProbeService.class).ifPresent(service::continueFrom);
+        kernel.carry(ProbeService.class, () -> {
+            if (service.hasProbes()) throw new NotRestorable("a probed node is still open");
+            return service.save();
+        });
+        kernel.provide(ProbeService.class, service);
         kernel.add(failpoints);
         kernel.listen(failpoints);
         kernel.serve(ProbeService.NAME, (_, verb, arguments) -> service.answer(verb, arguments));

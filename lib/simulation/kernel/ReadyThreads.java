@@ -41,8 +41,14 @@ final class ReadyThreads {
         return threads.isEmpty();
     }
 
-    /** Passes a point of preemption. Some thread must be ready. */
+    /** Passes a point of preemption. Some thread must be ready, but a policy may hold the chosen one. */
     SimThread choose() {
+        SimThread drawn = draw();
+        ThreadPolicy policy = drawn.node().get(ThreadPolicy.KEY);
+        return policy == null ? drawn : policy.choose(drawn, threads);
+    }
+
+    private SimThread draw() {
         if (pointsLeft-- > 0 && current.isReady()) return current;
         current = threads.get(random.nextInt(threads.size()));
         pointsLeft = random.nextInt(sliceLimit);

@@ -97,6 +97,7 @@ final class Scheduler {
     private void step() throws IOException {
         SimThread preferred = urgent.poll();
         SimThread thread = preferred != null && preferred.isReady() ? preferred : ready.choose();
+        if (!thread.isReady()) return;
         current = thread;
         lastStepAt = clock.now();
         Call call = thread.call;

@@ -59,6 +59,11 @@ final class StallCheck {
     }
 
     private void reportSpin(SimThread thread) throws IOException {
+        ThreadPolicy policy = thread.node().get(ThreadPolicy.KEY);
+        if (policy != null && policy.relievesSpin(thread)) {
+            step = -1;
+            return;
+        }
         String name = read(thread, "comm").strip();
         thread.control.halt();
         scheduler.end(

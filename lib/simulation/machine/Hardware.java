@@ -5,7 +5,7 @@ import java.util.List;
 import kit.TextFile;
 import kit.Unchecked;
 
-/** The size of the simulated machine, which has one CPU. Nothing enforces the amounts. */
+/** The size of the simulated machine. Nothing enforces the amounts. */
 final class Hardware {
     static final int PAGE_BYTES = 4096;
     static final long MEMORY_BYTES = 8L << 30;

@@ -14,6 +14,8 @@ import org.apache.commons.lang3.StringUtils;
 import simulation.kernel.Errno;
 import simulation.kernel.ErrnoException;
 import simulation.kernel.Kernel;
+import simulation.kernel.SimNode;
+import simulation.kernel.SimProcess;
 import simulation.kernel.SimThread;
 
 /** The files in /proc/PID and /proc/PID/task/TID. States and times are the simulator's; memory use is a constant. */
@@ -127,6 +129,10 @@ final class ProcessFiles {
         for (String name : List.of("VmPeak", "VmSize")) lines.add(name + ":\t" + Hardware.inKib(VIRTUAL_BYTES));
         for (String name : List.of("VmHWM", "VmRSS", "RssAnon"))
             lines.add(name + ":\t" + Hardware.inKib(RESIDENT_BYTES));
+        SimProcess process = kernel.process(task.pid());
+        SimNode node = process == null ? kernel.defaultNode() : process.node();
+        lines.add("Cpus_allowed:\t" + Long.toHexString(Cpus.mask(node)));
+        lines.add("Cpus_allowed_list:\t" + Cpus.range(node));
         return String.join("\n", lines) + "\n" + FixedFiles.TEXTS.get("/proc/self/status");
     }
 

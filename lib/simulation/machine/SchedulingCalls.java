@@ -10,7 +10,7 @@ import simulation.kernel.Lifecycle;
 import simulation.kernel.SimThread;
 import simulation.kernel.Sys;
 
-/** Affinity and priority. Programs see CPU 0 alone, and their nice values have no effect. */
+/** Affinity and priority. Programs always run on CPU 0, and their nice values have no effect. */
 record SchedulingCalls(Kernel kernel) implements Lifecycle {
     private static final Key<Integer> NICE = new Key<>();
     private static final int PRIO_PROCESS = 0;
@@ -18,10 +18,9 @@ record SchedulingCalls(Kernel kernel) implements Lifecycle {
     /** The system call getpriority returns this minus the nice value. */
     private static final int NICE_BASE = 20;
 
-    private static final long FIRST_CPU = 1;
-
     void install() {
         kernel.add(this);
+        kernel.add(new Cpus());
         kernel.handle(Sys.GETCPU, SchedulingCalls::getCpu);
         kernel.handle(Sys.SCHED_GETAFFINITY, this::getAffinity);
         kernel.handle(Sys.SCHED_SETAFFINITY, this::setAffinity);
@@ -47,14 +46,14 @@ record SchedulingCalls(Kernel kernel) implements Lifecycle {
     private void getAffinity(Call call) {
         if (call.intArgument(1) == 0 || call.intArgument(1) % Long.BYTES != 0) throw new ErrnoException(Errno.EINVAL);
         requireThread(call, call.intArgument(0));
-        call.memory().writeLong(call.argument(2), FIRST_CPU);
+        call.memory().writeLong(call.argument(2), Cpus.mask(call.node()));
         call.answer(Long.BYTES);
     }
 
     private void setAffinity(Call call) {
         int mask = call.intArgument(1) == 0 ? 0 : call.memory().readBytes(call.argument(2), 1)[0];
         requireThread(call, call.intArgument(0));
-        call.answer((mask & FIRST_CPU) == 0 ? -Errno.EINVAL : 0);
+        call.answer((mask & Cpus.mask(call.node())) == 0 ? -Errno.EINVAL : 0);
     }
 
     private void getPriority(Call call) {

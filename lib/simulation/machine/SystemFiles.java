@@ -3,7 +3,9 @@ package simulation.machine;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
+import java.util.function.IntFunction;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import simulation.kernel.Kernel;
 import simulation.kernel.RandomStream;
 import simulation.kernel.SimProcess;
@@ -20,9 +22,11 @@ record SystemFiles(Kernel kernel, Sandbox sandbox, MachineClock clock, Function<
         files.add("/etc/passwd", _ -> users());
         files.add("/etc/group", _ -> "root:x:0:\n" + Sandbox.USER + ":x:" + Sandbox.USER_ID + ":\n");
         files.add("/etc/hostname", reader -> hostNames.apply(reader) + "\n");
-        files.add("/proc/cpuinfo", _ -> cpuInfo());
+        files.add("/proc/cpuinfo", SystemFiles::cpuInfo);
+        for (String name : List.of("online", "possible", "present"))
+            files.add("/sys/devices/system/cpu/" + name, reader -> Cpus.range(reader.node()) + "\n");
         files.add("/proc/meminfo", _ -> memoryInfo());
-        files.add("/proc/stat", _ -> statistics());
+        files.add("/proc/stat", this::statistics);
         files.add("/proc/uptime", _ -> uptime());
         files.add(
                 "/proc/version",
@@ -43,17 +47,22 @@ record SystemFiles(Kernel kernel, Sandbox sandbox, MachineClock clock, Function<
                         kernel.seed(), "boot id of " + reader.node().name())) + "\n";
     }
 
-    private static String cpuInfo() {
-        return """
-            processor\t: 0
-            %s
+    private static String forEachCpu(SimProcess reader, IntFunction<String> text) {
+        return IntStream.range(0, Cpus.count(reader.node())).mapToObj(text).collect(Collectors.joining());
+    }
+
+    private static String cpuInfo(SimProcess reader) {
+        String model = String.join("\n", Hardware.cpuModel()).replaceAll(" (rdrand|rdseed|rdpid)\\b", "");
+        return forEachCpu(reader, cpu -> """
+            processor\t: %1$s
+            %2$s
             cpu MHz\t\t: 1000.000
             physical id\t: 0
-            siblings\t: 1
-            core id\t\t: 0
-            cpu cores\t: 1
+            siblings\t: %3$s
+            core id\t\t: %1$s
+            cpu cores\t: %3$s
 
-            """.formatted(String.join("\n", Hardware.cpuModel()).replaceAll(" (rdrand|rdseed|rdpid)\\b", ""));
+            """.formatted(cpu, model, Cpus.count(reader.node())));
     }
 
     private static String memoryInfo() {
@@ -63,17 +72,21 @@ record SystemFiles(Kernel kernel, Sandbox sandbox, MachineClock clock, Function<
     }
 
     /** The machine is always idle. */
-    private String statistics() {
-        return """
-            cpu  0 0 0 %1$s 0 0 0 0 0 0
-            cpu0 0 0 0 %1$s 0 0 0 0 0 0
+    private String statistics(SimProcess reader) {
+        long ticks = clock.uptime() / MachineClock.TICK;
+        String total = idleTimes(" ", ticks * Cpus.count(reader.node()));
+        return total + forEachCpu(reader, cpu -> idleTimes(String.valueOf(cpu), ticks)) + """
             intr 0
             ctxt 0
-            btime %2$s
+            btime %s
             processes 1
             procs_running 1
             procs_blocked 0
-            """.formatted(clock.uptime() / MachineClock.TICK, clock.bootTime() / MachineClock.SECOND);
+            """.formatted(clock.bootTime() / MachineClock.SECOND);
+    }
+
+    private static String idleTimes(String cpu, long ticks) {
+        return "cpu" + cpu + " 0 0 0 " + ticks + " 0 0 0 0 0 0\n";
     }
 
     private String uptime() {

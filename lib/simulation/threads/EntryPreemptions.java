@@ -1,0 +1,117 @@
+package simulation.threads;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.random.RandomGenerator;
+import probe.EntryListener;
+import probe.HostedProbe;
+import simulation.kernel.Kernel;
+import simulation.kernel.SimNode;
+import simulation.kernel.SimThread;
+import trace.Tracee;
+
+/**
+ * Holds threads at the entries of some functions. A function rests after each preemption, without a trap. So a rare
+ * function is preempted as soon as it runs, and a frequent one costs little.
+ */
+final class EntryPreemptions implements Interference, EntryListener {
+    /** It bounds the cost of a long wait. */
+    private static final int MAX_PREEMPTIONS = 200;
+    /** Calls come in bursts that take no virtual time, and the first of a burst must not be the only one to be hit. */
+    private static final int[] SKIPPED_CALLS = {0, 0, 0, 0, 1, 1, 2, 3, 5, 8};
+    /** A delay is the longest one, halved up to so many times. */
+    private static final int MAX_HALVINGS = 6;
+    /** The mean rest grows by this for each function, which bounds the node's rate of preemptions. */
+    private static final long REST_NANOS = Duration.ofMillis(3).toNanos();
+
+    private final Kernel kernel;
+    private final SimNode node;
+    private final HostedProbe probe;
+    private final long longestNanos;
+    /** The functions that do not rest, each with the number of calls that still pass. */
+    private final Map<String, Integer> awaited = new LinkedHashMap<>();
+
+    private final int functionCount;
+    private final List<Holds.Hold> holds = new ArrayList<>();
+    private int preemptionsLeft = MAX_PREEMPTIONS;
+
+    EntryPreemptions(Kernel kernel, SimNode node, HostedProbe probe, List<String> functions, long longestNanos) {
+        this.kernel = kernel;
+        this.node = node;
+        this.probe = probe;
+        this.longestNanos = longestNanos;
+        functionCount = functions.size();
+        probe.reportEntriesTo(this);
+        functions.forEach(this::arm);
+    }
+
+    /** Each function has its own stream, so that a step with fewer functions repeats the draws of the others. */
+    private RandomGenerator randomOf(String function) {
+        return node.random("preemptions at " + function);
+    }
+
+    private void arm(String function) {
+        if (preemptionsLeft == 0) return;
+        awaited.put(function, SKIPPED_CALLS[randomOf(function).nextInt(SKIPPED_CALLS.length)]);
+        probe.setTrap(function);
+    }
+
+    @Override
+    public Set<String> awaited() {
+        return awaited.keySet();
+    }
+
+    @Override
+    public void entered(Tracee tracee, String function) {
+        if (!isDue(function)) return;
+        node.processes().stream()
+                .flatMap(process -> process.threads().stream())
+                .filter(thread -> thread.tracee() == tracee)
+                .findFirst()
+                .flatMap(thread -> preempt(thread, function))
+                .ifPresent(hold -> tracee.holdUntil(hold::isOver));
+    }
+
+    /** The agent of a JVM has reported the entry by a system call. */
+    void enteredInJvm(SimThread thread, String function) {
+        if (!awaited.containsKey(function) || !isDue(function)) return;
+        var _ = preempt(thread, function);
+    }
+
+    private boolean isDue(String function) {
+        return awaited.merge(function, -1, Integer::sum) < 0;
+    }
+
+    private Optional<Holds.Hold> preempt(SimThread thread, String function) {
+        RandomGenerator random = randomOf(function);
+        long limit = longestNanos >> random.nextInt(MAX_HALVINGS);
+        long nanos = random.nextLong(limit / 2, limit);
+        long rest = random.nextLong(functionCount * (2 * REST_NANOS + nanos));
+        awaited.remove(function);
+        if (--preemptionsLeft == 0) awaited.clear();
+        kernel.clock().after(2 * nanos + rest, () -> arm(function));
+        Optional<Holds.Hold> hold = kernel.get(Holds.class).begin(thread, function, nanos);
+        hold.ifPresent(holds::add);
+        return hold;
+    }
+
+    /** The remaining traps go as they are hit. */
+    @Override
+    public void end() {
+        preemptionsLeft = 0;
+        awaited.clear();
+        holds.forEach(Holds.Hold::end);
+    }
+
+    @Override
+    public Optional<String> witness() {
+        if (holds.isEmpty()) return Optional.empty();
+        String others = holds.size() == 1 ? "" : ", and " + (holds.size() - 1) + " more";
+        return Optional.of(holds.getFirst().preemption() + others);
+    }
+}

@@ -1,0 +1,75 @@
+package simulation.threads;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import simulation.kernel.Kernel;
+import simulation.kernel.SimThread;
+import simulation.kernel.Timer;
+
+/** Holds threads for a while, and lists these preemptions. The kernel provides it. */
+public final class Holds {
+    private final Kernel kernel;
+    private final List<Hold> all = new ArrayList<>();
+    private final Map<String, Integer> counts = new HashMap<>();
+    private Predicate<String> dropped = _ -> false;
+
+    final class Hold {
+        private final SimThread thread;
+        private final Timer timer;
+        private Preemption preemption;
+        private boolean isOver;
+
+        private Hold(SimThread thread, Preemption planned) {
+            this.thread = thread;
+            preemption = planned;
+            thread.hold();
+            timer = kernel.clock().after(planned.nanos(), this::end);
+        }
+
+        void end() {
+            if (isOver) return;
+            isOver = true;
+            timer.cancel();
+            preemption = preemption.endedAt(kernel.now());
+            thread.release();
+        }
+
+        boolean isOver() {
+            return isOver;
+        }
+
+        Preemption preemption() {
+            return preemption;
+        }
+    }
+
+    Holds(Kernel kernel) {
+        this.kernel = kernel;
+    }
+
+    /** The preemptions so far, the earliest first. */
+    public List<Preemption> list() {
+        return all.stream().map(Hold::preemption).toList();
+    }
+
+    /** Leaves out the preemptions with these ids. The run is unchanged up to the first of them. */
+    public void drop(Predicate<String> ids) {
+        dropped = ids;
+    }
+
+    /** Empty if this preemption is dropped. */
+    Optional<Hold> begin(SimThread thread, String place, long nanos) {
+        String node = thread.node().name();
+        String series = node + "/" + place;
+        String id = series + "/" + counts.merge(series, 1, Integer::sum);
+        if (dropped.test(id)) return Optional.empty();
+        kernel.trace().note("preempted thread", thread.tid());
+        var planned = new Preemption(id, kernel.now(), nanos, node, thread.tid(), ThreadLog.nameOf(thread), place);
+        all.add(new Hold(thread, planned));
+        return Optional.of(all.getLast());
+    }
+}

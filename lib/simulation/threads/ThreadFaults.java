@@ -1,0 +1,122 @@
+package simulation.threads;
+
+import fault.ThreadFault;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.apache.commons.lang3.StringUtils;
+import probe.ProbeService;
+import probe.agent.SharedFiles;
+import simulation.kernel.Call;
+import simulation.kernel.Errno;
+import simulation.kernel.Kernel;
+import simulation.kernel.Key;
+import simulation.kernel.SimNode;
+import simulation.kernel.SimThread;
+import simulation.kernel.Sys;
+import simulation.kernel.ThreadPolicy;
+
+/**
+ * The simulator's side of {@link ThreadFault}. Each of the first three requests returns the id of its fault. The last
+ * returns the witness, or nothing if the fault had no effect.
+ *
+ * <pre>
+ * starve NODE CALL MICROS
+ * prioritize NODE CALLS
+ * preempt NODE MICROS PROBE FUNCTION...
+ * end NODE ID
+ * </pre>
+ */
+public final class ThreadFaults {
+    private static final Key<SimThread> AT_EVENT = new Key<>();
+    private static final int FIRST_FUNCTION = 3;
+
+    private final Kernel kernel;
+    private final Map<String, Interference> faults = new HashMap<>();
+
+    private ThreadFaults(Kernel kernel) {
+        this.kernel = kernel;
+    }
+
+    public static void install(Kernel kernel) {
+        var service = new ThreadFaults(kernel);
+        var log = new ThreadLog(kernel);
+        kernel.provide(ThreadFaults.class, service);
+        kernel.provide(Holds.class, new Holds(kernel));
+        kernel.provide(ThreadLog.class, log);
+        kernel.onSwitch(log);
+        kernel.serve(ThreadFault.SERVICE, (_, verb, arguments) -> service.answer(verb, arguments));
+        kernel.handleFirst(Sys.MKDIR, ThreadFaults::takeJvmEntry);
+    }
+
+    private static void takeJvmEntry(Call call) {
+        if (!(call.node().get(ThreadPolicy.KEY) instanceof NodePolicy policy)) return;
+        String path = call.memory().readString(call.argument(0));
+        if (!path.startsWith(SharedFiles.ENTRY_FOLDER)) return;
+        call.fail(Errno.ENOENT);
+        policy.enteredInJvm(call.thread(), path.substring(SharedFiles.ENTRY_FOLDER.length()));
+    }
+
+    /** A starvation of its node takes this thread, if that is still held then. */
+    public void aimAt(SimThread thread) {
+        thread.node().set(AT_EVENT, thread);
+    }
+
+    String answer(String verb, String arguments) {
+        List<String> words = List.of(StringUtils.split(arguments, ' '));
+        SimNode node = kernel.node(word(words, 0));
+        if (verb.equals("end")) return end(node, word(words, 1));
+        Interference fault = switch (verb) {
+            case "starve" -> starve(node, positive(words, 1), nanos(words, 2));
+            case "prioritize" -> new Priorities(positive(words, 1), node.random("priorities"));
+            case "preempt" ->
+                new EntryPreemptions(
+                        kernel,
+                        node,
+                        kernel.get(ProbeService.class).probe(word(words, 2)),
+                        words.subList(FIRST_FUNCTION, words.size()),
+                        nanos(words, 1));
+            default -> throw new IllegalArgumentException("threads have no command " + verb);
+        };
+        policyOf(node).add(fault);
+        String id = String.valueOf(kernel.now()); // no two calls have the same time
+        faults.put(id, fault);
+        return id;
+    }
+
+    private Starvation starve(SimNode node, int call, long nanos) {
+        var starvation = new Starvation(kernel.get(Holds.class), call, nanos, node.random("starvation"));
+        SimThread atEvent = node.get(AT_EVENT);
+        node.set(AT_EVENT, null);
+        if (atEvent != null && atEvent.isHeld() && !atEvent.hasEnded()) starvation.strike(atEvent);
+        return starvation;
+    }
+
+    private String end(SimNode node, String id) {
+        Interference fault = faults.remove(id);
+        if (fault == null) throw new IllegalArgumentException("threads have no fault " + id);
+        policyOf(node).end(fault);
+        return fault.witness().orElse("");
+    }
+
+    private NodePolicy policyOf(SimNode node) {
+        if (node.get(ThreadPolicy.KEY) == null) node.set(ThreadPolicy.KEY, new NodePolicy(kernel.clock()));
+        return (NodePolicy) node.get(ThreadPolicy.KEY);
+    }
+
+    private static long nanos(List<String> words, int index) {
+        return TimeUnit.MICROSECONDS.toNanos(positive(words, index));
+    }
+
+    private static int positive(List<String> words, int index) {
+        int number = Integer.parseInt(word(words, index));
+        if (number <= 0) throw new IllegalArgumentException(number + " is not positive");
+        return number;
+    }
+
+    private static String word(List<String> words, int index) {
+        if (index >= words.size()) throw new IllegalArgumentException("an argument is missing after " + words);
+        return words.get(index);
+    }
+}
