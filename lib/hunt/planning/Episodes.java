@@ -26,8 +26,8 @@ record Episodes(StepWriter out, Dice dice) {
         return dice.oneOf(List.of(roles));
     }
 
-    private void times(int least, int most, Runnable steps) {
-        for (int i = dice.between(least, most); i > 0; i--) steps.run();
+    DenseEpisodes dense() {
+        return new DenseEpisodes(out, dice);
     }
 
     /** Measures the failover time. */
@@ -49,9 +49,9 @@ record Episodes(StepWriter out, Dice dice) {
     /** Follows each episode. Some leave the next one a cluster that is still recovering. */
     void end() {
         if (out.steps().getLast().arguments().contains("catch-up")) return;
-        if (dice.chance(25)) out.add("recover", "await catch-up");
-        else if (dice.chance(60)) out.add("recover", "await write");
-        else out.add("recover");
+        out.recover("");
+        if (dice.chance(15)) out.add("await catch-up");
+        else if (dice.chance(75)) out.add("await write");
     }
 
     void single() {
@@ -103,21 +103,22 @@ record Episodes(StepWriter out, Dice dice) {
     /** An old leader with uncommitted entries stands for election, while its successor is away. */
     void staleLeaderReturns() {
         out.fault(Role.LEADER);
-        if (dice.chance(50)) {
+        if (dice.chance(20)) {
             out.pause(20, 50);
-            out.add("idle", "await leader"); // the old leader's log stays the longer one
+            out.add("idle", "await leader");
         } else {
             out.add("await write");
         }
-        out.pause(5, 50);
-        out.fault(Role.LEADER);
+        if (dice.chance(30)) out.pause(1, 50);
+        else out.add("idle"); // the old leader's log stays the longer one
+        out.fault(dice.oneOf(out.kinds.faults()), Role.LEADER);
         out.add("recover " + Role.PREVIOUS_LEADER, "await write");
     }
 
     /** Each new leader is hit at once, so that logs of several terms stay uncommitted. */
     void chase() {
         out.fault(Role.LEADER);
-        times(2, 4, () -> {
+        out.times(2, 4, () -> {
             out.add("await leader");
             if (dice.chance(50)) out.pause(1, 40);
             out.fault(Role.LEADER);
@@ -138,7 +139,7 @@ record Episodes(StepWriter out, Dice dice) {
 
     void duringElection() {
         out.fault(dice.oneOf(out.scene.faults(Trait.SILENCES_NODE)), Role.LEADER);
-        times(1, 3, () -> {
+        out.times(1, 3, () -> {
             out.pause(20, 120);
             out.fault(oneOf(Role.FOLLOWER, Role.LAGGING));
             out.add(dice.chance(60) ? "recover newest" : "recover oldest");
@@ -151,13 +152,13 @@ record Episodes(StepWriter out, Dice dice) {
     }
 
     void partialPartition() {
-        times(1, 2, () -> out.fault(oneOf(Role.LEADER, Role.FOLLOWER)));
+        out.times(1, 2, () -> out.fault(oneOf(Role.LEADER, Role.FOLLOWER)));
         out.pause(150, 300);
     }
 
     /** Faults come and go faster than the cluster settles. */
     void flapping() {
-        times(4, 8, () -> {
+        out.times(4, 8, () -> {
             out.fault(dice.oneOf(out.kinds.faults()), dice.oneOf(StepWriter.ANY_ROLE));
             out.pause(10, 100);
             out.add("recover");
@@ -168,7 +169,7 @@ record Episodes(StepWriter out, Dice dice) {
     /** Each fault replaces the one before it, and the cluster is never whole in between. */
     void rolling() {
         out.fault(dice.oneOf(StepWriter.ANY_ROLE));
-        times(1, 3, () -> {
+        out.times(1, 3, () -> {
             if (out.scene.failsOver() && dice.chance(60)) out.add("await write");
             out.pause(15, 150);
             out.fault(dice.chance(60) ? Role.LEADER : Role.FOLLOWER);
@@ -177,15 +178,18 @@ record Episodes(StepWriter out, Dice dice) {
         out.pause(20, 150);
     }
 
-    /** A follower misses so much that the leader's log no longer has it. */
+    /** A node misses so much that the leader's log no longer has it. A former leader has stale entries, too. */
     private void fallBehind() {
-        out.fault(dice.oneOf(out.scene.faults(Trait.SILENCES_NODE)), Role.FOLLOWER);
+        out.fault(dice.oneOf(out.scene.faults(Trait.SILENCES_NODE)), oneOf(Role.FOLLOWER, Role.FOLLOWER, Role.LEADER));
+        out.add("await write");
         outrunLog();
     }
 
-    private void outrunLog() {
-        out.add("await " + dice.between(60, 250) + " writes");
-        if (out.scene.names().contains("compact")) out.add("compact leader", "await actions", "await 20 writes");
+    void outrunLog() {
+        out.awaitWrites(60, 250);
+        if (!out.scene.names().contains("compact")) return;
+        out.add("compact leader", "await actions");
+        out.awaitWrites(10, 20);
     }
 
     void snapshot() {
@@ -197,12 +201,12 @@ record Episodes(StepWriter out, Dice dice) {
     void afterCatchUp() {
         snapshot();
         out.fault(oneOf(Role.ALL, Role.FOLLOWERS, Role.LEADER));
-        out.pause(5, 100);
+        out.add("await write");
     }
 
     void duringCatchUp() {
         fallBehind();
-        times(1, 3, () -> {
+        out.times(1, 3, () -> {
             out.add("recover");
             if (out.mainFaultIs(Trait.STRIKES_LATER)) {
                 strikeInside(Role.LAGGING, "catch-up");
@@ -223,8 +227,8 @@ record Episodes(StepWriter out, Dice dice) {
 
     void duringRecovery() {
         out.fault(out.mainFault(), dice.chance(70) ? Role.FOLLOWER : Role.LEADER);
-        if (out.scene.failsOver()) out.add("await " + dice.between(10, 80) + " writes");
-        times(1, 3, () -> {
+        if (out.scene.failsOver()) out.awaitWrites(10, 80);
+        out.times(1, 3, () -> {
             out.add("recover");
             if (!out.mainFaultIs(Trait.STRIKES_LATER)) out.pause(5, 100);
             strikeInside(Role.SAME, "recovery");
@@ -232,7 +236,7 @@ record Episodes(StepWriter out, Dice dice) {
     }
 
     void allAtOnce() {
-        out.add("await " + dice.between(5, 60) + " writes");
+        out.awaitWrites(5, 60);
         if (dice.chance(25) && !out.mainFaultIs(Trait.STRIKES_LATER)) {
             out.add("idle");
             out.pause(50, 200);
@@ -254,16 +258,17 @@ record Episodes(StepWriter out, Dice dice) {
     /** A server has hundreds of places to try, and one on a follower costs no election. */
     void series() {
         boolean slow = out.failoverMs > SLOW_FAILOVER_MS;
-        times(slow ? 1 : 2, slow ? 2 : 4, () -> {
+        out.times(slow ? 1 : 2, slow ? 2 : 4, () -> {
             out.fault(out.mainFault(), out.mainFaultIs(Trait.DISABLES_NODE) ? Role.FOLLOWER : Role.ALL);
-            out.add("recover", "await 20 writes");
+            out.add("recover");
+            out.awaitWrites(10, 20);
         });
     }
 
     /** The first time only shows a probe which functions the action runs. */
     void insideAction() {
         String action = out.kinds.action().orElseThrow();
-        times(2, 4, () -> {
+        out.times(2, 4, () -> {
             out.arm(oneOf(Role.LEADER, Role.FOLLOWER), action);
             out.fault(action, Role.SAME);
             out.add("await actions", "recover", "await write");
@@ -272,7 +277,7 @@ record Episodes(StepWriter out, Dice dice) {
 
     /** The files that an action leaves are tested only if a fault follows before anything overwrites them. */
     void afterAction() {
-        times(1, 2, () -> {
+        out.times(1, 2, () -> {
             if (dice.chance(30) && !out.mainFaultIs(Trait.STRIKES_LATER)) out.add("idle");
             out.fault(out.kinds.action().orElseThrow(), Role.ALL);
             out.add("await actions");
@@ -281,11 +286,23 @@ record Episodes(StepWriter out, Dice dice) {
         });
     }
 
+    /** A leader is lost in the middle of an action, such as a handover, and comes back under its successor. */
+    void leaderLostInAction() {
+        out.times(1, 2, () -> {
+            out.faultNow(out.kinds.action().orElseThrow(), oneOf(Role.LEADER, Role.FOLLOWER));
+            out.briefPause();
+            out.fault(out.mainFault(), Role.LEADER);
+            out.add("await write");
+            out.recover("");
+            out.add("await write");
+        });
+    }
+
     /** An action is broken off, or cannot complete for a node that is away. */
     void actionRetried() {
         String action = out.kinds.action().orElseThrow();
         out.add("await catch-up", "expect action " + action);
-        times(1, 2, () -> {
+        out.times(1, 2, () -> {
             List<String> order = List.of(out.mainFault(), action);
             if (dice.chance(40)) order = order.reversed();
             out.fault(order.getFirst(), oneOf(Role.FOLLOWER, Role.FOLLOWER, Role.LEADER));
@@ -314,7 +331,7 @@ record Episodes(StepWriter out, Dice dice) {
         out.add("await actions");
         outrunLog();
         out.add("recover", "await catch-up");
-        times(1, 2, () -> {
+        out.times(1, 2, () -> {
             out.fault(out.mainFault(), Role.MINORITY);
             out.add(out.scene.survivesMinority() ? "expect write" : "await write", "recover", "await catch-up");
         });

@@ -14,13 +14,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
-import java.util.stream.Stream;
 import kit.Case;
 import nemesis.kinds.Trait;
 import search.Choices;
 import search.Dice;
+import search.ScheduleStep;
 
-/** The search loop of a hunt: it decides how long clusters and rounds last, and when the hunt is over. */
+/** The search loop in real time: it decides how long clusters and rounds last, and when the hunt is over. */
 public final class Exploration {
     private static final String TURNS = "turns";
     private static final int MIN_ROUNDS = 2;
@@ -32,6 +32,8 @@ public final class Exploration {
     private static final long LIFE_PER_FAILOVER = 15;
     private static final long MIN_ROUND_MS = 2500;
     private static final long MAX_ROUND_MS = 8000;
+    private static final long MAX_SLOW_ROUND_MS = 20_000;
+    private static final long FAILOVERS_PER_ROUND = 4;
     /** A round's steps take so many times as long as its warm-up, heal and checks. */
     private static final int STEPS_PER_OVERHEAD = 3;
     /** For each fault of {@code --faults} that has not hit when the time is over. */
@@ -44,6 +46,7 @@ public final class Exploration {
     private final BooleanSupplier foundEnough;
     private final Dice dice;
     private final Feedback feedback;
+    private final RealTimeMix mix;
     private final Planner planner;
     private final Map<String, Integer> overtime = new HashMap<>();
     /** The clusters and rounds of earlier hunts, after which the settings go on taking turns. */
@@ -62,7 +65,13 @@ public final class Exploration {
         Explored earlier = memory.explored();
         earlierTurns = earlier.counts(TURNS);
         feedback = new Feedback(clusters, coverage, earlier);
-        planner = new Planner(c, feedback);
+        mix = new RealTimeMix(
+                new Dice(dice.random().split()),
+                c.options().hunt().isBlind(),
+                feedback::hasReached,
+                earlierTurns.getOrDefault("episodes", 0),
+                this::roundMs);
+        planner = new Planner(c, new Dice(dice.random().split()), feedback, mix);
     }
 
     public void run(long timeMs) {
@@ -118,10 +127,11 @@ public final class Exploration {
             if (!cluster.isUsable() || scene.names().isEmpty() || !goesOn()) return;
             old = coverage.rounds() >= leastRounds
                     && !cluster.hasJustGrown()
+                    && !mix.isOpening(scene)
                     && c.elapsedMs() >= servedMs + lifeMs(startMs);
         }
         // damage ends a cluster, so it comes last
-        if (!damages.isEmpty()) runRound(cluster, planOnly(dice.oneOf(damages), cluster));
+        if (!damages.isEmpty()) runRound(cluster, planner.plan(cluster, scene.only(dice.oneOf(damages))));
     }
 
     /** A young hunt tries many settings, and an older one lets state build up. */
@@ -131,25 +141,24 @@ public final class Exploration {
     }
 
     private RoundPlan nextPlan(HuntedCluster cluster, Scene scene) {
-        Optional<String> kill =
-                Stream.of("kill", "kill-at").filter(scene.names()::contains).findFirst();
-        if (coverage.rounds() == 0 && kill.isPresent()) return planner.single(scene, kill.get(), Episodes::calibration);
+        Optional<List<ScheduleStep>> calibration = coverage.rounds() == 0 ? planner.calibration(scene) : Optional.empty();
+        if (calibration.isPresent()) return RoundPlan.of(calibration.get());
         Optional<String> overdue = overdueFaults().stream().findFirst();
         overdue.ifPresent(name -> overtime.merge(name, 1, Integer::sum));
-        return overdue.filter(scene.names()::contains)
-                .map(name -> planOnly(name, cluster))
-                .orElseGet(() -> planner.plan(cluster, scene, roundMs()));
+        return planner.plan(
+                cluster, overdue.filter(scene.names()::contains).map(scene::only).orElse(scene));
     }
 
-    private RoundPlan planOnly(String fault, HuntedCluster cluster) {
-        return planner.plan(cluster, new Scene(cluster.target(), List.of(fault), coverage.pace), MIN_ROUND_MS);
-    }
-
-    /** A young hunt has short rounds, so that each workload and load shape gets a turn. */
+    /**
+     * A young hunt has short rounds, so that each workload and load shape gets a turn. But a slow cluster must not spend
+     * most of its time on heals and checks.
+     */
     private long roundMs() {
-        long amortized = STEPS_PER_OVERHEAD * coverage.time.overheadMs() / Math.max(1, coverage.rounds());
-        long longest = Math.min(coverage.huntedMs() / 12, limitMs - coverage.huntedMs());
-        return Math.clamp(Math.min(amortized, longest), MIN_ROUND_MS, MAX_ROUND_MS);
+        long overheadMs = coverage.time.overheadMs() / Math.max(1, coverage.rounds());
+        long byAge = Math.min(Math.min(STEPS_PER_OVERHEAD * overheadMs, coverage.huntedMs() / 12), MAX_ROUND_MS);
+        long bySlowness = Math.max(overheadMs, FAILOVERS_PER_ROUND * coverage.pace.failoverMs());
+        long leftMs = limitMs - coverage.huntedMs();
+        return Math.clamp(Math.min(Math.max(byAge, bySlowness), leftMs), MIN_ROUND_MS, MAX_SLOW_ROUND_MS);
     }
 
     private void runRound(HuntedCluster cluster, RoundPlan plan) {
@@ -158,7 +167,8 @@ public final class Exploration {
         if (cluster.run(dice.random().nextLong(), Choices.drawn(fixed, c.seed(), round), plan))
             coverage.requireKnownChoices(fixed.keySet());
         feedback.collectOutsideEpisodes(cluster);
-        memory.save(() ->
-                feedback.explored(Map.of(TURNS, Map.of("clusters", continued("clusters", turn), "rounds", round))));
+        Map<String, Integer> turns =
+                Map.of("clusters", continued("clusters", turn), "rounds", round, "episodes", mix.episodes());
+        memory.save(() -> feedback.explored(Map.of(TURNS, turns)));
     }
 }

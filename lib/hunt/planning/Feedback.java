@@ -6,7 +6,6 @@ import hunt.clusters.HuntedCluster;
 import hunt.corpus.Explored;
 import hunt.coverage.Coverage;
 import hunt.execution.Trace;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -14,90 +13,55 @@ import java.util.Map;
 import java.util.Set;
 import probe.NodeProbe;
 import probe.Probes;
-import search.Choices;
 
-/** Records what the episodes have reached, for the planner and the corpus (docs/steering.md). */
+/** Records what the episodes have reached and tried, for the planner and the corpus (docs/steering.md). */
 final class Feedback {
-    enum Signal {
-        FUNCTIONS,
-        CRASH_POINTS,
-        ASSERTIONS,
-        SITUATIONS;
-
-        @Override
-        public String toString() {
-            return Choices.word(this);
-        }
-    }
+    private static final String CRASH_POINTS = "crash-points";
+    private static final String SITUATIONS = "situations";
 
     private final Probes probes;
     private final CrashPointTries crashPoints;
     private final Coverage coverage;
-    private final Map<String, Set<String>> seen = new HashMap<>();
-    private final Set<String> functionsOfThisHunt = new HashSet<>();
+    private final Set<String> situations;
+    private final Set<String> functions;
 
     Feedback(Clusters clusters, Coverage coverage, Explored earlier) {
         this.coverage = coverage;
         probes = clusters.probes;
         crashPoints = clusters.crashPoints;
-        for (Signal signal : Signal.values())
-            seen.put(signal.toString(), new HashSet<>(earlier.features(signal.toString())));
-        probes.addTries(earlier.counts(Signal.FUNCTIONS.toString()));
-        earlier.counts(Signal.CRASH_POINTS.toString()).forEach(crashPoints::add);
+        situations = new HashSet<>(earlier.features(SITUATIONS));
+        functions = new HashSet<>(probes.reached());
+        probes.addTries(earlier.counts(Explored.FUNCTIONS));
+        earlier.counts(CRASH_POINTS).forEach(crashPoints::add);
     }
 
     synchronized boolean hasReached(Situation situation) {
-        return seen.get(Signal.SITUATIONS.toString()).contains(situation.toString());
+        return situations.contains(situation.toString());
     }
 
-    /** Records the features of a start, a warm-up or a heal, so that no episode gets the credit for them. */
+    /** Takes stock after a start, a warm-up or a heal, so that no episode gets the credit for them. */
     void collectOutsideEpisodes(HuntedCluster cluster) {
         collect(cluster, new Trace(), List.of());
     }
 
-    /** Records what was reached since the last call. */
-    void collect(HuntedCluster cluster, Trace trace, List<Situation> possible) {
-        cluster.readAssertions();
-        add(Signal.FUNCTIONS, newFunctions(cluster, trace));
+    /** Records the situations since the last call. */
+    synchronized void collect(HuntedCluster cluster, Trace trace, List<Situation> possible) {
+        cluster.processes().forEach(node -> node.probe().ifPresent(NodeProbe::poll));
+        if (probes.reached().size() > functions.size())
+            for (String function : probes.reached()) if (functions.add(function)) trace.functionRan(function);
         cluster.logs().takeTemplates().values().forEach(trace::logged);
-        add(Signal.CRASH_POINTS, crashPoints.counts().keySet());
-        add(
-                Signal.ASSERTIONS,
-                coverage.satisfiedAssertions().stream().map(Feedback::hash).toList());
 
         List<Situation> witnessed =
                 possible.stream().filter(it -> it.isWitnessedBy(trace)).toList();
         coverage.situationsSeen(possible, witnessed);
-        add(Signal.SITUATIONS, witnessed.stream().map(Situation::toString).toList());
-    }
-
-    private synchronized void add(Signal signal, Collection<String> features) {
-        Set<String> known = seen.get(signal.toString());
-        for (String feature : features)
-            // room beyond a full corpus, for the features of a rebuilt server
-            if (known.size() < 2 * Explored.MAX_ENTRIES) known.add(feature);
-    }
-
-    private List<String> newFunctions(HuntedCluster cluster, Trace trace) {
-        cluster.processes().forEach(node -> node.probe().ifPresent(NodeProbe::poll));
-        List<String> fresh = probes.reached().stream()
-                .filter(name -> !functionsOfThisHunt.contains(name))
-                .toList();
-        functionsOfThisHunt.addAll(fresh);
-        fresh.forEach(trace::functionRan);
-        return fresh;
-    }
-
-    /** Keeps the server's texts out of the corpus. */
-    private static String hash(String text) {
-        return Integer.toHexString(text.hashCode());
+        witnessed.forEach(situation -> situations.add(situation.toString()));
     }
 
     /** All that is known, with further counts of the hunt. */
     synchronized Explored explored(Map<String, Map<String, Integer>> others) {
         Map<String, Map<String, Integer>> counts = new HashMap<>(others);
-        counts.put(Signal.FUNCTIONS.toString(), probes.tries());
-        counts.put(Signal.CRASH_POINTS.toString(), crashPoints.counts());
-        return new Explored(seen, counts);
+        counts.put(Explored.FUNCTIONS, probes.tries());
+        counts.put(CRASH_POINTS, crashPoints.counts());
+        return new Explored(Map.of(SITUATIONS, situations, Explored.FUNCTIONS, functions), counts);
     }
 }

@@ -1,6 +1,5 @@
 package hunt.planning;
 
-import deploy.Deployment;
 import hunt.Target;
 import hunt.coverage.Pace;
 import hunt.execution.ClusterControl;
@@ -8,13 +7,37 @@ import hunt.steps.FaultTraits;
 import java.util.List;
 import java.util.function.Predicate;
 import nemesis.kinds.FaultKind;
+import nemesis.kinds.Trait;
 
 /**
  * The cluster and the faults that the episodes of a round can use.
  *
  * @param names its faults and actions
  */
-public record Scene(Target target, List<String> names, Pace pace) {
+public record Scene(Target target, List<String> names, Pace pace, Style style) {
+    static final String BRIDGE = "cut-between";
+    static final String HOLD = "hold";
+    static final String SKIP_TIME = "skip-time";
+    static final Predicate<FaultKind> CRASH_AT_FUNCTION = Trait.NEEDS_PROBE.and(Trait.RESTARTS);
+    static final Predicate<FaultKind> ON_THREADS =
+            kind -> List.of("starve", "prioritize", "preempt").contains(kind.name());
+
+    public Scene(Target target, List<String> names, Pace pace) {
+        this(target, names, pace, Style.REAL_TIME);
+    }
+
+    static boolean restarts(FaultKind kind) {
+        return kind.has(Trait.RESTARTS) || kind.name().startsWith("quick-");
+    }
+
+    static boolean lasts(String name) {
+        return FaultTraits.named(kind -> !kind.name().startsWith("quick-")).test(name);
+    }
+
+    static boolean needsSimulator(String name) {
+        return FaultTraits.named(ON_THREADS).test(name) || !lasts(name) || name.equals(SKIP_TIME);
+    }
+
     int size() {
         return target.deployment().ids().size();
     }
@@ -36,12 +59,14 @@ public record Scene(Target target, List<String> names, Pace pace) {
         return failsOver() && target.needsOnlyMajority() && pace.hasFailedOver();
     }
 
-    /** A limit of nodes that are down would put a long wait before each fault. */
+    /** A limit of nodes that are down would leave most overlapping faults out, or put a long wait before each. */
+    boolean allowsManyFaults() {
+        return target.deployment().faultModel().redundancy().maxDown() >= size();
+    }
+
+    /** A simulated run is too short to show a leak. */
     boolean allowsLeakSeries() {
-        Deployment deployment = target.deployment();
-        return hasPeers()
-                && deployment.site().isLocal()
-                && deployment.faultModel().redundancy().maxDown() >= size();
+        return hasPeers() && target.deployment().site().isLocal() && allowsManyFaults() && !style.simulated();
     }
 
     List<String> faults(Predicate<FaultKind> trait) {
@@ -50,6 +75,10 @@ public record Scene(Target target, List<String> names, Pace pace) {
 
     boolean has(Predicate<FaultKind> trait) {
         return !faults(trait).isEmpty();
+    }
+
+    boolean canSilenceNode() {
+        return has(Trait.SILENCES_NODE);
     }
 
     boolean takesNodeOver(String name) {
@@ -67,8 +96,17 @@ public record Scene(Target target, List<String> names, Pace pace) {
         return !actions().isEmpty();
     }
 
+    /** A scene that would have nothing left stays as it is. */
     Scene without(Predicate<String> unwanted) {
         List<String> left = names.stream().filter(unwanted.negate()).toList();
-        return left.isEmpty() ? this : new Scene(target, left, pace);
+        return left.isEmpty() ? this : new Scene(target, left, pace, style);
+    }
+
+    Scene only(String name) {
+        return new Scene(target, List.of(name), pace, style);
+    }
+
+    Scene in(Style other) {
+        return new Scene(target, names, pace, other);
     }
 }

@@ -13,13 +13,14 @@ import java.util.stream.Stream;
 import nemesis.kinds.FaultKind;
 import nemesis.kinds.Trait;
 import search.Choices;
+import search.Dice;
 import search.ScheduleStep;
 
 /** The situations that a hunt aims at (docs/steering.md#situations). A new one is a row here, with its episode. */
 @SuppressWarnings("ImmutableEnumChecker") // its functions have no state
 public enum Situation {
     ANY_FAULT(
-            2,
+            1,
             _ -> true,
             Trait.DISABLES_NODE,
             Episodes::single,
@@ -31,19 +32,19 @@ public enum Situation {
             Episodes::failover,
             some(hit -> hit.deposedLeader() && hit.writes() > 0)),
     STALE_LEADER_RETURNS(
-            3,
+            5,
             Scene::failsOver,
             Trait.SILENCES_NODE,
             Episodes::staleLeaderReturns,
             some(hit -> hit.deposedLeader() && hit.after().isLeaderless())),
     SLOW_FAILOVER(
-            3,
+            2,
             scene -> scene.failsOver() && scene.has(FaultTraits::slows),
             Trait.SILENCES_NODE,
             Episodes::slowFailover,
             some(hit -> FaultTraits.slows(hit.kind()) && hit.changedLeader())),
     THREE_DIVERGING_LOGS(
-            2,
+            3,
             Scene::failsOver,
             Trait.SILENCES_NODE,
             Episodes::chase,
@@ -62,32 +63,32 @@ public enum Situation {
             Episodes::duringElection,
             some(hit -> hit.restarts() && hit.before().isLeaderless() && !hit.isOnLeader())),
     LEADER_SPLIT_OFF(
-            4,
+            2,
             Scene::failsOver,
             FaultTraits::splits,
             episodes -> episodes.split(Role.LEADER),
             some(hit -> hit.splitOff(1) && hit.deposedLeader())),
     LEADER_IN_MINORITY(
-            6,
+            3,
             Scene::hasFiveNodes,
             FaultTraits::splits,
             episodes -> episodes.split(Role.MINORITY),
             some(hit ->
                     hit.before().size() >= 5 && hit.splitOff((hit.before().size() - 1) / 2) && hit.deposedLeader())),
     TWO_FOLLOWERS_SPLIT_OFF(
-            3,
+            1,
             Scene::hasFiveNodes,
             FaultTraits::splits,
             episodes -> episodes.split(Role.FOLLOWER, Role.LAGGING),
             some(hit -> hit.before().size() >= 5 && hit.splitOff(2) && !hit.isOnLeader() && hit.writes() > 0)),
     PARTIAL_PARTITION(
-            2,
+            1,
             Scene::hasPeers,
             FaultTraits::cutsOneLink,
             Episodes::partialPartition,
             some(hit -> FaultTraits.cutsOneLink(hit.kind()))),
     FLAPPING(
-            3,
+            1,
             Scene::hasPeers,
             kind -> kind.has(Trait.DISABLES_NODE) && !kind.has(Trait.RESTARTS),
             Episodes::flapping,
@@ -114,7 +115,7 @@ public enum Situation {
                     && hit.isOnAnyOf(hit.before().behind())
                     && !hit.isOnAnyOf(hit.before().starting()))),
     CRASH_AFTER_CATCH_UP(
-            2,
+            3,
             Scene::failsOver,
             Trait.ENDS_PROCESS_AT_ONCE,
             Episodes::afterCatchUp,
@@ -122,27 +123,27 @@ public enum Situation {
                             && trace.count(hit -> hit.restarts() && hit.followsCatchUpFrom(first)) > 0)
                     > 0),
     RECOVERY_INTERRUPTED(
-            2,
+            3,
             _ -> true,
             Trait.RESTARTS,
             Episodes::duringRecovery,
             some(hit -> hit.restarts() && hit.isOnAnyOf(hit.before().starting()))),
     ALL_NODES_FAIL(3, _ -> true, Trait.SILENCES_NODE, Episodes::allAtOnce, some(Hit::leftNoNode)),
     ALL_NODES_LOSE_POWER(
-            6,
+            3,
             _ -> true,
             FaultTraits::losesPowerAtOnce,
             Episodes::allAtOnce,
             some(hit -> hit.leftNoNode() && hit.kind().has(Trait.LOSES_POWER))),
     SLOW_DISKS_LOSE_POWER(
-            3,
+            2,
             scene -> scene.has(FaultTraits::slowsDisk),
             FaultTraits::losesPowerAtOnce,
             Episodes::slowDisksLosePower,
             trace -> trace.count(hit -> FaultTraits.slowsDisk(hit.kind()) && hit.leftNoNode()) > 0
                     && trace.count(hit -> hit.kind().has(Trait.LOSES_POWER)) > 0),
     WEAKEST_MAJORITY_RETURNS(
-            3,
+            4,
             scene -> scene.size() >= 3,
             Trait.SILENCES_NODE,
             Episodes::weakestMajority,
@@ -175,6 +176,12 @@ public enum Situation {
                     && trace.count(hit ->
                                     hit.restarts() && hit.before().actions().isEmpty())
                             > 0),
+    LEADER_LOST_IN_ACTION(
+            2,
+            scene -> scene.failsOver() && scene.hasActions(),
+            Trait.SILENCES_NODE,
+            Episodes::leaderLostInAction,
+            some(hit -> hit.deposedLeader() && !hit.before().actions().isEmpty())),
     ACTION_RETRIED(
             1,
             Scene::hasActions,
@@ -219,9 +226,76 @@ public enum Situation {
             Scene::allowsLeakSeries,
             Trait.ENDS_PROCESS_AT_ONCE,
             Episodes::repeatedFault,
-            trace -> trace.expectations.contains(Expectation.NO_LEAK) && trace.count(Hit::restarts) > 0);
+            trace -> trace.expectations.contains(Expectation.NO_LEAK) && trace.count(Hit::restarts) > 0),
+    FAULT_STORM(
+            5,
+            Scene::allowsManyFaults,
+            Trait.SILENCES_NODE,
+            episodes -> episodes.dense().storm(),
+            trace -> trace.count(hit -> !hit.before().disabled().isEmpty()) >= 4),
+    LEADERS_IN_TURN(
+            3,
+            Scene::failsOver,
+            Trait.DISABLES_NODE.and(Trait.RESTARTS.negate()),
+            episodes -> episodes.dense().leadersInTurn(),
+            trace -> trace.count(hit -> hit.deposedLeader() && !hit.restarts()) >= 3),
+    SHORT_TERMS(
+            3,
+            scene -> scene.failsOver() && scene.allowsManyFaults(),
+            Trait.SILENCES_NODE,
+            episodes -> episodes.dense().shortTerms(),
+            trace -> trace.count(hit -> hit.deposedLeader() && hit.writes() == 0) >= 2),
+    RIVAL_CANDIDATES(
+            3,
+            scene -> scene.failsOver() && scene.allowsManyFaults() && scene.names().contains(Scene.BRIDGE),
+            Trait.ENDS_PROCESS_AT_ONCE,
+            episodes -> episodes.dense().rivalCandidates(),
+            trace -> trace.count(hit -> FaultTraits.cutsOneLink(hit.kind()) && hit.changedLeader()) > 0
+                    && trace.count(hit -> hit.restarts() && hit.before().isLeaderless()) > 0),
+    LATE_MESSAGES(
+            3,
+            scene -> scene.failsOver() && scene.names().contains(Scene.HOLD),
+            Trait.SILENCES_NODE,
+            episodes -> episodes.dense().lateMessages(),
+            some(hit -> hit.kind().name().equals(Scene.HOLD) && hit.changedLeader())),
+    FAULT_AT_EVENT(
+            6,
+            Scene::canSilenceNode,
+            Trait.SILENCES_NODE,
+            episodes -> episodes.dense().rareEvents(),
+            _ -> false),
+    LEADER_LOST_IN_MEMBER_CHANGE(
+            1,
+            scene -> scene.failsOver() && scene.names().stream().anyMatch(ActionNames::changesMembers),
+            Trait.SILENCES_NODE,
+            episodes -> episodes.dense().membersInStorm(),
+            some(hit -> hit.isOnLeader() && hit.before().actions().stream().anyMatch(ActionNames::changesMembers))),
+    TIME_SKIPPED(
+            1,
+            scene -> scene.names().contains(Scene.SKIP_TIME),
+            Trait.SILENCES_NODE,
+            episodes -> episodes.dense().timeSkipped(),
+            some(hit -> hit.kind().name().equals(Scene.SKIP_TIME)));
 
-    /** Its share of the episodes. Slow ones have few. */
+    /** The groups among which a {@link Mix} shares a hunt. */
+    enum Family {
+        /** Elections, crashes and catch-ups. */
+        BASIC,
+        /** Each episode tries other functions. */
+        SWEEP,
+        /** Changes of members, and checks for stalls and leaks. */
+        SLOW,
+        /** Only a simulation has these. */
+        DENSE;
+
+        List<Situation> possibleIn(Scene scene) {
+            return Stream.of(Situation.values())
+                    .filter(it -> it.family() == this && it.isPossibleIn(scene))
+                    .toList();
+        }
+    }
+
+    /** Its share of its family's episodes. */
     final int cards;
 
     private final Predicate<Scene> needs;
@@ -248,18 +322,34 @@ public enum Situation {
 
     static List<Situation> possibleIn(Scene scene) {
         return Stream.of(values())
-                .filter(it -> it.needs.test(scene) && !it.faultsIn(scene).isEmpty())
+                .filter(it -> it.isPossibleIn(scene))
                 .toList();
+    }
+
+    boolean isPossibleIn(Scene scene) {
+        return (family() != Family.DENSE || scene.style().simulated())
+                && needs.test(scene)
+                && !faultsIn(scene).isEmpty();
     }
 
     /** The faults that can provoke it. A hunt with only mild faults and actions has just the first situation. */
     List<String> faultsIn(Scene scene) {
-        return this == ANY_FAULT && !scene.has(Trait.SILENCES_NODE) ? scene.names() : scene.faults(faults);
+        return this == ANY_FAULT && !scene.canSilenceNode() ? scene.names() : scene.faults(faults);
     }
 
-    /** Whether each of its episodes tries other functions or crash points. */
-    boolean sweepsPoints() {
-        return this == CRASH_POINT || this == FAILPOINT || this == INSIDE_ACTION;
+    Family family() {
+        return switch (this) {
+            case FAILPOINT, INSIDE_ACTION -> Family.SWEEP;
+            case ACTION_RETRIED, MEMBER_REPLACED, QUORUM_RESIZED, MEMBER_CHANGE_MISSED -> Family.SLOW;
+            case SILENT_CLIENTS, REPEATED_FAULT, REPEATED_RESTART -> Family.SLOW;
+            case FAULT_STORM, LEADERS_IN_TURN, SHORT_TERMS, RIVAL_CANDIDATES, LATE_MESSAGES -> Family.DENSE;
+            case FAULT_AT_EVENT, LEADER_LOST_IN_MEMBER_CHANGE, TIME_SKIPPED -> Family.DENSE;
+            default -> Family.BASIC;
+        };
+    }
+
+    Episode episode(Dice dice, Scene scene, Swarm.Kinds kinds) {
+        return new Episode(this, provoke(new StepWriter(new Dice(dice.random().split()), scene, kinds)));
     }
 
     public List<ScheduleStep> provoke(StepWriter out) {

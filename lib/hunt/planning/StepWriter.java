@@ -5,7 +5,6 @@ import hunt.steps.FaultTraits;
 import hunt.steps.Role;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import nemesis.kinds.FaultKind;
@@ -49,7 +48,7 @@ public final class StepWriter {
     }
 
     public StepWriter(Dice dice, Scene scene, String fault) {
-        this(dice, scene, new Swarm.Kinds(List.of(fault), Optional.empty(), Optional.empty()));
+        this(dice, scene, Swarm.Kinds.only(fault));
     }
 
     List<ScheduleStep> steps() {
@@ -73,8 +72,21 @@ public final class StepWriter {
         fault(dice.oneOf(kinds.faults()), role);
     }
 
-    /** A fault that strikes later stays until it hits. */
     void fault(String name, Role role) {
+        faultNow(name, role);
+    }
+
+    void awaitRareEvent() {
+        briefPause();
+    }
+
+    /** Undoes all faults, or the {@code oldest} or {@code newest} one. */
+    void recover(String which) {
+        add(("recover " + which).strip());
+    }
+
+    /** A fault that strikes later stays until it hits. */
+    void faultNow(String name, Role role) {
         steps.add(draw(name, role));
         awaitStrike(name);
     }
@@ -91,24 +103,26 @@ public final class StepWriter {
     }
 
     private ScheduleStep draw(String name, Role role) {
-        List<String> arguments = new ArrayList<>(List.of(aim(role)));
-        Optional<FaultKind> kind = FaultKinds.find(name);
-        kind.ifPresent(it -> arguments.addAll(parameters(it, role)));
-        var step = new ScheduleStep(name, arguments);
-        return kind.filter(Trait.CHOOSES_POINT).isPresent() ? FaultSyntax.withPoint(step, NodeProbe.ANY) : step;
+        return FaultKinds.find(name)
+                .map(kind -> draw(kind, role))
+                .orElseGet(() -> new ScheduleStep(name, List.of(aim(role))));
     }
 
-    private List<String> parameters(FaultKind kind, Role role) {
-        if (FaultTraits.cutsOneLink(kind)) {
-            boolean fromLeader = role == Role.LEADER || role == Role.MINORITY;
-            return List.of(aim(fromLeader ? dice.oneOf(List.of(Role.FOLLOWER, Role.FOLLOWERS)) : Role.LEADER));
-        }
+    /** The kind draws its parameters, and roles take the place of its nodes. */
+    private ScheduleStep draw(FaultKind kind, Role role) {
         Deployment deployment = scene.target().deployment();
-        List<String> drawn = kind.draw(
-                        dice, deployment, List.of(deployment.ids().getFirst()))
-                .getFirst()
-                .arguments();
-        return drawn.subList(1, drawn.size());
+        List<Integer> anyNode = List.of(deployment.ids().getFirst());
+        List<String> arguments =
+                new ArrayList<>(kind.draw(dice, deployment, anyNode).getFirst().arguments());
+        for (int i = 0; i < kind.syntax().aim().nodeCount(arguments.size()); i++)
+            arguments.set(i, aim(i == 0 ? role : otherEnd(role)));
+        var step = new ScheduleStep(kind.name(), arguments);
+        return kind.has(Trait.CHOOSES_POINT) ? FaultSyntax.withPoint(step, NodeProbe.ANY) : step;
+    }
+
+    private Role otherEnd(Role role) {
+        boolean fromLeader = role == Role.LEADER || role == Role.MINORITY;
+        return fromLeader ? dice.oneOf(List.of(Role.FOLLOWER, Role.FOLLOWERS)) : Role.LEADER;
     }
 
     String aim(Role role) {
@@ -121,7 +135,23 @@ public final class StepWriter {
     void pause(int leastPercent, int mostPercent) {
         double percent = leastPercent
                 + (mostPercent - leastPercent) * Math.pow(dice.random().nextDouble(), 3);
-        steps.add(ScheduleStep.waiting(Math.max(1, (int) (failoverMs * percent / 100))));
+        // a wait of a whole failover is there to let timeouts expire
+        double tempo = leastPercent >= 100 ? 1 : scene.style().waitPercent() / 100.0;
+        steps.add(ScheduleStep.waiting(Math.max(1, (int) (failoverMs * percent * tempo / 100))));
+    }
+
+    /** Each order of magnitude up to half a failover is equally likely, since the time of a message is not known. */
+    void briefPause() {
+        steps.add(ScheduleStep.waiting(
+                (int) Math.pow(failoverMs / 2.0, dice.random().nextDouble())));
+    }
+
+    void awaitWrites(int least, int most) {
+        add("await " + Math.ceilDiv(dice.between(least, most) * scene.style().writePercent(), 100) + " writes");
+    }
+
+    void times(int least, int most, Runnable writer) {
+        for (int i = dice.between(least, most); i > 0; i--) writer.run();
     }
 
     void add(String... lines) {

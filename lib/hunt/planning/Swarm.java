@@ -25,7 +25,11 @@ final class Swarm {
      * @param side a mild fault or an action that comes just before some of them
      * @param action for an episode about an action
      */
-    record Kinds(List<String> faults, Optional<String> side, Optional<String> action) {}
+    record Kinds(List<String> faults, Optional<String> side, Optional<String> action) {
+        static Kinds only(String fault) {
+            return new Kinds(List.of(fault), Optional.empty(), Optional.empty());
+        }
+    }
 
     Swarm(Dice dice) {
         this.dice = dice;
@@ -45,9 +49,10 @@ final class Swarm {
         List<String> candidates = situation.faultsIn(scene);
         List<String> faults = new ArrayList<>(List.of(deck.draw(candidates).orElseThrow()));
         if (dice.chance(30)) faults.add(dice.oneOf(candidates));
-        // changes of members are slow, and have episodes of their own
+        // changes of members and skipped time have episodes of their own
         List<String> mild = scene.names().stream()
                 .filter(name -> !FaultTraits.disables(name) && !ActionNames.changesMembers(name))
+                .filter(name -> !name.equals(Scene.SKIP_TIME))
                 .toList();
         Optional<String> side = dice.chance(55) ? deck.draw(mild) : Optional.empty();
         return new Kinds(

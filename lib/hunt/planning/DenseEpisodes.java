@@ -1,0 +1,176 @@
+package hunt.planning;
+
+import hunt.ActionNames;
+import hunt.steps.Role;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import nemesis.kinds.Trait;
+import search.Dice;
+
+/** The episodes that need the rate or the precision of a simulation: many short faults, with few waits. */
+record DenseEpisodes(StepWriter out, Dice dice) {
+    private static final List<Integer> OVERLAPS = List.of(1, 1, 2, 2, 3);
+    private static final int ROLES_PER_STORM = 3;
+    private static final int FURTHER_KINDS_PER_STORM = 2;
+
+    /** Any faults and actions in any order, for the bugs that no other episode describes. */
+    void storm() {
+        List<String> names = stormKinds();
+        List<Role> roles = Stream.generate(() -> dice.oneOf(StepWriter.ANY_ROLE))
+                .limit(ROLES_PER_STORM)
+                .toList();
+        int overlap = dice.oneOf(OVERLAPS);
+        int active = 0;
+        for (int i = dice.between(5, 12); i > 0; i--) {
+            String name = dice.oneOf(names);
+            out.fault(name, dice.oneOf(roles));
+            if (Scene.lasts(name)) active++;
+            if (active > overlap) {
+                out.recover("oldest");
+                active--;
+            }
+            nextMoment();
+            if (active == overlap && dice.chance(60)) {
+                out.recover(dice.chance(75) ? "oldest" : "newest");
+                active--;
+                out.briefPause();
+            }
+        }
+    }
+
+    private List<String> stormKinds() {
+        List<String> quick = out.scene.names().stream()
+                .filter(name -> !ActionNames.changesMembers(name) && !name.equals(Scene.SKIP_TIME))
+                .toList();
+        List<String> names = new ArrayList<>(out.kinds.faults());
+        for (int i = 0; i < FURTHER_KINDS_PER_STORM; i++) names.add(dice.oneOf(quick));
+        return names;
+    }
+
+    private void nextMoment() {
+        if (dice.chance(35)) out.add("await write");
+        else if (dice.chance(40) && out.scene.failsOver()) out.add("await leader");
+        else if (dice.chance(50)) out.briefPause();
+        else out.pause(40, 200);
+    }
+
+    /** Each deposed leader learns of its successor while requests and replies of its own term are queued. */
+    void leadersInTurn() {
+        out.times(3, 6, () -> {
+            out.fault(dice.oneOf(out.kinds.faults()), Role.LEADER);
+            out.add(dice.chance(50) ? "await leader" : "await write");
+            out.recover("");
+            if (dice.chance(60)) out.add("await write");
+            out.briefPause();
+        });
+    }
+
+    /** Each leader gets only a few messages out, so that entries of old terms are on some nodes, and uncommitted. */
+    void shortTerms() {
+        Role side = dice.chance(70) ? Role.LEADER : Role.MINORITY;
+        out.fault(out.mainFault(), side);
+        out.times(3, 7, () -> {
+            out.add("await leader");
+            if (dice.chance(25)) out.add("await write");
+            else if (dice.chance(60)) out.briefPause();
+            out.fault(dice.oneOf(out.kinds.faults()), side);
+            out.recover("oldest");
+        });
+        out.add("await write");
+    }
+
+    /** Two candidates do not hear each other, and the node between them restarts just after its vote. */
+    void rivalCandidates() {
+        out.times(1, 3, () -> {
+            out.add("await write", "idle"); // with equal logs, any node may get any vote
+            out.pause(10, 30);
+            out.add(Scene.BRIDGE + " " + Role.FOLLOWER + " " + Role.LAGGING);
+            restart(Role.LEADER);
+            out.add(dice.chance(75) ? "await leader" : "await write");
+            out.faultNow(dice.oneOf(out.scene.faults(Trait.SILENCES_NODE)), Role.LEADER);
+            restart(Role.PREVIOUS_LEADER);
+            out.add("await write");
+            if (dice.chance(50)) out.add("recover newest", "await write");
+            out.recover("");
+        });
+    }
+
+    private void restart(Role role) {
+        out.faultNow(out.mainFault(), role);
+        out.add("recover " + Role.SAME);
+    }
+
+    /** Requests or replies arrive some terms late, when their sender or their receiver may lead again. */
+    void lateMessages() {
+        int held = dice.between(1, 3);
+        for (int i = 0; i < held; i++) {
+            out.fault(Scene.HOLD, dice.chance(50) ? Role.LEADER : Role.FOLLOWER);
+            out.add("await write");
+        }
+        out.times(1, 3, () -> {
+            out.fault(out.mainFault(), Role.LEADER);
+            // a vote may be late, too
+            if (dice.chance(30)) out.add(Scene.HOLD + " " + Role.FOLLOWERS + " " + Role.FOLLOWERS + " 1");
+            out.add(dice.chance(60) ? "await write" : "await leader");
+            out.add("recover " + Role.PREVIOUS_LEADER, "recover " + Role.LEADER);
+            out.briefPause();
+        });
+        // without this follower, a late reply may decide the quorum
+        if (dice.chance(50)) out.fault(out.mainFault(), Role.FOLLOWER);
+        for (int i = 0; i < held; i++) {
+            out.recover("oldest");
+            out.briefPause();
+        }
+    }
+
+    /** Votes, truncations and snapshots come only after a disturbance. A fault strikes in the middle of one. */
+    void rareEvents() {
+        out.times(2, 5, () -> {
+            disturb();
+            out.times(1, 2, () -> {
+                out.awaitRareEvent();
+                out.faultNow(dice.oneOf(out.kinds.faults()), dice.chance(85) ? Role.SAME : Role.ALL);
+                if (dice.chance(40)) nextMoment();
+                out.recover("");
+            });
+            if (dice.chance(60)) out.add("await write");
+        });
+    }
+
+    private void disturb() {
+        if (dice.chance(25)) return; // the steady state has rare events of its own, such as snapshots
+        if (out.kinds.action().isPresent() && dice.chance(30)) {
+            out.faultNow(out.kinds.action().get(), dice.chance(50) ? Role.LEADER : Role.FOLLOWER);
+            return;
+        }
+        boolean election = out.scene.failsOver() && dice.chance(60);
+        out.faultNow(dice.oneOf(out.scene.faults(Trait.SILENCES_NODE)), election ? Role.LEADER : Role.FOLLOWER);
+        if (election && dice.chance(50)) return;
+        if (out.scene.failsOver()) out.add("await write");
+        if (out.scene.failsOver() && dice.chance(40)) new Episodes(out).outrunLog();
+        out.recover("");
+    }
+
+    /** Leases, sessions and timers all expire at once, maybe while a node is away. */
+    void timeSkipped() {
+        if (dice.chance(60)) out.fault(dice.oneOf(StepWriter.ANY_ROLE));
+        out.faultNow(Scene.SKIP_TIME, Role.ALL);
+        out.add("await write");
+    }
+
+    /** Configurations of several terms stay uncommitted, and some are truncated. */
+    void membersInStorm() {
+        List<String> changes =
+                out.scene.names().stream().filter(ActionNames::changesMembers).toList();
+        out.add("await catch-up");
+        out.faultNow(dice.oneOf(changes), dice.chance(70) ? Role.FOLLOWER : Role.LEADER);
+        out.times(2, 4, () -> {
+            out.briefPause();
+            out.fault(out.mainFault(), dice.chance(70) ? Role.LEADER : Role.MINORITY);
+            out.add("await write");
+            out.recover("");
+        });
+        out.add("await catch-up");
+    }
+}

@@ -1,0 +1,39 @@
+package hunt.planning;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/** An episode with which each hunt in real time begins: one basic fault, on the leader or on all nodes. */
+record Opening(String fault, Situation situation) {
+    /** Faults without a restart come first, since a slow cluster may get no further. */
+    private static final List<Opening> WITH_FAILOVER = List.of(
+            new Opening("blackhole", Situation.LEADER_SPLIT_OFF),
+            new Opening("pause", Situation.LEADER_WAKES_ISOLATED),
+            new Opening("pause", Situation.FAILOVER),
+            new Opening("cut", Situation.STALE_LEADER_RETURNS),
+            new Opening("power-loss", Situation.ALL_NODES_LOSE_POWER),
+            new Opening("kill", Situation.WEAKEST_MAJORITY_RETURNS),
+            new Opening("stop", Situation.FAILOVER));
+
+    private static final List<Opening> WITHOUT_FAILOVER = List.of(
+            new Opening("power-loss", Situation.ALL_NODES_LOSE_POWER),
+            new Opening("cut", Situation.ANY_FAULT),
+            new Opening("pause", Situation.ANY_FAULT),
+            new Opening("stop", Situation.ALL_NODES_FAIL));
+
+    private static final Opening WITH_FIVE_NODES = new Opening("cut", Situation.LEADER_IN_MINORITY);
+
+    /** For each fault of the scene, the first that is possible. */
+    static List<Opening> possibleIn(Scene scene) {
+        List<Opening> openings = new ArrayList<>();
+        for (Opening opening : scene.failsOver() ? WITH_FAILOVER : WITHOUT_FAILOVER)
+            if (opening.isPossibleIn(scene) && openings.stream().noneMatch(it -> it.fault.equals(opening.fault)))
+                openings.add(opening);
+        if (WITH_FIVE_NODES.isPossibleIn(scene)) openings.add(WITH_FIVE_NODES);
+        return openings;
+    }
+
+    private boolean isPossibleIn(Scene scene) {
+        return scene.names().contains(fault) && situation.isPossibleIn(scene);
+    }
+}

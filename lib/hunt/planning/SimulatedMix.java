@@ -1,0 +1,107 @@
+package hunt.planning;
+
+import hunt.planning.Situation.Family;
+import hunt.steps.FaultTraits;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import nemesis.kinds.FaultKinds;
+import nemesis.kinds.Trait;
+import search.Dice;
+
+/** The mix of one simulated run. Each round has its own subset of the faults and aims, and its own tempo. */
+final class SimulatedMix implements Mix {
+    /** The faults of a round. A later fault may repair what an earlier one broke, so some rounds are checked soon. */
+    private static final List<Integer> ROUND_FAULTS = List.of(12, 25, 40);
+
+    private static final Map<Family, Integer> CARDS =
+            Map.of(Family.DENSE, 9, Family.BASIC, 8, Family.SWEEP, 2, Family.SLOW, 2);
+    private static final List<Integer> WAIT_PERCENTS = List.of(20, 50, 50, 100);
+    private static final List<Integer> WRITE_PERCENTS = List.of(15, 15, 30, 30, 60);
+    private static final List<Integer> EVENT_PERCENTS = List.of(0, 30, 60, 90);
+    private static final int KEEP_PERCENT = 60;
+    private static final int FAILING_DISK_PERCENT = 25;
+    private static final int THREADS_PERCENT = 60;
+
+    private final Dice dice;
+    private final Swarm swarm;
+    private final Deck<Family> families;
+    private final Deck<Situation> situations;
+    private final StartCost startCost;
+    private long faults;
+
+    /** The CPU time that a node needs to start, which sets the length of a run and the share of rounds with restarts. */
+    enum StartCost {
+        LOW(70, 70),
+        HIGH(200, 15);
+
+        private final int runFaults;
+        private final int restartPercent;
+
+        StartCost(int runFaults, int restartPercent) {
+            this.runFaults = runFaults;
+            this.restartPercent = restartPercent;
+        }
+    }
+
+    SimulatedMix(Dice dice, StartCost startCost) {
+        this.dice = dice;
+        this.startCost = startCost;
+        swarm = new Swarm(new Dice(dice.random().split()));
+        families = new Deck<>(dice, CARDS::get);
+        situations = new Deck<>(dice, situation -> situation.cards);
+    }
+
+    boolean hasPlannedEnough() {
+        return faults >= startCost.runFaults;
+    }
+
+    @Override
+    public List<Episode> nextRound(Scene all) {
+        Scene scene = subset(all).in(style(all));
+        boolean dear = startCost == StartCost.HIGH && scene.has(Scene::restarts);
+        long end = faults + (dear ? ROUND_FAULTS.getFirst() : dice.oneOf(ROUND_FAULTS));
+        List<Episode> episodes = new ArrayList<>();
+        while (faults < end) {
+            episodes.add(draw(scene));
+            faults += episodes.getLast().faults();
+        }
+        return episodes;
+    }
+
+    /** A restart clears what is wrong in memory, and a failing disk excuses crashes, so some rounds do without. */
+    private Scene subset(Scene all) {
+        Scene scene = all.without(FaultTraits.named(Scene.ON_THREADS));
+        if (!dice.chance(FAILING_DISK_PERCENT)) scene = scene.without(FaultTraits.named(Trait.EXCUSES_CRASH));
+        Scene withoutRestarts = scene.without(FaultTraits.named(Scene::restarts).or(all::takesNodeOver));
+        if (!dice.chance(startCost.restartPercent) && withoutRestarts.hasPeers() && withoutRestarts.canSilenceNode())
+            scene = withoutRestarts;
+        String certain = dice.oneOf(scene.canSilenceNode() ? scene.faults(Trait.SILENCES_NODE) : scene.names());
+        return scene.without(name -> !name.equals(certain) && !dice.chance(KEEP_PERCENT));
+    }
+
+    private Style style(Scene all) {
+        boolean threads = dice.chance(THREADS_PERCENT);
+        return new Style(
+                true,
+                dice.oneOf(WAIT_PERCENTS),
+                dice.oneOf(WRITE_PERCENTS),
+                0 * dice.oneOf(EVENT_PERCENTS),
+                all.faults(Scene.ON_THREADS).stream()
+                        .filter(_ -> threads && dice.chance(KEEP_PERCENT))
+                        .toList());
+    }
+
+    private Episode draw(Scene scene) {
+        Scene plain = scene.without(FaultKinds::needsProbe);
+        Predicate<Family> possible =
+                family -> !family.possibleIn(family == Family.SWEEP ? scene : plain).isEmpty();
+        Family family = families.draw(Stream.of(Family.values()).filter(possible).toList())
+                .orElseThrow();
+        Scene used = family == Family.SWEEP ? scene : plain;
+        Situation situation = situations.draw(family.possibleIn(used)).orElseThrow();
+        return situation.episode(dice, used, swarm.forEpisode(used, situation));
+    }
+}

@@ -1,0 +1,114 @@
+package hunt.planning;
+
+import hunt.clusters.ClusterRun;
+import hunt.clusters.Clusters;
+import hunt.clusters.HuntedCluster;
+import hunt.corpus.Explored;
+import hunt.coverage.Coverage;
+import hunt.execution.RoundPlan;
+import hunt.planning.SimulatedMix.StartCost;
+import hunt.steps.DiskSetting;
+import hunt.steps.Repertoire;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.stream.Stream;
+import kit.Case;
+import nemesis.kinds.Trait;
+import search.Choices;
+import search.Dice;
+
+/** The clusters of a hunt inside a simulation: one for the warm-up, and one for each run. */
+public final class SimulatedRuns {
+    private static final int MAX_ROUNDS = 11;
+    /** The rounds of a cluster that has no episodes, and so cannot count their faults. */
+    private static final int PLAIN_ROUNDS = 2;
+
+    private static final int DAMAGE_PERCENT = 50;
+
+    private final Case c;
+    private final Clusters clusters;
+    private StartCost startCost = StartCost.LOW;
+
+    /** The cluster of a run, and only what that run has added to the hunt's knowledge. */
+    public record Outcome(ClusterRun run, Explored learnt) {}
+
+    public SimulatedRuns(Case c, Clusters clusters) {
+        this.c = c;
+        this.clusters = clusters;
+    }
+
+    /** Measures the failover times, and tries each kind of step, so that the runs need not load its code. */
+    public ClusterRun warmUp(Coverage coverage) {
+        var dice = new Dice(c.seed());
+        var feedback = new Feedback(clusters, coverage, Explored.NOTHING);
+        ClusterRun run = use(0, coverage, (cluster, scene) -> {
+            startCost = runsOnJvm(cluster) ? StartCost.HIGH : StartCost.LOW;
+            var planner = new Planner(c, dice, feedback, new SimulatedMix(dice, startCost));
+            var warmUp = new WarmUp(planner, cluster, scene, startCost);
+            warmUp.rehearsePlanning();
+            if (runRound(cluster, dice, 0, warmUp.firstRound()))
+                coverage.requireKnownChoices(c.options().hunt().choices().keySet());
+            if (cluster.isUsable()) runRound(cluster, dice, 1, warmUp.secondRound());
+        });
+        var _ = feedback.explored(Map.of()).since(Explored.NOTHING);
+        return run;
+    }
+
+    private static boolean runsOnJvm(HuntedCluster cluster) {
+        return cluster.processes().stream()
+                .flatMap(node -> ProcessHandle.of(node.pid()).stream())
+                .flatMap(process -> Stream.concat(Stream.of(process), process.descendants()))
+                .flatMap(process -> process.info().command().stream())
+                .anyMatch(program -> Path.of(program).endsWith("java"));
+    }
+
+    /**
+     * Draws one run, and takes it up to the first round that does not pass.
+     *
+     * @param number counts the runs of the hunt, so that settings take turns
+     * @param onlyFaults if not empty, the run has no others
+     */
+    public Outcome draw(long seed, int number, Explored known, List<String> onlyFaults, Coverage coverage) {
+        var dice = new Dice(seed);
+        var feedback = new Feedback(clusters, coverage, known);
+        Explored before = feedback.explored(Map.of());
+        ClusterRun run = use(number, coverage, (cluster, all) -> {
+            Scene scene = all.without(name -> !onlyFaults.contains(name));
+            var mix = new SimulatedMix(dice, startCost);
+            var planner = new Planner(c, dice, feedback, mix);
+            List<String> damages = scene.faults(Trait.DAMAGES_NODE);
+            boolean damaged = !damages.isEmpty() && dice.chance(DAMAGE_PERCENT);
+            int rounds = scene.names().isEmpty() || scene.target().isEmbedded() ? PLAIN_ROUNDS : MAX_ROUNDS;
+            int turn = number * MAX_ROUNDS;
+            if (!damaged || scene.target().isReusable())
+                for (int i = 0; i < rounds && cluster.isUsable() && !mix.hasPlannedEnough(); i++)
+                    runRound(cluster, dice, turn++, planner.plan(cluster, scene));
+            // damage ends a cluster, so it comes last
+            if (damaged && cluster.isUsable())
+                runRound(cluster, dice, turn, planner.plan(cluster, scene.only(dice.oneOf(damages))));
+        });
+        return new Outcome(run, feedback.explored(Map.of()).since(before));
+    }
+
+    private ClusterRun use(int turn, Coverage coverage, BiConsumer<HuntedCluster, Scene> work) {
+        return clusters.use(
+                DiskSetting.forHunt(c),
+                fixed -> Choices.drawn(fixed, c.seed(), turn),
+                coverage,
+                Optional.empty(),
+                cluster -> {
+                    Repertoire repertoire =
+                            Repertoire.of(cluster.target(), c.options().hunt().faults());
+                    coverage.clusterStarted(cluster.target(), repertoire);
+                    work.accept(cluster, new Scene(cluster.target(), repertoire.names(), coverage.pace, Style.PLAIN));
+                });
+    }
+
+    private boolean runRound(HuntedCluster cluster, Dice dice, int turn, RoundPlan plan) {
+        return cluster.run(
+                dice.random().nextLong(), Choices.drawn(c.options().hunt().choices(), c.seed(), turn), plan);
+    }
+}

@@ -1,0 +1,194 @@
+package hunt.planning;
+
+import static org.hamcrest.MatcherAssert.assertThat;
+import static org.hamcrest.Matchers.both;
+import static org.hamcrest.Matchers.contains;
+import static org.hamcrest.Matchers.empty;
+import static org.hamcrest.Matchers.everyItem;
+import static org.hamcrest.Matchers.greaterThan;
+import static org.hamcrest.Matchers.in;
+import static org.hamcrest.Matchers.is;
+import static org.hamcrest.Matchers.lessThan;
+import static org.hamcrest.Matchers.not;
+
+import hunt.FakeHunt;
+import hunt.FakeReplicas;
+import hunt.corpus.Explored;
+import hunt.coverage.Pace;
+import hunt.planning.SimulatedMix.StartCost;
+import hunt.planning.Situation.Family;
+import hunt.steps.FaultTraits;
+import hunt.steps.StepSyntax;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import nemesis.kinds.FaultKind;
+import nemesis.kinds.FaultKinds;
+import nemesis.kinds.Trait;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import search.Choices;
+import search.Dice;
+import search.ScheduleStep;
+
+/** Draws whole hunts without running them. */
+class MixesTest {
+    private static final int SEEDS = 10;
+    private static final long ROUND_MS = 2500;
+    private static final long EPISODE_MS = 1200;
+
+    private static Scene simulated;
+    private static Scene realTime;
+    private static Scene oneNode;
+
+    @BeforeAll
+    static void makeScenes(@TempDir Path folder) {
+        var pace = new Pace();
+        pace.addFailover(FaultKinds.named("kill"), 300);
+        Stream<String> faults = FaultKinds.ALL.stream()
+                .filter(Trait.DAMAGES_NODE.or(Trait.UNREPEATABLE).negate())
+                .map(FaultKind::name);
+        List<String> names = Stream.concat(faults, Stream.of("compact")).toList();
+        new FakeHunt(folder).run("", c -> {
+            simulated = new Scene(new FakeReplicas(c, 3, FakeReplicas.Defect.NONE), names, pace, Style.PLAIN);
+            oneNode = new Scene(new FakeReplicas(c, 1, FakeReplicas.Defect.NONE), names, pace, Style.PLAIN)
+                    .without(FaultTraits.named(Trait.ON_NETWORK));
+        });
+        realTime = simulated.in(Style.REAL_TIME).without(name -> !name.equals("compact") && Scene.needsSimulator(name));
+    }
+
+    private static List<Episode> hunt(int seed, Scene scene, int earlierEpisodes, int count, long episodeMs) {
+        var mix = new RealTimeMix(new Dice(seed), false, _ -> false, earlierEpisodes, () -> ROUND_MS);
+        List<Episode> ran = new ArrayList<>();
+        while (ran.size() < count)
+            for (Episode episode : mix.nextRound(scene)) {
+                ran.add(episode);
+                if (!mix.episodeEnded(episodeMs)) break;
+            }
+        return ran;
+    }
+
+    private static List<Episode> run(int seed, Scene scene, StartCost cost) {
+        var mix = new SimulatedMix(new Dice(seed), cost);
+        List<Episode> ran = new ArrayList<>();
+        while (!mix.hasPlannedEnough()) ran.addAll(mix.nextRound(scene));
+        return ran;
+    }
+
+    private static List<Episode> runs(int count, StartCost cost) {
+        return IntStream.range(0, count)
+                .mapToObj(seed -> run(seed, simulated, cost))
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    private static List<ScheduleStep> faults(List<Episode> episodes) {
+        return episodes.stream()
+                .flatMap(episode -> episode.steps().stream())
+                .filter(StepSyntax::isFault)
+                .toList();
+    }
+
+    private static <T> int percent(List<T> all, Predicate<T> wanted) {
+        return (int) (100 * all.stream().filter(wanted).count() / all.size());
+    }
+
+    private static boolean sweeps(Episode episode) {
+        return episode.situation().family() == Family.SWEEP
+                || StepSyntax.faultsOf(episode.steps()).stream().anyMatch(FaultKinds::needsProbe);
+    }
+
+    @Test
+    void aSlowClusterGetsTheBasicFaultsOnItsLeaderFirst() {
+        for (int seed = 0; seed < SEEDS; seed++) {
+            List<Episode> first = hunt(seed, realTime, 1000, 6, 10 * ROUND_MS);
+            assertThat(
+                    first.stream()
+                            .map(episode -> faults(List.of(episode)).getLast().name())
+                            .toList(),
+                    contains("blackhole", "blackhole", "cut", "power-loss", "kill", "stop"));
+            assertThat(first.get(1).steps().getFirst().toString(), is("pause leader"));
+            assertThat(percent(first, MixesTest::sweeps), is(0));
+        }
+    }
+
+    @Test
+    void failpointsHaveASmallShareOfAShortHunt() {
+        for (int seed = 0; seed < SEEDS; seed++) {
+            List<Episode> ran = hunt(seed, realTime, 0, 40, EPISODE_MS);
+            assertThat(percent(ran, MixesTest::sweeps), both(greaterThan(0)).and(lessThan(12)));
+            assertThat(percent(ran, it -> it.situation().family() == Family.BASIC), greaterThan(70));
+        }
+    }
+
+    @Test
+    void theirShareGrowsInALongHuntAndWithACorpus() {
+        assertThat(percent(hunt(1, realTime, 0, 200, EPISODE_MS), MixesTest::sweeps), greaterThan(28));
+        assertThat(percent(hunt(1, realTime, 200, 40, EPISODE_MS), MixesTest::sweeps), greaterThan(25));
+    }
+
+    @Test
+    void eachSituationIsDrawn() {
+        assertThat(missed(realTime, hunt(1, realTime, 0, 200, EPISODE_MS)), is(empty()));
+        assertThat(missed(simulated, runs(50, StartCost.LOW)), is(empty()));
+    }
+
+    private static List<Situation> missed(Scene scene, List<Episode> ran) {
+        return Situation.possibleIn(scene).stream()
+                .filter(situation -> ran.stream().noneMatch(it -> it.situation() == situation))
+                .toList();
+    }
+
+    @Test
+    void runsDrawEachFault() {
+        assertThat(simulated.names(), everyItem(in(StepSyntax.faultsOf(faults(runs(50, StartCost.LOW))))));
+    }
+
+    @Test
+    void aRunFollowsFromItsSeed() {
+        assertThat(run(1, simulated, StartCost.LOW), is(run(1, simulated, StartCost.LOW)));
+        assertThat(run(1, simulated, StartCost.LOW), is(not(run(2, simulated, StartCost.LOW))));
+    }
+
+    @Test
+    void dearRestartsAreRare() {
+        Predicate<ScheduleStep> restarts =
+                step -> FaultTraits.named(Scene::restarts).test(step.name());
+        assertThat(percent(faults(runs(SEEDS, StartCost.LOW)), restarts), greaterThan(15));
+        assertThat(
+                percent(faults(runs(SEEDS, StartCost.HIGH)), restarts),
+                both(greaterThan(0)).and(lessThan(8)));
+    }
+
+    @Test
+    void anyFaultModelGetsValidStepsOfItsOwnFaults() {
+        for (Scene all : List.of(simulated, oneNode, realTime)) {
+            for (String name : all.names()) requireValid(1, all.only(name));
+            for (int seed = 0; seed < 3 * SEEDS; seed++) {
+                List<String> some = Choices.drawn(Map.of(), 1, seed).subset("faults", all.names());
+                requireValid(seed, all.without(some::contains));
+            }
+        }
+    }
+
+    private static void requireValid(int seed, Scene scene) {
+        List<Episode> ran =
+                scene.style().simulated() ? run(seed, scene, StartCost.LOW) : hunt(seed, scene, 200, 15, EPISODE_MS);
+        ran.forEach(episode -> episode.steps().forEach(new StepSyntax(scene.target())::requireForm));
+        assertThat(StepSyntax.faultsOf(faults(ran)), everyItem(in(scene.names())));
+    }
+
+    @Test
+    void theAdditionsOfRunsAddUp() {
+        var before = new Explored(Map.of("seen", Set.of("a")), Map.of("tried", Map.of("a", 2, "b", 1)));
+        var added = new Explored(Map.of("seen", Set.of("b")), Map.of("tried", Map.of("a", 1)));
+        assertThat(before.plus(added).counts("tried"), is(Map.of("a", 3, "b", 1)));
+        assertThat(before.plus(added).since(before), is(added));
+    }
+}
