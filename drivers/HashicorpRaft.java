@@ -7,7 +7,6 @@ import driver.Refused;
 import driver.Told;
 import java.io.IOException;
 import java.net.Socket;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -15,11 +14,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import kit.Repository;
 
 /** The store is in {@code hashicorp-raft/}. Go builds it on demand, unless {@code --binary} names a build. */
 public class HashicorpRaft implements KeyValueServer {
-    private static final Path MODULE = Repository.find().root().resolve("drivers/hashicorp-raft/go.mod");
     /** A row of a reply has a key, its value and its version. */
     private static final int ROW_WORDS = 3;
 
@@ -31,7 +28,7 @@ public class HashicorpRaft implements KeyValueServer {
     @Override
     public List<String> command(Place node, List<Integer> members) {
         List<String> line = new ArrayList<>(List.of(
-                node.program(MODULE.toString()),
+                node.program("drivers/hashicorp-raft/go.mod"),
                 "--id=" + node.id(),
                 "--data=" + node.folder(),
                 "--listen=" + node.at("client"),
@@ -130,7 +127,8 @@ public class HashicorpRaft implements KeyValueServer {
 
         @Override
         public boolean compareAndSet(String key, String expected, String value) throws Exception {
-            return Boolean.parseBoolean(ask("compare-and-set", key, expected, value).getFirst());
+            return Boolean.parseBoolean(
+                    ask("compare-and-set", key, expected, value).getFirst());
         }
 
         @Override
@@ -150,7 +148,8 @@ public class HashicorpRaft implements KeyValueServer {
 
         @Override
         public Optional<Versioned> getVersioned(String key, boolean locally) throws Exception {
-            return Optional.ofNullable(askForRows(locally ? "get-locally" : "get", key).get(key));
+            return Optional.ofNullable(
+                    askForRows(locally ? "get-locally" : "get", key).get(key));
         }
 
         @Override

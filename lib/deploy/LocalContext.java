@@ -2,6 +2,7 @@ package deploy;
 
 import cluster.Port;
 import cluster.Program;
+import compile.GoProgram;
 import driver.Certificate;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -132,7 +133,9 @@ final class LocalContext implements NodeContext, AutoCloseable {
         return plan.c()
                 .options()
                 .binary()
-                .map(file -> Program.executable("--binary", file).toString())
+                .map(file -> Program.executable("--binary", file))
+                .or(() -> GoProgram.named(usual, plan.c().repository()))
+                .map(Path::toString)
                 .orElse(usual);
     }
 

@@ -18,7 +18,10 @@ public interface Place {
     /** Empty at first, and the node's alone; it is there as long as the cluster is. */
     Path folder();
 
-    /** The program of {@code --binary}, else this word, which is looked for on the PATH. */
+    /**
+     * The program of {@code --binary}, else this word, which is looked for on the PATH. A bundled driver may name
+     * {@code drivers/NAME/go.mod}, and gets the build of that module.
+     */
     String program(String usual);
 
     /** The path of a program that the node needs. If a local node lacks it, the case is skipped and names the command. */

@@ -3,6 +3,7 @@ package deploy.remote;
 import static java.util.stream.Collectors.joining;
 import static kit.cli.CommandText.quoted;
 
+import compile.GoProgram;
 import deploy.Launch;
 import deploy.NodeContext;
 import deploy.Site;
@@ -211,7 +212,12 @@ final class SshNode extends HostedNode {
 
             @Override
             public String program(String usual) {
-                return plan.c().options().binary().map(SshNode.this::shipped).orElse(usual);
+                return plan.c()
+                        .options()
+                        .binary()
+                        .or(() -> GoProgram.named(usual, plan.c().repository()))
+                        .map(SshNode.this::shipped)
+                        .orElse(usual);
             }
 
             @Override
