@@ -19,6 +19,7 @@ products:
   xodus: {case: 802, target: xodus}
   fjall: {case: 802, driver: drivers/fjall/fjall.yaml, program: fjall-engine}
   pebble: {case: 802, driver: drivers/pebble/pebble.yaml, program: pebble-engine}
+  hashicorp-raft: {case: 248, target: hashicorp-raft, program: raft-store}
 
 bugs:
   h2-synced-commits:
@@ -334,6 +335,46 @@ bugs:
     report: https://issues.apache.org/jira/browse/KAFKA-20734
     symptom:
       check: 'settled\.none-is-open|committed\.are-read|rolled-back\.are-not|seen\.whole-and-once'
+
+  # The store on hashicorp/raft was written with these reports known.
+  hashicorp-raft-695:
+    product: hashicorp-raft
+    summary: A heartbeat raises the term beside the main thread, and a deposed leader appends in the new term.
+    affected: 1.7.3
+    report: https://github.com/hashicorp/raft/issues/695
+    symptom:
+      check: 'replicas\.agree|history\..*|k23\.one-leader-per-term'
+
+  hashicorp-raft-696:
+    product: hashicorp-raft
+    summary: After an interrupted leadership transfer, the node refuses all writes when it leads again.
+    affected: 1.7.3
+    report: https://github.com/hashicorp/raft/issues/696
+    unconfirmed: The report tested a later commit. The source of this release has a send that can block in that way.
+    symptom:
+      check: 'cluster\..*-in-time'
+      text: 'leadership transfer in progress'
+      steps: 'transfer-leader'
+
+  hashicorp-raft-697:
+    product: hashicorp-raft
+    summary: A follower keeps conflicting entries when it installs a snapshot, and is sent snapshots for ever.
+    affected: 1.7.3
+    report: https://github.com/hashicorp/raft/issues/697
+    unconfirmed: The report tested a later commit. Where logs are truncated, the next entry has the same symptom.
+    symptom:
+      check: 'cluster\.catches-up-in-time'
+      steps: 'trailing-logs=(2|32)\b'
+
+  hashicorp-raft-612:
+    product: hashicorp-raft
+    summary: A leader stops replicating to a follower, but goes on sending heartbeats.
+    affected: 1.7.3
+    report: https://github.com/hashicorp/raft/issues/612
+    unconfirmed: The cause is open. A deadlock of the pipeline and a stalled disk have both been proposed.
+    symptom:
+      check: 'cluster\.catches-up-in-time'
+      steps: 'trailing-logs=10240'
 
   # These entries, and parts of their drivers, were written with the bugs known: see docs/discoveries.md.
   badger-empty-value:

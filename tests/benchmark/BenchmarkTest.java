@@ -79,10 +79,10 @@ class BenchmarkTest {
 
     private String run(int exitCode, String... args) {
         hunted.clear();
-        Hunter hunter = (release, _, _) -> {
-            hunted.add(release.name());
+        Hunter hunter = (trial, _, _) -> {
+            hunted.add(trial.name());
             duringHunt.run();
-            return results.getOrDefault(release.name(), complete());
+            return results.getOrDefault(trial.name(), complete());
         };
         var bytes = new ByteArrayOutputStream();
         var out = new PrintStream(bytes, true, StandardCharsets.UTF_8);
@@ -97,7 +97,8 @@ class BenchmarkTest {
     }
 
     private static Finding finding(String title, String text, int seconds) {
-        return new Finding("248/" + title, text, seconds * 1000L, 3, "kill leader", title.endsWith(", known"));
+        return new Finding(
+                "248/" + title, text, seconds * 1000L, seconds * 2000L, 3, "kill leader", title.endsWith(", known"));
     }
 
     @Test
@@ -124,8 +125,43 @@ class BenchmarkTest {
     @ParameterizedTest
     @CsvSource({"durable-too,lost,3,kill", "durable,stale,3,kill", "durable,lost,1,kill", "durable,lost,3,pause"})
     void eachPartOfASymptomMustMatch(String check, String text, int nodes, String steps) {
-        results.put("store@1.10", complete(new Finding(check, text, 1, nodes, steps, false)));
+        results.put("store@1.10", complete(new Finding(check, text, 1, 1, nodes, steps, false)));
         assertThat(run(0), containsString("0 of 3 found; 3 missed"));
+    }
+
+    @Test
+    void severalSeedsGiveAShareAndMedians() {
+        results.put("store@1.10", complete(finding("durable", "lost", 2)));
+        results.put("store@1.10-seed3", complete(finding("durable", "lost", 5), finding("durable", "lost", 9)));
+        results.put("store@2.0-seed2", complete(finding("durable", "lost", 1)));
+        results.put("log@3.0-seed2", HuntResult.notRun(Status.SETUP_ERROR, "no start"));
+        String printed = run(1, "--seeds", "3", "--simulate");
+        assertThat(
+                printed,
+                stringContainsInOrder(
+                        "| loss | store@1.10 | found in 2 of 3 | 3.5 | 7.0 |",
+                        "| crash | store@1.10 | found in 0 of 3 |  |  |",
+                        "| found in 0 of 3; 1 not run, set-up error: no start |",
+                        "| store@2.0 | false alarm |",
+                        "| store@2.0-seed2 | 248/durable |",
+                        "2 of 9 found, median 3.5 s; 6 missed, 1 not run",
+                        "CPU time to red: median 7.0 s",
+                        "each of 3 seeds, in simulation"));
+        assertThat(printed, endsWith(run(1, "--report", path("runs/benchmark"))));
+        run(1, "--seeds", "3", "--simulate");
+        assertEquals(List.of("log@3.0-seed2"), hunted);
+        assertThat(run(2, "--seeds", "3"), containsString("cannot mix"));
+        assertThat(run(2, "--simulate"), containsString("cannot mix"));
+    }
+
+    @Test
+    void aResultWithoutSeedsOrCpuTimeIsStillReported() {
+        write("older/log@3.0.json", """
+            {"conditions": {"code": "a", "budgetMs": 1000}, "selection": ["144", "--driver", "Log.java"],
+             "result": {"status": "COMPLETE", "reason": "", "findings": [
+              {"title": "gapless", "counterexample": "", "firstMs": 500, "nodes": 3, "steps": "", "inLedger": false}]}}
+            """);
+        assertThat(run(0, "--only", "log", "--report", path("older")), containsString("| found | 0.5 |  |"));
     }
 
     @Test
@@ -190,7 +226,7 @@ class BenchmarkTest {
     void anEditDuringAHuntDiscardsIt() {
         duringHunt = () -> write("drivers/Store.java", "changed");
         assertThat(run(2), containsString("the checkout has changed"));
-        assertThat(run(0), containsString("3 of 3 releases to hunt"));
+        assertThat(run(0), containsString("3 of 3 hunts to run"));
     }
 
     @Test
@@ -219,6 +255,8 @@ class BenchmarkTest {
     @CsvSource({
         "--only stor,2,matches none of",
         "--minutes 0,2,more than 0",
+        "--seeds 0,2,at least 1",
+        "--report . --simulate,2,hunts nothing",
         "--shard 3/2,2,not a shard",
         "--shard 4/4,4,no release is selected",
         "--report absent,2,no such folder",

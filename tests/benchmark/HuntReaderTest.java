@@ -73,13 +73,13 @@ class HuntReaderTest {
         event("check-failed").put("check", "248/durable");
         event("check-failed").put("check", "248/late").putObject("failure").put("got", "two leaders");
         HuntResult result = read("FAIL", """
-            {"clusters": 2, "huntedMs": 1000, "findings": [
-              {"title": "248/durable (lost)", "firstMs": 7, "cluster": "c2", "counterexample": "k1"}]}
+            {"clusters": 2, "huntedMs": 1000, "cpuMs": 1900, "findings": [
+              {"title": "248/durable (lost)", "firstMs": 7, "cpuMs": 13, "cluster": "c2", "counterexample": "k1"}]}
             """);
         assertEquals(
                 List.of(
-                        new Finding("248/durable (lost)", "k1", 7, 3, "kill all\nrecover", false),
-                        new Finding("248/late", "two leaders", 1000, 0, "", false)),
+                        new Finding("248/durable (lost)", "k1", 7, 13, 3, "kill all\nrecover", false),
+                        new Finding("248/late", "two leaders", 1000, 1900, 0, "", false)),
                 result.findings());
     }
 }

@@ -27,7 +27,7 @@ import runner.RunnerProcess;
 /** The parts of the benchmark that start processes. */
 @Tag("long")
 class RunnerProcessTest {
-    private static final Duration MINUTE = Duration.ofMinutes(1);
+    private static final Conditions MINUTE = new Conditions("", 60_000, 2, false);
     private static final int TERMINATED = 143;
 
     @TempDir
@@ -35,8 +35,9 @@ class RunnerProcessTest {
 
     private final Repository repository = Repository.find();
 
-    private static Release release(String program) {
-        return new Release(new Release.Product("store", "248", "absent-store", "", program, false), "1.0");
+    private static Trial trial(String program) {
+        return new Trial(
+                new Release(new Release.Product("store", "248", "absent-store", "", program, false), "1.0"), 2);
     }
 
     private static ProcessBuilder hangingRunner() {
@@ -79,8 +80,12 @@ class RunnerProcessTest {
     @Test
     void aHuntGoesOnAfterAFindingAndDoesNotShrink() {
         assertEquals(
-                "248 --target absent-store@1.0 --minutes 1.00000 --no-corpus --keep-going --shrink-minutes 0",
-                String.join(" ", DefaultHunter.arguments(release(""), Optional.empty(), MINUTE)));
+                "248 --target absent-store@1.0 --minutes 1.00000 --no-corpus --keep-going --shrink-minutes 0 --seed 2",
+                String.join(" ", DefaultHunter.arguments(trial(""), Optional.empty(), MINUTE)));
+        var simulated = new Conditions("", 60_000, 2, true);
+        assertEquals(
+                "--simulate",
+                DefaultHunter.arguments(trial(""), Optional.empty(), simulated).getLast());
     }
 
     @Test
@@ -88,9 +93,9 @@ class RunnerProcessTest {
         var hunter = new DefaultHunter(repository);
         assertEquals(
                 "release missing: absent-1.0 is not on the PATH",
-                hunter.hunt(release("absent"), MINUTE, folder).describe());
+                hunter.hunt(trial("absent"), MINUTE, folder).describe());
         assertThat(
-                hunter.hunt(release(""), MINUTE, folder).describe(),
+                hunter.hunt(trial(""), MINUTE, folder).describe(),
                 stringContainsInOrder("set-up error", "absent-store"));
     }
 

@@ -41,8 +41,14 @@ public final class Benchmark {
             names = "--minutes",
             paramLabel = "N",
             converter = Minutes.class,
-            description = "the time for each release (default: 1)")
+            description = "the time for each hunt (default: 1)")
     Duration budget = Duration.ofMinutes(1);
+
+    @Option(names = "--seeds", paramLabel = "N", description = "hunt each release with the seeds 1 to N (default: 1)")
+    int seeds = 1;
+
+    @Option(names = "--simulate", description = "hunt in simulation")
+    boolean simulated;
 
     @Option(
             names = "--results",
@@ -109,8 +115,10 @@ public final class Benchmark {
 
     private int score(CommandLine.ParseResult parsed) {
         if (!budget.isPositive()) throw new UsageError("--minutes must be more than 0");
-        if (!reported.isEmpty() && (parsed.hasMatchedOption("--minutes") || parsed.hasMatchedOption("--results")))
-            throw new UsageError("--report hunts nothing: leave --minutes and --results out");
+        if (seeds < 1) throw new UsageError("--seeds must be at least 1");
+        for (String option : List.of("--minutes", "--seeds", "--simulate", "--results"))
+            if (!reported.isEmpty() && parsed.hasMatchedOption(option))
+                throw new UsageError("--report hunts nothing: leave " + option + " out");
         List<Bug> bugs = BugFile.read(bugFile);
         List<Release> all = bugs.stream().flatMap(Bug::releases).distinct().toList();
         List<Release> selected = select(all);
@@ -150,19 +158,25 @@ public final class Benchmark {
     private SavedResults hunt(List<Release> selected, List<Release> all) {
         Unchecked.run("cannot create " + folder, () -> Files.createDirectories(folder));
         SavedResults results = SavedResults.read(List.of(folder), all);
-        results.require(Conditions.of(repository.root(), all, budget), "this run");
-        List<Release> due = selected.stream()
-                .filter(release -> !results.of(release).status().wasHunted())
+        Conditions conditions = currentConditions(all);
+        results.require(conditions, "this run");
+        List<Trial> trials =
+                selected.stream().map(results::trials).flatMap(List::stream).toList();
+        List<Trial> due = trials.stream()
+                .filter(trial -> !results.of(trial).status().wasHunted())
                 .toList();
-        err.println(
-                due.size() + " of " + selected.size() + " releases to hunt; results in " + repository.shown(folder));
-        for (Release release : due) {
-            err.print(release.name() + ": ");
-            HuntResult result = hunter.hunt(release, budget, folder.resolve(release.name()));
+        err.println(due.size() + " of " + trials.size() + " hunts to run; results in " + repository.shown(folder));
+        for (Trial trial : due) {
+            err.print(trial.name() + ": ");
+            HuntResult result = hunter.hunt(trial, conditions, folder.resolve(trial.name()));
             err.println(result.describe() + "; findings: " + result.findings().size());
-            results.require(Conditions.of(repository.root(), all, budget), "the checkout has changed, and now");
-            results.save(folder, release, result);
+            results.require(currentConditions(all), "the checkout has changed, and now");
+            results.save(folder, trial, result);
         }
         return results;
+    }
+
+    private Conditions currentConditions(List<Release> all) {
+        return Conditions.of(repository.root(), all, budget, seeds, simulated);
     }
 }

@@ -12,14 +12,18 @@ import kit.Digests;
 import kit.Leftovers;
 import kit.Unchecked;
 
-/** The code and the time that hunts had. Only results with equal conditions make one score. */
-record Conditions(String code, long budgetMs) {
+/** The code, the time and the seeds that hunts had. Only results with equal conditions make one score. */
+record Conditions(String code, long budgetMs, int seeds, boolean simulated) {
     private static final List<String> FOLDERS =
             List.of("lib", "cases", "drivers", "servers", "expected", "tools/benchmark");
     private static final int DIGEST_CHARS = 12;
 
+    Conditions {
+        seeds = Math.max(1, seeds); // older results have no such number
+    }
+
     /** Symptoms are not part of the code: they are matched anew for each report. */
-    static Conditions of(Path root, List<Release> releases, Duration budget) {
+    static Conditions of(Path root, List<Release> releases, Duration budget, int seeds, boolean simulated) {
         Stream<String> drivers =
                 releases.stream().map(release -> release.product().driver()).filter(driver -> !driver.isEmpty());
         String listing = Stream.concat(FOLDERS.stream(), drivers)
@@ -33,10 +37,16 @@ record Conditions(String code, long budgetMs) {
                 .sorted()
                 .collect(Collectors.joining("\n"));
         String digest = Digests.sha256(listing.getBytes(StandardCharsets.UTF_8));
-        return new Conditions(digest.substring(0, DIGEST_CHARS), budget.toMillis());
+        return new Conditions(digest.substring(0, DIGEST_CHARS), budget.toMillis(), seeds, simulated);
+    }
+
+    Duration budget() {
+        return Duration.ofMillis(budgetMs);
     }
 
     String describe() {
-        return String.format(Locale.ROOT, "code %s, %.1f s for each release", code, budgetMs / 1e3);
+        return String.format(Locale.ROOT, "code %s, %.1f s for each release", code, budgetMs / 1e3)
+                + (seeds == 1 ? "" : " and each of " + seeds + " seeds")
+                + (simulated ? ", in simulation" : "");
     }
 }

@@ -23,14 +23,16 @@ record DefaultHunter(Repository repository) implements Hunter {
     private static final int LOG_TAIL_BYTES = 2000;
 
     @Override
-    public HuntResult hunt(Release release, Duration budget, Path folder) {
+    public HuntResult hunt(Trial trial, Conditions conditions, Path folder) {
+        Release release = trial.release();
+        Duration budget = conditions.budget();
         Optional<Path> binary = release.program().flatMap(OperatingSystem::onPath);
         if (release.program().isPresent() && binary.isEmpty())
             return HuntResult.notRun(Status.MISSING, release.program().get() + " is not on the PATH");
 
         Path log = Unchecked.get("cannot create " + folder, () -> Files.createDirectories(folder))
                 .resolve("runner.log");
-        ProcessBuilder command = RunnerProcess.command(repository, arguments(release, binary, budget))
+        ProcessBuilder command = RunnerProcess.command(repository, arguments(trial, binary, conditions))
                 .directory(repository.root().toFile())
                 .redirectError(log.toFile());
         // the checkout's own runs/ keeps only the latest runs
@@ -45,12 +47,14 @@ record DefaultHunter(Repository repository) implements Hunter {
         return HuntReader.read(events, budget, "exit code " + exitCode + (tail.isEmpty() ? "" : ", " + tail.getLast()));
     }
 
-    static List<String> arguments(Release release, Optional<Path> binary, Duration budget) {
-        List<String> arguments = new ArrayList<>(release.selection());
+    static List<String> arguments(Trial trial, Optional<Path> binary, Conditions conditions) {
+        List<String> arguments = new ArrayList<>(trial.release().selection());
         binary.ifPresent(file ->
                 arguments.addAll(List.of("--binary", file.toAbsolutePath().toString())));
-        String minutes = String.format(Locale.ROOT, "%.5f", budget.toMillis() / 60_000.0);
+        String minutes = String.format(Locale.ROOT, "%.5f", conditions.budgetMs() / 60_000.0);
         arguments.addAll(List.of("--minutes", minutes, "--no-corpus", "--keep-going", "--shrink-minutes", "0"));
+        arguments.addAll(List.of("--seed", String.valueOf(trial.seed())));
+        if (conditions.simulated()) arguments.add("--simulate");
         return arguments;
     }
 }

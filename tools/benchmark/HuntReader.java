@@ -54,6 +54,7 @@ final class HuntReader {
                     found.path("title").asText(),
                     found.path("counterexample").asText(),
                     found.path("firstMs").asLong(),
+                    found.path("cpuMs").asLong(),
                     schedule.path("nodes").asInt(),
                     Json.values(schedule.path("steps")).map(JsonNode::asText).collect(Collectors.joining("\n")),
                     // older files say it only in the title
@@ -65,6 +66,7 @@ final class HuntReader {
                     failed.path("check").asText(),
                     failed.at("/failure/got").asText(),
                     hunt.path("huntedMs").asLong(),
+                    hunt.path("cpuMs").asLong(),
                     0,
                     "",
                     false);

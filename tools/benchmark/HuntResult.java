@@ -27,9 +27,11 @@ record HuntResult(Status status, String reason, List<Finding> findings) {
      * The first of some equal findings.
      *
      * @param title as in hunt.json, such as {@code 248/history.is-linearizable (stale read), known}
+     * @param cpuMs the CPU time of all processes until then; 0 if it is unknown
      * @param steps the settings and steps of its cluster, one in each line
      */
-    record Finding(String title, String counterexample, long firstMs, int nodes, String steps, boolean inLedger) {
+    record Finding(
+            String title, String counterexample, long firstMs, long cpuMs, int nodes, String steps, boolean inLedger) {
         String check() {
             return title.replaceFirst("^[^/ ]*/", "").split("[ ,]", 2)[0];
         }
@@ -37,6 +39,10 @@ record HuntResult(Status status, String reason, List<Finding> findings) {
 
     static HuntResult notRun(Status status, String reason) {
         return new HuntResult(status, reason, List.of());
+    }
+
+    boolean isComplete() {
+        return status == Status.COMPLETE;
     }
 
     String describe() {

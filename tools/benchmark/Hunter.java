@@ -1,10 +1,9 @@
 package benchmark;
 
 import java.nio.file.Path;
-import java.time.Duration;
 
-/** Hunts one release. */
+/** Hunts one release with one seed. */
 interface Hunter {
     /** The folder takes the logs and the evidence. */
-    HuntResult hunt(Release release, Duration budget, Path folder);
+    HuntResult hunt(Trial trial, Conditions conditions, Path folder);
 }

@@ -9,46 +9,49 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import kit.Unchecked;
 import kit.UsageError;
 import kit.text.Json;
 import kit.text.ResultFile;
 
-/** The results of one score, with a file for each release, so that runs can be resumed and shards merged. */
+/** The results of one score, with a file for each trial, so that runs can be resumed and shards merged. */
 final class SavedResults {
     private static final String ADVICE = "; one score cannot mix them, so use another folder with --results";
 
     private record Saved(Conditions conditions, List<String> selection, HuntResult result) {}
 
-    private final Map<Release, HuntResult> results = new HashMap<>();
+    private final Map<Trial, HuntResult> results = new HashMap<>();
     private Optional<Conditions> conditions = Optional.empty();
 
     static SavedResults read(List<Path> folders, List<Release> releases) {
         var all = new SavedResults();
         for (Path folder : folders)
-            for (Release release : releases) {
-                Path file = file(folder, release);
-                if (Files.exists(file)) all.merge(release, file);
-            }
+            for (Release release : releases)
+                // the first result gives the number of seeds
+                for (int seed = 1; seed <= all.seeds(); seed++) all.merge(new Trial(release, seed), folder);
         return all;
     }
 
-    private static Path file(Path folder, Release release) {
-        return folder.resolve(release.name() + ".json");
+    private static Path file(Path folder, Trial trial) {
+        return folder.resolve(trial.name() + ".json");
     }
 
-    private void merge(Release release, Path file) {
+    private void merge(Trial trial, Path folder) {
+        Path file = file(folder, trial);
+        if (!Files.exists(file)) return;
+        Release release = trial.release();
         Saved saved = parse(file);
         require(saved.conditions(), file.toString());
-        HuntResult earlier = of(release);
+        HuntResult earlier = of(trial);
         if (saved.result().status().wasHunted()) {
             if (!saved.selection().equals(release.selection()))
                 throw new UsageError(
                         file + " is from the hunt " + saved.selection() + ", not " + release.selection() + ADVICE);
             if (earlier.status().wasHunted() && !earlier.equals(saved.result()))
-                throw new UsageError(file + " is a second result for " + release.name() + "; a score has only one");
+                throw new UsageError(file + " is a second result for " + trial.name() + "; a score has only one");
         }
-        if (!earlier.status().wasHunted()) results.put(release, saved.result());
+        if (!earlier.status().wasHunted()) results.put(trial, saved.result());
     }
 
     private static Saved parse(Path file) {
@@ -68,14 +71,24 @@ final class SavedResults {
         conditions = Optional.of(given);
     }
 
-    void save(Path folder, Release release, HuntResult result) {
-        var saved = new Saved(conditions.orElseThrow(), release.selection(), result);
-        ResultFile.keep(file(folder, release), Json.indented(saved));
-        results.put(release, result);
+    void save(Path folder, Trial trial, HuntResult result) {
+        var saved = new Saved(conditions.orElseThrow(), trial.release().selection(), result);
+        ResultFile.keep(file(folder, trial), Json.indented(saved));
+        results.put(trial, result);
     }
 
-    HuntResult of(Release release) {
-        return results.getOrDefault(release, HuntResult.notRun(Status.PENDING, ""));
+    int seeds() {
+        return conditions.map(Conditions::seeds).orElse(1);
+    }
+
+    List<Trial> trials(Release release) {
+        return IntStream.rangeClosed(1, seeds())
+                .mapToObj(seed -> new Trial(release, seed))
+                .toList();
+    }
+
+    HuntResult of(Trial trial) {
+        return results.getOrDefault(trial, HuntResult.notRun(Status.PENDING, ""));
     }
 
     Optional<Conditions> conditions() {

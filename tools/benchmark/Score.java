@@ -1,10 +1,10 @@
 package benchmark;
 
 import benchmark.HuntResult.Finding;
-import benchmark.HuntResult.Status;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalDouble;
+import java.util.stream.Stream;
 import kit.cli.Commands;
 
 /** Attributes the findings on the selected releases to the entries. */
@@ -21,8 +21,13 @@ record Score(List<Bug> bugs, List<Release> selected, SavedResults results) {
         return bugs.stream().flatMap(bug -> bug.control().stream()).anyMatch(release::equals);
     }
 
+    /** One result for each seed. */
+    Stream<HuntResult> hunts(Release release) {
+        return results.trials(release).stream().map(results::of);
+    }
+
     boolean isComplete(Release release) {
-        return results.of(release).status() == Status.COMPLETE;
+        return hunts(release).allMatch(HuntResult::isComplete);
     }
 
     /** A finding counts for one bug only: the first that the release has and whose symptom matches. */
@@ -32,16 +37,24 @@ record Score(List<Bug> bugs, List<Release> selected, SavedResults results) {
                 .findFirst();
     }
 
-    /** Empty if the bug was not found. A finding counts even if a ledger lists it. */
-    OptionalDouble secondsToRed(Bug bug) {
-        return results.of(bug.affected()).findings().stream()
-                .filter(finding -> cause(bug.affected(), finding).equals(Optional.of(bug)))
-                .mapToDouble(finding -> finding.firstMs() / 1e3)
-                .min();
+    /** The bug's first finding in each hunt that found it. A finding counts even if a ledger lists it. */
+    List<Finding> finds(Bug bug) {
+        return hunts(bug.affected())
+                .flatMap(hunt -> firstFind(bug, hunt).stream())
+                .toList();
     }
 
-    boolean isMissed(Bug bug) {
-        return isComplete(bug.affected()) && secondsToRed(bug).isEmpty();
+    private Optional<Finding> firstFind(Bug bug, HuntResult hunt) {
+        return hunt.findings().stream()
+                .filter(finding -> cause(bug.affected(), finding).equals(Optional.of(bug)))
+                .min(Comparator.comparingLong(Finding::firstMs));
+    }
+
+    /** The hunts that neither found the bug nor ran their full time. */
+    List<HuntResult> notRun(Bug bug) {
+        return hunts(bug.affected())
+                .filter(hunt -> !hunt.isComplete() && firstFind(bug, hunt).isEmpty())
+                .toList();
     }
 
     boolean isFalseAlarm(Release release, Finding finding) {
@@ -51,14 +64,17 @@ record Score(List<Bug> bugs, List<Release> selected, SavedResults results) {
     }
 
     boolean hasFalseAlarm(Release release) {
-        return results.of(release).findings().stream().anyMatch(finding -> isFalseAlarm(release, finding));
+        return hunts(release)
+                .flatMap(hunt -> hunt.findings().stream())
+                .anyMatch(finding -> isFalseAlarm(release, finding));
     }
 
     /** A miss is a measurement, not a failure. */
     int exitCode() {
         if (selected.stream().anyMatch(this::hasFalseAlarm)) return 1;
-        if (selected.stream().anyMatch(release -> !results.of(release).status().wasHunted()))
-            return Commands.SETUP_BROKEN;
+        if (selected.stream()
+                .flatMap(this::hunts)
+                .anyMatch(hunt -> !hunt.status().wasHunted())) return Commands.SETUP_BROKEN;
         return selected.stream().allMatch(this::isComplete) ? 0 : 1;
     }
 }

@@ -40,7 +40,8 @@ record SubjectList(Repository repository, List<String> selection, PrintStream ou
             groups.computeIfAbsent(subject.group(), _ -> new ArrayList<>())
                     .add(red.stream().mapToDouble(Red::seconds).findFirst());
         }
-        groups.forEach((group, times) -> out.println(group + ": " + ScoreReport.tally(times)));
+        groups.forEach((group, times) -> out.println(group + ": "
+                + ScoreReport.tally(times.stream().flatMapToDouble(OptionalDouble::stream), times.size())));
     }
 
     private static List<Subject> read(Path file) {
