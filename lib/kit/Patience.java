@@ -10,6 +10,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import kit.simulated.Simulator;
+import kit.simulated.SkippedTime;
 
 /**
  * A wait with a limit. On a starved machine its time passes slower, as it does for the server that is waited for: by as
@@ -48,7 +49,7 @@ public final class Patience {
 
     /** @param slowdown how many times slower than alone the servers are */
     static Patience of(Duration limit, DoubleSupplier slowdown) {
-        return new Patience(limit, slowdown, System::nanoTime);
+        return new Patience(limit, slowdown, SkippedTime::nanoTime);
     }
 
     /** The longest that a wait with this limit can take. */

@@ -60,6 +60,8 @@ public final class PendingSteps {
                         + " node, one that has a fault already, or undoes no fault");
             if (ActiveFaults.isFault(step) && ActiveFaults.kindOf(step).has(Trait.DAMAGES_NODE))
                 throw new UsageError("only a hunt applies '" + step.name() + "', since the node may not come back");
+            if (ActiveFaults.isFault(step) && ActiveFaults.kindOf(step).has(Trait.NEEDS_SIMULATOR))
+                throw new UsageError("only a simulated hunt applies '" + step.name() + "'");
             model.take(step);
         }
         faultsOf(schedule)

@@ -55,7 +55,7 @@ public final class GeneratedTables {
         var table = new StringBuilder("| step | undone by |");
         systems.forEach(system -> table.append(" " + SystemNames.documented(system.name()) + " |"));
         table.append("\n" + "| --- ".repeat(systems.size() + 2) + "|\n");
-        for (FaultKind kind : FaultKinds.ALL) {
+        for (FaultKind kind : FaultKinds.IN_REAL_TIME) {
             if (kind.has(Trait.NEEDS_PROBE)) continue; // they depend on the program, and not on the kind of server
             table.append("| `%s`%s | `%s` |"
                     .formatted(

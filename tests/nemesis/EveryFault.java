@@ -34,7 +34,7 @@ final class EveryFault {
 
     /** The case fails unless each kind that the matrix offers was proven and undone, except for the excused ones. */
     static void apply(Case c, Deployed cluster, String... excused) {
-        for (FaultKind kind : FaultKinds.ALL)
+        for (FaultKind kind : FaultKinds.IN_REAL_TIME)
             if (!FaultMatrix.offers(c.header().system(), kind))
                 c.check(
                         kind.name() + ".is-unavailable",

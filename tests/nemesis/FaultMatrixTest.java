@@ -164,7 +164,7 @@ class FaultMatrixTest {
     /** Its network faults need a private network, which a case within this JVM cannot enter. */
     @Test
     void sql() {
-        String[] ofNetwork = FaultKinds.ALL.stream()
+        String[] ofNetwork = FaultKinds.IN_REAL_TIME.stream()
                 .filter(kind -> kind.has(Trait.ON_NETWORK))
                 .map(FaultKind::name)
                 .toArray(String[]::new);

@@ -28,7 +28,11 @@ public final class FaultTraits {
     }
 
     public static boolean cutsOneLink(FaultKind kind) {
-        return kind.syntax().aim() == FaultSyntax.Aim.PAIR;
+        return kind.syntax().aim() == FaultSyntax.Aim.PAIR && !aimsAtConnection(kind);
+    }
+
+    public static boolean aimsAtConnection(FaultKind kind) {
+        return kind.syntax().aim() == FaultSyntax.Aim.PAIR && kind.has(Trait.NEEDS_SIMULATOR);
     }
 
     public static boolean pauses(FaultKind kind) {

@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import kit.Skipped;
+import kit.simulated.Simulator;
 import nemesis.kinds.FaultDraws;
 import nemesis.kinds.FaultKind;
 import nemesis.kinds.FaultKinds;
@@ -49,6 +50,7 @@ public record Repertoire(List<String> names, Map<String, String> leftOut) {
         var repertoire = new Repertoire(new ArrayList<>(), new LinkedHashMap<>());
         for (FaultKind kind : FaultKinds.ALL) {
             String name = kind.name();
+            if (kind.has(Trait.NEEDS_SIMULATOR) && !Simulator.isInside() && !asked.contains(name)) continue;
             Optional<String> reason = asked.contains(name) || (standard && isModelled(kind, model))
                     ? outsideModel(kind, model, asked).or(() -> new FaultDraws(deployment).unavailable(kind))
                     : Optional.of(standard ? "outside the fault model; --faults adds them" : "not in --faults");

@@ -18,6 +18,7 @@ public final class TakenStep {
     private int begun;
     private int missed;
     private boolean hit;
+    private Optional<Trigger> fired = Optional.empty();
     private Optional<Skipped> refusal = Optional.empty();
 
     public TakenStep(ScheduleStep written) {
@@ -73,8 +74,18 @@ public final class TakenStep {
         return hit;
     }
 
+    /** For a trigger, with the event that it has met. That is no hit, since it breaks nothing. */
+    public synchronized void fire(Trigger pinned) {
+        fired = Optional.of(pinned);
+    }
+
+    public synchronized boolean hasFired() {
+        return fired.isPresent();
+    }
+
     /** The step for a schedule. A fault that missed here need not hit in a replay. */
     public synchronized ScheduleStep saved() {
+        if (Trigger.is(step)) return fired.map(Trigger::step).orElse(OptionalSteps.wrap(step));
         return StepSyntax.isFault(step) && missed == begun ? OptionalSteps.wrap(step) : withDrawnPoint();
     }
 

@@ -26,6 +26,10 @@ public record FaultDescription(
         return of(new FaultSyntax(name, FaultSyntax.Aim.NODE, List.of(parameters)), undoneBy);
     }
 
+    static FaultDescription onCluster(String name, String undoneBy, FaultSyntax.Parameter... parameters) {
+        return of(new FaultSyntax(name, FaultSyntax.Aim.NONE, List.of(parameters)), undoneBy);
+    }
+
     static FaultDescription untilRestart(String name, FaultSyntax.Parameter... parameters) {
         return onNode(name, "restart", parameters).with(Trait.RESTARTS, Trait.DISABLES_NODE);
     }

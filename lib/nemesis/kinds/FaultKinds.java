@@ -34,7 +34,14 @@ public final class FaultKinds {
             new UpgradeKind(),
             new FailpointKind(FailpointKind.Effect.KILL),
             new FailpointKind(FailpointKind.Effect.POWER_OFF),
-            new FailpointKind(FailpointKind.Effect.DELAY));
+            new FailpointKind(FailpointKind.Effect.DELAY),
+            new ConnectionKind(ConnectionKind.Effect.HOLD),
+            new ConnectionKind(ConnectionKind.Effect.RESET),
+            new QuickRestartKind("quick-restart", new KillKind()),
+            new QuickRestartKind("quick-reboot", new PowerLossKind()),
+            new SkipTimeKind());
+
+    public static final List<FaultKind> IN_REAL_TIME = ALL.stream().filter(Trait.NEEDS_SIMULATOR.negate()).toList();
 
     private FaultKinds() {}
 
@@ -59,7 +66,7 @@ public final class FaultKinds {
     }
 
     public static List<String> labels() {
-        return ALL.stream().map(kind -> kind.description().label()).distinct().toList();
+        return IN_REAL_TIME.stream().map(kind -> kind.description().label()).distinct().toList();
     }
 
     /** The label for a fault of a result. Any other fault, such as one of the user's, is a kind of its own. */

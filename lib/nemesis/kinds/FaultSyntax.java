@@ -15,9 +15,10 @@ public record FaultSyntax(String name, Aim aim, List<Parameter> parameters) {
 
     /** The nodes that the first arguments of a step name. */
     public enum Aim {
-        NODE("NODE"),
-        PAIR("FROM TO"),
-        GROUP("NODE...");
+        NONE(""),
+        NODE(" NODE"),
+        PAIR(" FROM TO"),
+        GROUP(" NODE...");
 
         private final String usage;
 
@@ -28,6 +29,7 @@ public record FaultSyntax(String name, Aim aim, List<Parameter> parameters) {
         /** The number of nodes in a step with so many arguments. */
         public int nodeCount(int arguments) {
             return switch (this) {
+                case NONE -> 0;
                 case NODE -> 1;
                 case PAIR -> 2;
                 case GROUP -> Math.max(1, arguments);
@@ -85,7 +87,7 @@ public record FaultSyntax(String name, Aim aim, List<Parameter> parameters) {
 
     /** For messages and the manual, such as {@code latency NODE MS}. */
     public String usage() {
-        return name + " " + aim.usage
+        return name + aim.usage
                 + parameters.stream().map(it -> " " + it.usage).collect(Collectors.joining());
     }
 }

@@ -15,6 +15,10 @@ public enum Trait implements Predicate<FaultKind> {
     NEEDS_LOSSY_DISK,
     /** It strikes at a function. */
     NEEDS_PROBE,
+    /** Only a hunt in a simulation can apply it. */
+    NEEDS_SIMULATOR,
+    /** It is over when its step ends. */
+    MOMENTARY,
     /** It strikes some time after its step. */
     STRIKES_LATER,
     /** Its step takes {@code any} for the least tried function or crash point. */

@@ -48,6 +48,9 @@ public abstract sealed class InetSocket permits TcpSocket, UdpSocket {
     /** Returns null without a peer. */
     public abstract Endpoint remote();
 
+    /** The route to its peer; for UDP, to that of the last datagram. Returns null if there is none. */
+    public abstract Route route();
+
     /** The current {@link Events}. */
     public abstract int readiness();
 

@@ -259,6 +259,11 @@ public final class TcpSocket extends InetSocket {
     }
 
     @Override
+    public Route route() {
+        return connection == null ? null : connection.route();
+    }
+
+    @Override
     public int available() {
         return connection == null ? 0 : connection.receiver().available();
     }

@@ -17,6 +17,7 @@ public final class UdpSocket extends InetSocket {
     private final Deque<Datagram> received = new ArrayDeque<>();
     private int usedBytes;
     private Endpoint remote;
+    private Route route;
 
     public UdpSocket(Owner owner, boolean v6) {
         super(owner, v6);
@@ -55,7 +56,7 @@ public final class UdpSocket extends InetSocket {
         Host target = hostAt(address);
         boolean isReply =
                 local().port() < PortTable.FIRST_EPHEMERAL && flow.destination().port() >= PortTable.FIRST_EPHEMERAL;
-        var route = new Route(flow, owner(), target.ownerOf(target.udpReceiver(flow)), isReply);
+        route = new Route(flow, owner(), target.ownerOf(target.udpReceiver(flow)), isReply);
         network().router().send(new Datagram(route, data));
     }
 
@@ -74,6 +75,7 @@ public final class UdpSocket extends InetSocket {
     }
 
     public void consume() {
+        route = received.element().route().reversed();
         usedBytes -= received.remove().data().length + OVERHEAD_BYTES;
     }
 
@@ -98,6 +100,11 @@ public final class UdpSocket extends InetSocket {
     @Override
     public Endpoint remote() {
         return remote;
+    }
+
+    @Override
+    public Route route() {
+        return route;
     }
 
     @Override

@@ -8,6 +8,7 @@ import java.util.stream.IntStream;
 import simulation.kernel.ControlService;
 import simulation.kernel.SimThread;
 import simulation.net.Host;
+import simulation.net.ListenerWait;
 import simulation.net.Network;
 import simulation.net.Rule;
 import simulation.net.TcpState;
@@ -20,6 +21,7 @@ import simulation.net.TcpState;
  * remove-host NODE
  * power-off NODE                 before its processes are killed
  * power-on NODE                  before they start again
+ * await-listeners FROM TO        before a quick restart; see {@link ListenerWait}
  * apply FROM TO PACKETS EFFECT   the rule's id; see {@link RuleSyntax}
  * release ID, affected ID        the number of affected packets
  * rules                          the ids in force
@@ -44,6 +46,7 @@ final class NetworkService implements ControlService {
             case "remove-host" -> change(network::removeHost, words);
             case "power-off" -> change(network::powerOff, words);
             case "power-on" -> change(network::powerOn, words);
+            case "await-listeners" -> awaitListeners(words.node(), words);
             case "apply" -> apply(RuleSyntax.parse(network, words));
             case "release" -> release(rule(words));
             case "affected" -> String.valueOf(rule(words).affected());
@@ -69,6 +72,10 @@ final class NetworkService implements ControlService {
         words.requireEnd();
         action.accept(node);
         return "";
+    }
+
+    private String awaitListeners(String from, Words words) {
+        return change(to -> ListenerWait.begin(network, from, to), words);
     }
 
     private String apply(Rule rule) {

@@ -4,6 +4,7 @@ import java.util.function.Predicate;
 import simulation.net.Effect;
 import simulation.net.Effects;
 import simulation.net.Network;
+import simulation.net.OneConnection;
 import simulation.net.Route;
 import simulation.net.Rule;
 
@@ -13,6 +14,7 @@ import simulation.net.Rule;
  * <pre>
  * PACKETS   all | requests | replies, each with an optional :PORT of either end
  * EFFECT    drop | reject | hold | delay NANOS JITTER_NANOS | lose SHARE | duplicate SHARE | throttle KB_PER_SECOND
+ *           | connection N EFFECT, for the connection of the N-th packet with data
  * </pre>
  */
 final class RuleSyntax {
@@ -44,6 +46,7 @@ final class RuleSyntax {
     private static Effect effect(Effects effects, Words words) {
         String name = words.next("an effect");
         return switch (name) {
+            case "connection" -> new OneConnection(words.next("a packet's number", Integer::parseInt), effect(effects, words));
             case "drop" -> effects.drop();
             case "reject" -> effects.reject();
             case "hold" -> effects.hold();

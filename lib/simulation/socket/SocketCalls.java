@@ -9,6 +9,7 @@ import simulation.kernel.ErrnoException;
 import simulation.kernel.Kernel;
 import simulation.kernel.Sys;
 import simulation.machine.MachineCalls;
+import simulation.net.InetSocket;
 import simulation.net.Network;
 import simulation.net.Owner;
 import simulation.net.Packet;
@@ -49,6 +50,11 @@ public final class SocketCalls {
         var writer = new PcapWriter(file);
         kernel.onClose(writer);
         kernel.get(Network.class).router().observe(packet -> writer.add(Duration.ofNanos(kernel.now()), packet));
+    }
+
+    /** Returns null unless the call's first argument is a TCP or UDP socket. */
+    public static InetSocket socketOf(Call call) {
+        return Descriptors.virtual(call.process(), call.intArgument(0)) instanceof InetFile<?> file ? file.socket : null;
     }
 
     private void hash(Packet packet) {

@@ -14,6 +14,7 @@ import simulation.kernel.SimThread;
  *   <li>{@code set NODE SINCE AHEAD GAIN} applies a {@link ClockSetting}.
  *   <li>{@code ask NODE} forgets the node's last reading, as {@code set} does.
  *   <li>{@code reading NODE} answers {@code PID SHOWN MACHINE} for that reading, or {@code none}.
+ *   <li>{@code skip NANOS} advances virtual time, and so all clocks, while no thread runs.
  * </ul>
  */
 final class ClockService implements ControlService {
@@ -34,6 +35,10 @@ final class ClockService implements ControlService {
                 set(arguments);
                 yield "ok";
             }
+            case "skip" -> {
+                skip(Long.parseLong(arguments));
+                yield "ok";
+            }
             case "ask" -> {
                 clockOf(arguments).forgetReading();
                 yield "ok";
@@ -43,7 +48,7 @@ final class ClockService implements ControlService {
                         .lastReading()
                         .map(it -> it.pid() + " " + it.shown() + " " + it.machine())
                         .orElse("none");
-            default -> throw new IllegalArgumentException("unknown verb " + verb + "; use set, ask or reading");
+            default -> throw new IllegalArgumentException("unknown verb " + verb + "; use set, ask, reading or skip");
         };
     }
 
@@ -53,6 +58,11 @@ final class ClockService implements ControlService {
         var setting = new ClockSetting(
                 Long.parseLong(words.group(2)), Long.parseLong(words.group(3)), Long.parseLong(words.group(4)));
         clockOf(words.group(1)).set(setting);
+    }
+
+    private void skip(long nanos) {
+        if (nanos < 0) throw new IllegalArgumentException("time cannot go back");
+        kernel.clock().advance(nanos);
     }
 
     private WallClock clockOf(String node) {

@@ -1,0 +1,105 @@
+package nemesis.kinds;
+
+import deploy.Deployment;
+import fault.Fault;
+import fault.Impact;
+import fault.Witness;
+import java.util.List;
+import java.util.Optional;
+import kit.Case;
+import kit.simulated.Simulator;
+import nemesis.kinds.FaultSyntax.Aim;
+import nemesis.kinds.FaultSyntax.Parameter;
+import search.Choices;
+import search.Dice;
+import search.ScheduleStep;
+
+/** The connection that carries a node's n-th packet to another is held in that direction, or reset. */
+final class ConnectionKind extends SimulatedKind {
+    private static final int PACKET = 2;
+    private static final String ALL = "all";
+    private static final List<String> PACKETS = List.of("1", "1", "1", "2", "3", "4", ALL);
+
+    enum Effect {
+        HOLD("hold", "blackhole"),
+        RESET("reject", "cut");
+
+        private final String inSimulator;
+        private final String plainKind;
+
+        Effect(String inSimulator, String plainKind) {
+            this.inSimulator = inSimulator;
+            this.plainKind = plainKind;
+        }
+    }
+
+    private final Effect effect;
+
+    ConnectionKind(Effect effect) {
+        super(FaultDescription.onLinks(Choices.word(effect), Aim.PAIR, Parameter.positiveOrName("PACKET", ALL::equals))
+                .aimedFormOf(effect.plainKind)
+                .labelled("partition", "connection " + Choices.word(effect))
+                .with(Trait.PARTITIONS));
+        this.effect = effect;
+    }
+
+    @Override
+    public Optional<String> unavailable(Deployment deployment, ScheduleStep step) {
+        return super.unavailable(deployment, step).or(() -> {
+            if (step.number(0) == step.number(1)) return Optional.of("it needs two different nodes");
+            return Optional.of("the nodes have no hosts of their own").filter(_ -> !deployment.isOnPrivateNetwork());
+        });
+    }
+
+    @Override
+    public List<ScheduleStep> draw(Dice dice, Deployment deployment, List<Integer> targets) {
+        int from = dice.oneOf(targets);
+        List<Integer> others = deployment.ids().stream().filter(id -> id != from).toList();
+        int to = others.isEmpty() ? from : dice.oneOf(others);
+        return List.of(new ScheduleStep(name(), List.of("" + from, "" + to, dice.oneOf(PACKETS))));
+    }
+
+    @Override
+    public FaultHandle apply(Case c, Deployment deployment, ScheduleStep step) {
+        String packet = step.arguments().get(PACKET);
+        String action = packet.equals(ALL) ? effect.inSimulator : "connection " + packet + " " + effect.inSimulator;
+        String rule = machine(deployment, step.number(0)) + " " + machine(deployment, step.number(1)) + " all " + action;
+        return FaultHandle.of(new RuleFault(step, rule).in(c));
+    }
+
+    /** Its witness is the simulator's count of packets. */
+    private static final class RuleFault implements Fault {
+        private final ScheduleStep step;
+        private final String rule;
+        private Optional<String> id = Optional.empty();
+
+        RuleFault(ScheduleStep step, String rule) {
+            this.step = step;
+            this.rule = rule;
+        }
+
+        @Override
+        public String name() {
+            return "connection " + step.name();
+        }
+
+        @Override
+        public String target() {
+            return step.number(0) + " to " + step.number(1);
+        }
+
+        @Override
+        public Impact watch() {
+            return () -> id.filter(it -> Long.parseLong(Simulator.ask("net affected " + it)) == 0)
+                    .map(_ -> "its packet was not sent");
+        }
+
+        @Override
+        public Witness inject() {
+            id = Optional.of(Simulator.ask("net apply " + rule));
+            return new Witness(
+                    "the simulator awaits its packet",
+                    () -> Simulator.ask("net release " + id.orElseThrow()) + " packets were affected");
+        }
+    }
+}
