@@ -30,6 +30,8 @@ public final class ClusterControl implements Injector.Listener, AutoCloseable {
     final Wakeup wakeup = new Wakeup();
     /** Present during the steps of a lean round. */
     Optional<Placement> placement = Optional.empty();
+    /** Whether a node is held at an event, so that nothing may delay the next step. */
+    boolean atEvent;
     /** Whether clients hold their writes back. */
     volatile boolean idle;
     /** Whether nothing may be sent to the cluster, not even a read or a status poll. */

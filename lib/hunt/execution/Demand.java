@@ -12,6 +12,8 @@ enum Demand {
     WRITE,
     /** Regular writes and reads, which lead a server to the place of an armed fault. */
     WRITES_MEANWHILE,
+    /** As {@link #WRITES_MEANWHILE}, for a wait whose end is signalled. */
+    EVENT,
     /** Writes without a rest. */
     MANY_WRITES
 }

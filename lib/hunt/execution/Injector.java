@@ -118,6 +118,7 @@ public final class Injector implements AutoCloseable {
             Together.each(steps, step -> injectOne(kind, step, origin, before));
         // the owner of a shared disk loses power only after the others
         steps.forEach(step -> injectOne(kind, step, origin, before));
+        if (kind.has(Trait.MOMENTARY)) undo(it -> it.origin.equals(origin));
     }
 
     private void injectOne(FaultKind kind, ScheduleStep step, TakenStep origin, ClusterState before) {
@@ -155,7 +156,7 @@ public final class Injector implements AutoCloseable {
 
     private boolean allows(FaultKind kind, ScheduleStep step) {
         if (damages(kind) && 2 * (damaged.size() + 1) >= deployment.ids().size()) return false;
-        boolean free = !kind.has(Trait.ON_NETWORK)
+        boolean free = !kind.has(Trait.ON_NETWORK) && !kind.syntax().nodes(step).isEmpty()
                 ? isFree(step.number(0), other -> other.has(Trait.SHARES_NODE) && kind.has(Trait.SILENCES_NODE))
                 : active.stream().noneMatch(it -> it.step.equals(step));
         return free && kind.unavailable(deployment, step).isEmpty();

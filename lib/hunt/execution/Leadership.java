@@ -198,6 +198,7 @@ final class Leadership implements AutoCloseable {
             case MINORITY -> weakestFirst.reversed().subList(0, Math.max(1, (ids.size() - 1) / 2));
             case WEAKEST_MAJORITY -> weakestFirst.subList(0, ids.size() / 2 + 1);
             case SAME -> last.isEmpty() ? List.of(leader) : last;
+            case PEER -> resolve(last.contains(leader) ? Role.FOLLOWER : Role.LEADER, faulty, last);
             case ALL -> ids;
         };
     }

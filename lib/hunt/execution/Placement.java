@@ -98,7 +98,7 @@ final class Placement {
     void beforeAiming(Role role) {
         if (!cluster.target.hasLeader() || cluster.silent) return;
         List<Integer> nodes = switch (role) {
-            case SAME, PREVIOUS_LEADER -> List.of();
+            case SAME, PEER, PREVIOUS_LEADER -> List.of();
             case LEADER, FOLLOWER, FOLLOWERS, MINORITY -> List.of(leadership.leader());
             case LAGGING, WEAKEST_MAJORITY, ALL -> cluster.deployment.ids();
         };
@@ -112,7 +112,7 @@ final class Placement {
 
     /** Returns while writes are in flight, or just after their acknowledgement. */
     void beforeFault() {
-        if (!mayWrite() || !cluster.hasMajority() || !hasLeader()) return;
+        if (cluster.atEvent || !mayWrite() || !cluster.hasMajority() || !hasLeader()) return;
         if (load != LoadShape.LIGHT && dice.chance(BURST_PERCENT)) {
             burst(BURST_WRITES, tickNanos());
             return;
@@ -151,7 +151,7 @@ final class Placement {
 
     /** Sends the requests that are due in a wait. Returns the nanoseconds until the next ones. */
     long advance(Demand demand) {
-        boolean needsWrites = List.of(Demand.WRITE, Demand.WRITES_MEANWHILE, Demand.MANY_WRITES)
+        boolean needsWrites = List.of(Demand.WRITE, Demand.WRITES_MEANWHILE, Demand.EVENT, Demand.MANY_WRITES)
                 .contains(demand);
         if (needsWrites && clients.nodes().isEmpty()) clients.enter(Mode.LIGHT);
         boolean hasNewLeader = knownLeader != leadership.leader();
@@ -178,7 +178,7 @@ final class Placement {
         if (needsWrites && (!hasLeader() || !last.served) && ticks % TICKS_PER_BLIND_WRITE == 0)
             write(healthy.get(blindWrites++ % healthy.size()), 1);
         else if (hasLeader() && (needsWrites || trickles)) write(servingNode(), 1);
-        if ((demand == Demand.WRITES_MEANWHILE || cluster.idle) && ticks % 2 == 0) read(dice.oneOf(healthy));
+        if ((demand == Demand.WRITES_MEANWHILE || demand == Demand.EVENT || cluster.idle) && ticks % 2 == 0) read(dice.oneOf(healthy));
     }
 
     /** Reads the latest write at the nodes that may lack it. Returns whether there were any. */
@@ -271,6 +271,7 @@ final class Placement {
     }
 
     private void pause(long limitNanos, BooleanSupplier isOver) {
+        if (cluster.atEvent) return;
         long end = System.nanoTime() + limitNanos;
         while (!isOver.getAsBoolean() && System.nanoTime() - end < 0) cluster.wakeup.await(end - System.nanoTime());
     }

@@ -12,6 +12,7 @@ import hunt.steps.FaultTraits;
 import hunt.steps.Role;
 import hunt.steps.StepSyntax;
 import hunt.steps.TakenStep;
+import hunt.steps.Trigger;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,6 +44,7 @@ public final class StepRunner implements AutoCloseable {
     private final ClusterControl cluster;
     private final Injector injector;
     private final Awaits awaits;
+    private final EventWaits eventWaits;
     private final Liveness liveness;
     private final DownLimit downLimit;
     private final Watchdog watchdog;
@@ -60,6 +62,7 @@ public final class StepRunner implements AutoCloseable {
         cluster = new ClusterControl(c, target, coverage);
         injector = cluster.injector;
         awaits = new Awaits(cluster, () -> skipping.getAsBoolean());
+        eventWaits = new EventWaits(c, cluster, awaits);
         liveness = new Liveness(c, cluster, awaits);
         downLimit = new DownLimit(deployment, c.options().timeScale());
     }
@@ -104,6 +107,7 @@ public final class StepRunner implements AutoCloseable {
         skipping = () -> false;
         useAgents(true);
         healing = true;
+        eventWaits.release();
         watchdog.enter("the heal", Duration.ZERO);
         injector.undoAll();
         cluster.silent = false;
@@ -124,7 +128,9 @@ public final class StepRunner implements AutoCloseable {
         cluster.requireAlive();
         taken.reach();
         Set<Integer> disabledBefore = injector.disabled();
+        if (Trigger.endsBefore(step)) eventWaits.release();
         switch (step.name()) {
+            case Trigger.STEP -> lastAimed = List.of(eventWaits.take(taken, this::resolve));
             case "wait" -> awaits.until(step.number(0), () -> false);
             case "await" -> {
                 if (!step.arguments().contains("catch-up")) awaits.take(step);
@@ -139,6 +145,7 @@ public final class StepRunner implements AutoCloseable {
             case "recover" -> recover(String.join(" ", step.arguments()));
             default -> Expectation.of(step).ifPresentOrElse(wanted -> expect(wanted, taken), () -> apply(taken));
         }
+        if (!Trigger.is(step)) eventWaits.release();
         awaits.stepEnded(step, disabledBefore);
     }
 
@@ -222,6 +229,8 @@ public final class StepRunner implements AutoCloseable {
     }
 
     private List<Integer> resolve(String word) {
+        if (word.equals(Role.PEER.toString()) && eventWaits.peer().isPresent())
+            return List.of(eventWaits.peer().orElseThrow());
         awaits.currentLeader();
         cluster.placement.ifPresent(it -> Role.find(word).ifPresent(it::beforeAiming));
         return Role.find(word)
@@ -245,6 +254,11 @@ public final class StepRunner implements AutoCloseable {
     }
 
     private void inject(FaultKind kind, TakenStep taken) {
+        if (kind.syntax().aim() == FaultSyntax.Aim.NONE) injector.inject(kind, List.of(taken.step()), taken);
+        else injectOnNodes(kind, taken);
+    }
+
+    private void injectOnNodes(FaultKind kind, TakenStep taken) {
         List<String> words = taken.step().arguments();
         boolean group = kind.syntax().aim() == FaultSyntax.Aim.GROUP;
         List<Integer> aimed = words.stream()
@@ -260,7 +274,7 @@ public final class StepRunner implements AutoCloseable {
                     kind.name(), nodes.stream().map(String::valueOf).toList()));
         } else if (kind.syntax().aim() == FaultSyntax.Aim.PAIR) {
             for (int from : nodes)
-                for (int to : resolve(words.getLast())) steps.add(ScheduleStep.of(kind.name(), from, to));
+                for (int to : resolve(words.get(1))) steps.add(FaultSyntax.withPair(taken.step(), from, to));
         } else {
             List<String> rest = group ? List.of() : words.subList(1, words.size());
             for (int node : nodes)
@@ -362,6 +376,7 @@ public final class StepRunner implements AutoCloseable {
 
     @Override
     public void close() {
+        eventWaits.close();
         cluster.close();
     }
 }

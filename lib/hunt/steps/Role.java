@@ -17,8 +17,10 @@ public enum Role {
     MINORITY,
     /** The majority that has applied least. */
     WEAKEST_MAJORITY,
-    /** The nodes of the previous fault. */
+    /** The nodes of the previous fault, or the node of a {@link Trigger}. */
     SAME,
+    /** The other end of the message of the last {@link Trigger}; without one, the leader or its follower. */
+    PEER,
     ALL;
 
     public static Optional<Role> find(String word) {

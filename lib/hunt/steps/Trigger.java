@@ -1,6 +1,7 @@
 package hunt.steps;
 
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import kit.UsageError;
@@ -30,6 +31,11 @@ public record Trigger(NodeEvent event, String node, String place, int count, int
 
     public static boolean is(ScheduleStep step) {
         return OptionalSteps.unwrap(step).name().equals(STEP);
+    }
+
+    /** Whether this step waits, so that a node must leave its event first. */
+    public static boolean endsBefore(ScheduleStep step) {
+        return Set.of("wait", "await", Expectation.STEP).contains(step.name());
     }
 
     public static Trigger draw(Dice dice, String node, int limitMs) {

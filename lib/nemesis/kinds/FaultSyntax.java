@@ -6,6 +6,7 @@ import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import search.ScheduleStep;
 
 /** The form of a fault's step: its name, its nodes, and its parameters. */
@@ -53,6 +54,12 @@ public record FaultSyntax(String name, Aim aim, List<Parameter> parameters) {
         List<String> arguments = new ArrayList<>(step.arguments());
         arguments.set(POINT, point);
         return new ScheduleStep(step.name(), arguments);
+    }
+
+    /** The same step between two given nodes. */
+    public static ScheduleStep withPair(ScheduleStep step, int from, int to) {
+        Stream<String> parameters = step.arguments().stream().skip(2);
+        return new ScheduleStep(step.name(), Stream.concat(Stream.of("" + from, "" + to), parameters).toList());
     }
 
     private Parameter at(int argument) {

@@ -1,0 +1,120 @@
+package hunt.execution;
+
+import hunt.finding.StoryEvent;
+import hunt.steps.TakenStep;
+import hunt.steps.Trigger;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import kit.Case;
+import kit.simulated.NodeEvent;
+import kit.simulated.Simulator;
+import nemesis.kinds.SimulatedKind;
+import org.apache.commons.lang3.StringUtils;
+import search.Choices;
+
+/** Takes the steps that are {@link Trigger}s, by the simulator's service {@code events}. */
+final class EventWaits implements AutoCloseable {
+    private final Case c;
+    private final ClusterControl cluster;
+    private final Awaits awaits;
+    /** Its thread waits in the simulator, while that of the steps keeps the clients going. */
+    private final ExecutorService waiter =
+            Executors.newSingleThreadExecutor(Thread.ofPlatform().daemon().name("events").factory());
+
+    private Optional<Integer> peer = Optional.empty();
+
+    private record Fired(NodeEvent event, String place, int count, int node, Optional<Integer> peer) {}
+
+    EventWaits(Case c, ClusterControl cluster, Awaits awaits) {
+        this.c = c;
+        this.cluster = cluster;
+        this.awaits = awaits;
+    }
+
+    /** Returns the node of the event, which stays there until {@link #release}. After a miss it is the first node. */
+    int take(TakenStep taken, Function<String, List<Integer>> roles) {
+        Trigger trigger = Trigger.parse(taken.step());
+        List<Integer> nodes = roles.apply(trigger.node());
+        Optional<Fired> fired = await(trigger, nodes);
+        peer = fired.flatMap(Fired::peer);
+        fired.ifPresentOrElse(it -> note(taken, trigger, it), () -> c.trail().note("no such event occurred"));
+        return fired.map(Fired::node).orElse(nodes.getFirst());
+    }
+
+    private Optional<Fired> await(Trigger trigger, List<Integer> nodes) {
+        int leader = cluster.leadership.leader();
+        String machines = nodes.stream().map(this::machine).collect(Collectors.joining(" "));
+        long nanos = Duration.ofMillis(trigger.limitMs()).toNanos();
+        cluster.atEvent = false;
+        Simulator.ask(StringUtils.joinWith(" ", "events arm", trigger.event(), trigger.place(), trigger.count(), nanos, machines));
+        var over = CompletableFuture.runAsync(() -> Simulator.ask("events await"), waiter);
+        var _ = over.thenRun(cluster.wakeup::signal);
+        String reply;
+        try {
+            awaits.until(Demand.EVENT, trigger.limitMs(), () -> {
+                cluster.atEvent = over.isDone();
+                return cluster.atEvent || elected(trigger, nodes, leader).isPresent();
+            });
+        } finally {
+            reply = Simulator.ask("events disarm");
+        }
+        cluster.atEvent = !reply.isEmpty();
+        return cluster.atEvent ? Optional.of(parse(reply)) : elected(trigger, nodes, leader);
+    }
+
+    /** A server that does not log its roles shows them later, by its status. */
+    private Optional<Fired> elected(Trigger trigger, List<Integer> nodes, int formerLeader) {
+        if (trigger.event() != NodeEvent.ROLE || trigger.isPinned()) return Optional.empty();
+        return Optional.of(cluster.leadership.leader())
+                .filter(leader -> leader != formerLeader && nodes.contains(leader))
+                .map(leader -> new Fired(NodeEvent.ROLE, trigger.place(), trigger.count(), leader, Optional.empty()));
+    }
+
+    private Fired parse(String reply) {
+        var words = List.of(reply.split(" ", -1)).iterator();
+        return new Fired(
+                NodeEvent.valueOf(words.next()),
+                words.next(),
+                Integer.parseInt(words.next()),
+                idOf(words.next()).orElseThrow(),
+                idOf(words.next()));
+    }
+
+    private void note(TakenStep taken, Trigger trigger, Fired fired) {
+        taken.fire(new Trigger(fired.event(), trigger.node(), fired.place(), fired.count(), trigger.limitMs()));
+        String text = Choices.word(fired.event()) + " at " + fired.place()
+                + fired.peer().map(id -> ", with node " + id).orElse("");
+        c.trail().note("event of node " + fired.node() + ": " + text);
+        cluster.events.add(StoryEvent.Kind.FAILPOINT, List.of(fired.node()), "triggers the next step: " + text);
+    }
+
+    private String machine(int id) {
+        return SimulatedKind.machine(cluster.deployment, id);
+    }
+
+    private Optional<Integer> idOf(String machine) {
+        return cluster.deployment.ids().stream().filter(id -> machine(id).equals(machine)).findFirst();
+    }
+
+    /** The node at the other end of the last event's message. */
+    Optional<Integer> peer() {
+        return peer;
+    }
+
+    void release() {
+        if (cluster.atEvent) Simulator.ask("events release");
+        cluster.atEvent = false;
+    }
+
+    @Override
+    public void close() {
+        release();
+        waiter.shutdown();
+    }
+}
