@@ -1,5 +1,6 @@
 package simulation;
 
+import simulation.events.Triggers;
 import simulation.failpoint.Failpoints;
 import simulation.io.IoCalls;
 import simulation.kernel.Kernel;
@@ -26,6 +27,7 @@ final class Families {
         StorageCalls.install(kernel);
         SparseAllocation.install(kernel);
         Failpoints.install(kernel);
+        Triggers.install(kernel);
         ThreadFaults.install(kernel);
     }
 }
