@@ -22,9 +22,7 @@ public final class ThreadFault implements Fault {
 
     /** The supplier returns the simulator's id for the fault. */
     private ThreadFault(Node node, String name, Supplier<String> begin, Runnable afterEnd) {
-        unavailable(node).ifPresent(reason -> {
-            throw new Skipped(reason);
-        });
+        if (!Simulator.isInside()) throw new Skipped("only the simulator can schedule threads; add --simulate");
         this.node = node;
         this.name = name;
         this.begin = begin;
@@ -54,11 +52,6 @@ public final class ThreadFault implements Fault {
             return ask("preempt", node, longestMicros + " " + probe.numberInSimulator() + " " + names);
         };
         return new ThreadFault(node, "preemption", begin, () -> probe.reportJvmEntries(List.of()));
-    }
-
-    public static Optional<String> unavailable(Node node) {
-        if (node.machine() instanceof SimulatedMachine) return Optional.empty();
-        return Optional.of("only the simulator can schedule threads; add --simulate");
     }
 
     private static String ask(String verb, Node node, String arguments) {

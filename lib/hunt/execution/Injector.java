@@ -44,6 +44,7 @@ public final class Injector implements AutoCloseable {
     private final Supplier<ClusterState> state;
     private final Listener listener;
     private final EventLog events;
+    final BackgroundFaults background;
 
     interface Listener {
         /** Comes before the injection. The supplier tells later whether the fault has hit. */
@@ -108,11 +109,16 @@ public final class Injector implements AutoCloseable {
         this.c = c;
         this.deployment = deployment;
         this.coverage = coverage;
+        background = new BackgroundFaults(c, deployment, coverage, events);
         missedFaults = new MissedFaults(c, c.trail()::note);
     }
 
     /** Injects faults on nodes at the same moment, and faults on links one after the other. */
     void inject(FaultKind kind, List<ScheduleStep> steps, TakenStep origin) {
+        if (kind.has(Trait.ON_THREADS)) {
+            steps.forEach(step -> background.begin(kind, step, origin));
+            return;
+        }
         ClusterState before = state.get();
         if (!kind.has(Trait.ON_NETWORK) && !kind.has(Trait.DAMAGES_NODE) && steps.size() > 1)
             Together.each(steps, step -> injectOne(kind, step, origin, before));
@@ -253,7 +259,7 @@ public final class Injector implements AutoCloseable {
     /** The only kind of fault that is active, if there is just one. */
     Optional<FaultKind> soleKind() {
         List<FaultKind> kinds = active.stream().map(Active::kind).distinct().toList();
-        return kinds.stream().filter(_ -> kinds.size() == 1).findFirst();
+        return kinds.stream().filter(_ -> kinds.size() == 1 && background.isEmpty()).findFirst();
     }
 
     /** To be called often, so that an armed fault knows the state in which it has struck. */
@@ -279,11 +285,12 @@ public final class Injector implements AutoCloseable {
 
     public void roundBegins() {
         ofRound.clear();
+        background.roundBegins();
     }
 
     /** The faults of this round for {@link kit.Circumstances}. */
     public Set<String> faultsOfRound() {
-        Set<String> names = new HashSet<>();
+        Set<String> names = new HashSet<>(background.namesOfRound().toList());
         for (Active fault : ofRound) {
             fault.namesSoFar().forEach(names::add);
             if (fault.nodes().contains(fault.before.get().leader()))

@@ -109,6 +109,7 @@ public final class StepRunner implements AutoCloseable {
         healing = true;
         eventWaits.release();
         watchdog.enter("the heal", Duration.ZERO);
+        injector.background.endAll();
         injector.undoAll();
         cluster.silent = false;
         awaitActions();
@@ -135,7 +136,7 @@ public final class StepRunner implements AutoCloseable {
             case "await" -> {
                 if (!step.arguments().contains("catch-up")) awaits.take(step);
                 // a further restart could end the stall before the round's checks see it
-                else if (!awaits.catchUp()) skipping = () -> true;
+                else if (!catchUp()) skipping = () -> true;
             }
             case "idle" -> cluster.idle = true;
             case "silence" -> {
@@ -149,6 +150,11 @@ public final class StepRunner implements AutoCloseable {
         awaits.stepEnded(step, disabledBefore);
     }
 
+    private boolean catchUp() {
+        if (injector.isHealed()) injector.background.endAll();
+        return awaits.catchUp();
+    }
+
     private void apply(TakenStep taken) {
         ScheduleStep step = taken.step();
         Optional<FaultKind> kind = FaultKinds.find(step.name());
@@ -159,6 +165,7 @@ public final class StepRunner implements AutoCloseable {
 
     private void expect(Expectation expectation, TakenStep taken) {
         ScheduleStep step = taken.step();
+        injector.background.endAll();
         taken.begin();
         boolean tested = switch (expectation) {
             case WRITE -> liveness.expectWrite();
@@ -246,6 +253,7 @@ public final class StepRunner implements AutoCloseable {
 
     public void awaitCopies() {
         if (!downLimit.isDegraded() || !injector.damaged().isEmpty()) return;
+        injector.background.endAll();
         watchdog.enter(
                 "the restoring of copies", deployment.faultModel().redundancy().restoreTime());
         deployment.ids().forEach(this::awaitReady);
@@ -363,7 +371,7 @@ public final class StepRunner implements AutoCloseable {
     }
 
     public boolean isHealed() {
-        return injector.isHealed();
+        return injector.isHealed() && injector.background.isEmpty();
     }
 
     public Optional<String> lastMiss() {

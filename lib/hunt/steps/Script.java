@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import kit.UsageError;
 import nemesis.kinds.FaultKinds;
+import nemesis.kinds.PreemptKind;
 import search.ScheduleStep;
 
 /**
@@ -124,7 +125,7 @@ public record Script(Map<String, String> settings, List<Part> rounds, Repetition
 
     public boolean hasFailpoints() {
         return steps().stream()
-                .anyMatch(
-                        step -> FaultKinds.needsProbe(OptionalSteps.unwrap(step).name()));
+                .map(step -> OptionalSteps.unwrap(step).name())
+                .anyMatch(name -> FaultKinds.needsProbe(name) || name.equals(PreemptKind.NAME));
     }
 }

@@ -10,6 +10,8 @@ public enum Trait implements Predicate<FaultKind> {
     UNREPEATABLE,
     /** It acts on links. Such faults add up, whereas a node has one fault at a time. */
     ON_NETWORK,
+    /** It delays threads. It goes with any other fault on its node, and the step {@code recover} does not end it. */
+    ON_THREADS,
     /** Some links carry nothing. */
     PARTITIONS,
     NEEDS_LOSSY_DISK,

@@ -8,12 +8,11 @@ import java.util.concurrent.TimeUnit;
 import org.apache.commons.lang3.StringUtils;
 import probe.ProbeService;
 import probe.agent.SharedFiles;
+import simulation.events.Triggers;
 import simulation.kernel.Call;
 import simulation.kernel.Errno;
 import simulation.kernel.Kernel;
-import simulation.kernel.Key;
 import simulation.kernel.SimNode;
-import simulation.kernel.SimThread;
 import simulation.kernel.Sys;
 import simulation.kernel.ThreadPolicy;
 
@@ -29,7 +28,6 @@ import simulation.kernel.ThreadPolicy;
  * </pre>
  */
 public final class ThreadFaults {
-    private static final Key<SimThread> AT_EVENT = new Key<>();
     private static final int FIRST_FUNCTION = 3;
 
     private final Kernel kernel;
@@ -58,11 +56,6 @@ public final class ThreadFaults {
         policy.enteredInJvm(call.thread(), path.substring(SharedFiles.ENTRY_FOLDER.length()));
     }
 
-    /** A starvation of its node takes this thread, if that is still held then. */
-    public void aimAt(SimThread thread) {
-        thread.node().set(AT_EVENT, thread);
-    }
-
     String answer(String verb, String arguments) {
         List<String> words = List.of(StringUtils.split(arguments, ' '));
         SimNode node = kernel.node(word(words, 0));
@@ -87,9 +80,10 @@ public final class ThreadFaults {
 
     private Starvation starve(SimNode node, int call, long nanos) {
         var starvation = new Starvation(kernel.get(Holds.class), call, nanos, node.random("starvation"));
-        SimThread atEvent = node.get(AT_EVENT);
-        node.set(AT_EVENT, null);
-        if (atEvent != null && atEvent.isHeld() && !atEvent.hasEnded()) starvation.strike(atEvent);
+        kernel.get(Triggers.class)
+                .threadAtEvent()
+                .filter(thread -> thread.node() == node && !thread.hasEnded())
+                .ifPresent(starvation::strike);
         return starvation;
     }
 

@@ -1,0 +1,86 @@
+package hunt.execution;
+
+import deploy.Deployment;
+import hunt.coverage.Coverage;
+import hunt.finding.StoryEvent;
+import hunt.steps.TakenStep;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import kit.Case;
+import nemesis.kinds.FaultHandle;
+import nemesis.kinds.FaultKind;
+import nemesis.kinds.Trait;
+import search.ScheduleStep;
+
+/**
+ * The active faults {@linkplain Trait#ON_THREADS on threads}. They outlast {@code recover}, since many races come just
+ * after a recovery. They must be ended before the cluster owes any progress.
+ */
+final class BackgroundFaults {
+    private final Case c;
+    private final Deployment deployment;
+    private final Coverage coverage;
+    private final EventLog events;
+    private final List<Active> active = new CopyOnWriteArrayList<>();
+    private final List<Active> ofRound = new CopyOnWriteArrayList<>();
+
+    private record Active(
+            FaultKind kind, int node, TakenStep origin, long sinceMs, FaultHandle handle, Consumer<String> endEvent) {
+        boolean hasHit() {
+            return handle.miss().isEmpty();
+        }
+    }
+
+    BackgroundFaults(Case c, Deployment deployment, Coverage coverage, EventLog events) {
+        this.c = c;
+        this.deployment = deployment;
+        this.coverage = coverage;
+        this.events = events;
+    }
+
+    /** It replaces the node's earlier fault of this kind. */
+    void begin(FaultKind kind, ScheduleStep step, TakenStep origin) {
+        if (kind.unavailable(deployment, step).isPresent()) return;
+        int node = step.number(0);
+        end(it -> it.kind.equals(kind) && it.node == node);
+        FaultHandle handle = kind.apply(c, deployment, step);
+        origin.begin();
+        Consumer<String> endEvent =
+                events.begin(System.currentTimeMillis(), StoryEvent.Kind.FAULT, List.of(node), step.toString());
+        active.add(new Active(kind, node, origin, coverage.requests.elapsedMs(), handle, endEvent));
+        ofRound.add(active.getLast());
+    }
+
+    void endAll() {
+        end(_ -> true);
+    }
+
+    private void end(Predicate<Active> selected) {
+        for (Active fault : active.stream().filter(selected).toList()) {
+            active.remove(fault);
+            fault.handle.undo();
+            fault.endEvent.accept(" (" + fault.handle.heldAt().orElse("missed") + ")");
+            fault.origin.end(fault.hasHit());
+            if (fault.hasHit()) coverage.faultHit(fault.kind.name(), fault.sinceMs);
+        }
+    }
+
+    boolean isEmpty() {
+        return active.isEmpty();
+    }
+
+    void roundBegins() {
+        ofRound.clear();
+    }
+
+    /** Each also counts as its plain fault. */
+    Stream<String> namesOfRound() {
+        return ofRound.stream()
+                .filter(Active::hasHit)
+                .map(Active::kind)
+                .flatMap(kind -> Stream.concat(Stream.of(kind.name()), kind.description().plainKind().stream()));
+    }
+}
