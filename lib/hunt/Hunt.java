@@ -1,8 +1,5 @@
 package hunt;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import deploy.remote.RemoteSite;
 import hunt.clusters.ClusterFiles;
 import hunt.clusters.Clusters;
@@ -10,9 +7,12 @@ import hunt.clusters.Findings;
 import hunt.clusters.Occurrence;
 import hunt.corpus.HuntMemory;
 import hunt.coverage.Coverage;
+import hunt.coverage.HuntTimes;
 import hunt.coverage.Pace;
+import hunt.planning.ClusterReplayer;
 import hunt.planning.CorpusReplays;
 import hunt.planning.Exploration;
+import hunt.runs.InnerRun;
 import hunt.shrinking.FoundCase;
 import hunt.shrinking.ProbeControl;
 import hunt.shrinking.Reproducer;
@@ -21,28 +21,23 @@ import hunt.shrinking.Trials;
 import hunt.states.StatePhase;
 import hunt.states.StateReplays;
 import hunt.states.StateTargets;
-import hunt.steps.Repertoire;
 import hunt.steps.StateScript;
+import hunt.summary.HuntSummary;
+import hunt.summary.SimulationHint;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import kit.Case;
 import kit.Skipped;
 import kit.UsageError;
-import kit.text.Json;
-import kit.text.ResultFile;
-import kit.text.Secrets;
+import kit.simulated.Simulator;
 import kit.verdict.PassRule;
-import probe.FunctionCoverage;
 import search.FaultSchedule;
 
 /**
@@ -50,11 +45,6 @@ import search.FaultSchedule;
  * faults and operations. A finding is printed at once, shrunk, and written as a case.
  */
 public final class Hunt {
-    private static final Duration DEFAULT_TIME = Duration.ofMinutes(1);
-    private static final Duration DEFAULT_SHRINK_TIME = Duration.ofMinutes(3);
-    /** The findings of the corpus get a part of the time on top. */
-    private static final int TIME_PER_REPLAY_TIME = 3;
-
     private final Case c;
     private final Clusters clusters;
     private final Coverage coverage = new Coverage(new Pace());
@@ -66,10 +56,8 @@ public final class Hunt {
     private final Optional<Replay> replay;
     private final HuntMemory memory;
     private final String huntId;
-    private final long limitMs;
-    private final AtomicBoolean summarized = new AtomicBoolean();
-
-    private ObjectNode figures;
+    private final HuntTimes times;
+    private final HuntSummary summary;
     private boolean keepGoing;
 
     private Hunt(Case c, Target.Factory factory) {
@@ -79,11 +67,13 @@ public final class Hunt {
         findings = new Findings(c, this::huntedMs, this::saveAsCase);
         clusters = new Clusters(c, Round::new, factory, findings);
         probeControl = new ProbeControl(c, clusters, findings, coverage.pace);
-        memory = new HuntMemory(c, replay.isPresent());
-        limitMs = c.options().log().searchTime().orElse(DEFAULT_TIME).toMillis();
+        memory = new HuntMemory(c, replay.isPresent() || Simulator.isInside());
+        times = new HuntTimes(c);
         var targets = new StateTargets(c, factory, findings, this::foundCase);
-        states = new StatePhase(c, targets, limitMs);
+        states = new StatePhase(c, targets, times.searchMs());
         stateReplays = new StateReplays(c, targets);
+        summary = new HuntSummary(
+                c, coverage, findings, memory, clusters.probes::coverage, it -> states.addTo(it, coverage.rounds() > 0));
     }
 
     private long huntedMs() {
@@ -99,12 +89,23 @@ public final class Hunt {
         if (c.keepsServers()) throw new UsageError("a hunt ends each of its clusters: leave --keep-running out");
         c.trail().logExchanges(false);
         var hunt = new Hunt(c, factory);
-        c.onInterrupt(hunt::concludeEarly);
+        if (Simulator.isInside() && hunt.replay.isEmpty()) hunt.followOrders();
+        else hunt.runAlone();
+    }
+
+    private void followOrders() {
+        var run = InnerRun.begin(c, clusters, findings);
+        if (states.isWanted()) states.run(() -> true, times::withinLimit); // says why a simulation has none
+        run.warmUpAndFollowOrder();
+    }
+
+    private void runAlone() {
+        c.onInterrupt(this::concludeEarly);
         try {
-            hunt.replay.ifPresentOrElse(hunt::replay, hunt::search);
-            hunt.retryWithoutProbes();
+            replay.ifPresentOrElse(this::replay, this::search);
+            retryWithoutProbes();
         } finally {
-            hunt.saveSummary();
+            summary.save();
         }
     }
 
@@ -112,7 +113,7 @@ public final class Hunt {
     private boolean concludeEarly() {
         clusters.interrupted();
         states.interrupted();
-        summarize();
+        summary.print(foundEnough());
         return !findings.unknown().isEmpty() || (replay.isEmpty() && gap().isEmpty());
     }
 
@@ -124,7 +125,7 @@ public final class Hunt {
 
     private void search() {
         // read at once, so that a hunt that ends early does not report them as ignored
-        Duration shrinkTime = c.options().log().shrinkTime().orElse(DEFAULT_SHRINK_TIME);
+        Duration shrinkTime = times.shrinking();
         keepGoing = c.options().hunt().keepGoing();
         var exploration = new Exploration(c, clusters, coverage, memory, this::foundEnough);
         // the seed alone would not repeat them, since the draws follow the servers' timing
@@ -136,14 +137,15 @@ public final class Hunt {
                         .run(c, clusters, stateReplays, new Coverage(coverage.pace));
             }
         boolean retryFailed = !findings.unknown().isEmpty();
-        long replaysEndMs = c.elapsedMs() + limitMs / TIME_PER_REPLAY_TIME;
+        long replaysEndMs = c.elapsedMs() + times.corpusReplaysMs();
         if (!retryFailed)
-            new CorpusReplays(c, clusters, stateReplays, memory, coverage)
+            new CorpusReplays(c, memory, new ClusterReplayer(c, clusters, stateReplays, coverage))
                     .run(() -> foundEnough() || c.elapsedMs() > replaysEndMs);
         if (!retryFailed && !foundEnough()) {
-            if (states.isWanted()) showing(states::headline, () -> states.run(this::foundEnough, this::withinLimit));
+            if (states.isWanted()) showing(states::headline, () -> states.run(this::foundEnough, times::withinLimit));
             if (!states.isAlone() && !foundEnough()) drawRounds(exploration);
-            summarize();
+            summary.print(foundEnough());
+            if (findings.unknown().isEmpty() && gap().isEmpty()) SimulationHint.give(c, coverage);
             if (!foundEnough()) gap().ifPresent(c::untested);
         }
         shrink(shrinkTime);
@@ -165,8 +167,7 @@ public final class Hunt {
     }
 
     private Optional<String> gap() {
-        PassRule rule = coverage.passRule(Repertoire.named(c.options().hunt().faults()));
-        rule.requireAnyFault();
+        PassRule rule = coverage.passRuleOfSearch(c.options().hunt().faults());
         states.addTo(rule);
         return rule.gap();
     }
@@ -185,50 +186,8 @@ public final class Hunt {
                 c, group, findings.replayable().indexOf(group) + 1, memory, huntId, probeControl.resultOf(group));
     }
 
-    private void summarize() {
-        saveSummary();
-        if (summarized.getAndSet(true)) return;
-        // the coverage would push a finding off the screen, and the report has it
-        Consumer<String> print = foundEnough() ? c.trail()::note : c::announce;
-        figures.path("summary")
-                .properties()
-                .forEach(line ->
-                        print.accept(line.getKey() + ": " + line.getValue().asText()));
-        memory.summary().ifPresent(line -> print.accept("corpus: " + line));
-        for (Findings.Group group : findings.all())
-            if (group.count().get() > 1) c.announce(group.count() + " times: " + group.title());
-    }
-
-    /** The figures are those at the end of the rounds. Shrinking may add findings. */
-    private synchronized void saveSummary() {
-        if (!summarized.get()) {
-            saveFunctions();
-            figures = coverage.json();
-            states.addTo(figures, coverage.rounds() > 0);
-        }
-        ObjectNode json = figures.deepCopy();
-        findings.addTo(json);
-        memory.addTo(json);
-        ResultFile.keep(
-                c.workspace().file("hunt.json"), Secrets.mask(json.toString()).getBytes(UTF_8));
-    }
-
-    private void saveFunctions() {
-        FunctionCoverage functions = clusters.probes.coverage();
-        coverage.functionsRan(functions);
-        if (!functions.packages().isEmpty())
-            ResultFile.keep(
-                    c.workspace().file("functions.json"), Json.line(functions).getBytes(UTF_8));
-    }
-
-    /** Leaves a third of the time until the case's limit. */
-    private Duration withinLimit(Duration wanted) {
-        Duration left = c.options().limit(c.header()).minusMillis(c.elapsedMs());
-        return Collections.min(List.of(left.multipliedBy(2).dividedBy(3), wanted));
-    }
-
     private void retryWithoutProbes() {
-        long endMs = c.elapsedMs() + withinLimit(ProbeControl.BUDGET).toMillis();
+        long endMs = c.elapsedMs() + times.withinLimit(ProbeControl.BUDGET).toMillis();
         for (Findings.Group group : findings.unknown()) {
             if (!probeControl.resultOf(group).isUnconfirmed()) continue;
             Optional<Reproduction> best = Optional.ofNullable(shrunkByTitle.get(group.title()))
@@ -248,7 +207,7 @@ public final class Hunt {
 
     private void shrink(Duration allowed) {
         List<Findings.Group> groups = liveFindings();
-        Duration budget = withinLimit(allowed);
+        Duration budget = times.withinLimit(allowed);
         for (Findings.Group group : groups) {
             if (budget.isPositive())
                 c.step("shrink " + group.title(), () -> shrink(group, budget.dividedBy(groups.size())));

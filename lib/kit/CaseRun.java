@@ -1,5 +1,6 @@
 package kit;
 
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -46,7 +47,7 @@ final class CaseRun {
     final Header header;
     final Options options;
     final long seed;
-    final SplittableRandom random;
+    volatile SplittableRandom random;
     final Workspace workspace;
     final Trail trail;
     volatile Recorder recorder;
@@ -77,7 +78,7 @@ final class CaseRun {
     private volatile boolean failedBeforeRehearsal;
     private volatile Thread caseThread;
     private volatile boolean rehearsing;
-    private final Set<String> rehearsedFaults = ConcurrentHashMap.newKeySet();
+    final Set<String> rehearsedFaults = ConcurrentHashMap.newKeySet();
     volatile Case.Rehearsal lastRehearsal = new Case.Rehearsal(false, List.of());
     volatile List<Result.CheckResult> rehearsedChecks = List.of();
     volatile boolean usesAssertions;
@@ -94,14 +95,20 @@ final class CaseRun {
 
     /** @param slowdown the worst of late, as {@link Processors#worst} */
     CaseRun(Repository repository, Header header, Options options, Optional<Case.Host> host, DoubleSupplier slowdown) {
+        this(repository, header, options, host, slowdown, options.seedOrRandom(),
+            options.runFolder().orElseGet(() -> Workspace.newRun(repository)));
+    }
+
+    CaseRun(Repository repository, Header header, Options options, Optional<Case.Host> host, DoubleSupplier slowdown,
+            long seed, Path runFolder) {
         leftovers = new CaseLeftovers(host.filter(SharedJvmHost.class::isInstance).isPresent());
         this.repository = repository;
         this.header = header;
         this.options = options;
-        seed = options.seedOrRandom();
+        this.seed = seed;
         random = new SplittableRandom(seed);
         options.secrets().forEach(Secrets::keep);
-        workspace = Workspace.make(options.runFolder().orElseGet(() -> Workspace.newRun(repository)), header.name(), MemoryDisk.orTemporary(header));
+        workspace = Workspace.make(runFolder, header.name(), MemoryDisk.orTemporary(header));
         trail = new Trail(workspace.file("case.log"), this::elapsedMs);
         LibraryLog.into(trail);
         options.tamper().ifPresent(trail::tamperWith);
@@ -128,6 +135,14 @@ final class CaseRun {
         }
     }
 
+    /** Runs a body that heeds signals and time limits by itself, on this thread. */
+    Result runUnwatched(Case.Body body) {
+        execute(body);
+        Result result = conclude();
+        finished = true;
+        return result;
+    }
+
     private Result runWatched(Case.Body body) {
         Thread atExit = new Thread(this::abandon, "case-abandoned");
         Runtime.getRuntime().addShutdownHook(atExit);
@@ -145,6 +160,8 @@ final class CaseRun {
         if (hold != null) hold.over();
         return result;
     }
+
+    boolean sharesJvm() { return host.filter(SharedJvmHost.class::isInstance).isPresent(); }
 
     boolean canRelaunch() {
         return host.map(Case.Host::relaunches).orElse(true) && !closing && !failedBeforeRehearsal
@@ -515,7 +532,7 @@ final class CaseRun {
 
     void adopt(Finding finding) { recordFailure(finding, Claim.MUST); }
 
-    private void recordFailure(Finding finding, Claim claim) {
+    void recordFailure(Finding finding, Claim claim) {
         Failure failure = finding.failure();
         String full = recorder.record(finding.check().substring(header.id().length() + 1), finding, elapsedMs(), claim);
         host.ifPresent(h -> h.checked(full, Optional.of(failure)));

@@ -37,7 +37,7 @@ final class CommandLineStart {
     static Options parse(Header header, String[] args) {
         Options options = new Options();
         options.given(Unchecked.reword(CommandLine.ParameterException.class, () -> commandLine(options, header).parseArgs(args),
-            e -> new UsageError(e.getMessage())), List.of("--seed", "--run-folder", "--retry-of"));
+            e -> new UsageError(e.getMessage())), List.of("--seed", "--run-folder", "--retry-of", SimulationOptions.SIMULATIONS));
         options.validateSimulation();
         return options;
     }

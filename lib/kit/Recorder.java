@@ -13,6 +13,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Pattern;
 import kit.Result.CheckResult;
 import kit.Result.Failure;
+import kit.simulated.Simulator;
 import kit.verdict.Ending;
 
 /** Gathers the evaluations of a case's checks by id, and its faults, from any thread. */
@@ -26,6 +27,7 @@ final class Recorder {
         int evaluations;
         int failed;
         int undecided;
+        int passesTaken;
         boolean stretched;
         final List<Failure> failures = new ArrayList<>();
         /** The first of each answer that the ledger does not excuse. */
@@ -43,6 +45,7 @@ final class Recorder {
     private final Map<String, Entry> entries = new LinkedHashMap<>();
     private final List<FaultBand> faults = new ArrayList<>();
     private final Map<Failure, Symptom> symptoms = new HashMap<>();
+    private final List<CaseTally.Failed> failuresToTake = new ArrayList<>();
     private int evaluationsAtFirstFault;
     private final Set<String> gaps = new LinkedHashSet<>();
     /** Whether a failed check has left work {@link Diagnosis#unfinished unfinished}. */
@@ -76,6 +79,7 @@ final class Recorder {
         if (finding != null) {
             Failure failure = finding.failure();
             entry.failed++;
+            if (Simulator.isInside()) failuresToTake.add(new CaseTally.Failed(finding, claim));
             if (claim == Claim.UNDECIDED) entry.undecided++;
             boolean newKind = entry.failures.stream().noneMatch(kept -> kept.kind() == failure.kind());
             if (entry.failures.size() < FAILURES_KEPT || newKind) entry.failures.add(failure);
@@ -85,6 +89,29 @@ final class Recorder {
                 symptoms.put(failure, finding.symptom());
         }
         return id;
+    }
+
+    /** The passed evaluations since the last call. */
+    synchronized List<CaseTally.Passed> takePasses() {
+        List<CaseTally.Passed> passes = new ArrayList<>();
+        entries.forEach((id, e) -> {
+            int count = e.evaluations - e.failed - e.passesTaken;
+            e.passesTaken += count;
+            if (count > 0) passes.add(new CaseTally.Passed(id, count, e.recommended));
+        });
+        return passes;
+    }
+
+    /** The failed evaluations of a simulated case since the last call. */
+    synchronized List<CaseTally.Failed> takeFailures() {
+        List<CaseTally.Failed> failures = List.copyOf(failuresToTake);
+        failuresToTake.clear();
+        return failures;
+    }
+
+    synchronized void addPasses(CaseTally.Passed passed, long atMs) {
+        Entry entry = entries.computeIfAbsent(passed.check(), _ -> new Entry(atMs, passed.recommended()));
+        entry.evaluations += passed.count();
     }
 
     /** Leaves out the checks that have no symptom. */

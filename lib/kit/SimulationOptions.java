@@ -1,5 +1,6 @@
 package kit;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -13,9 +14,10 @@ import picocli.CommandLine.Option;
 public final class SimulationOptions {
     public static final String SIMULATE = "--simulate";
     public static final String REPLAY_OF = "--replay-of";
+    public static final String SIMULATIONS = "--simulations";
     /** The further options. The simulated case does not see them. */
     public static final List<String> FLAGS =
-            List.of("--pass-env", "--pcap", "--file-ops", "--stop-at", "--scheduler-seeds", REPLAY_OF);
+            List.of("--pass-env", "--pcap", "--file-ops", "--stop-at", "--scheduler-seeds", REPLAY_OF, SIMULATIONS);
 
     private static final List<String> OUTSIDE_SERVERS =
             List.of("--at", "--on", "--redis-url", "--s3-endpoint", "--etcd-endpoints", "--iggy");
@@ -52,8 +54,11 @@ public final class SimulationOptions {
             description = "schedules that a replay tries if it cannot be exact (default: ${DEFAULT-VALUE})")
     int schedulerSeeds;
 
-    @Option(names = REPLAY_OF, hidden = true, description = "folder of a simulated run, given by the command replay")
+    @Option(names = REPLAY_OF, hidden = true, description = "a saved simulation, given by the command replay")
     Path replayOf;
+
+    @Option(names = SIMULATIONS, hidden = true, description = "parallel runs of a hunt, given by the runner")
+    int simulations = Runtime.getRuntime().availableProcessors();
 
     public boolean isOn() {
         return simulate;
@@ -80,6 +85,16 @@ public final class SimulationOptions {
         return Optional.ofNullable(stopAt);
     }
 
+    /** Whether an option asks for a look into one run. */
+    public boolean inspects() {
+        return pcap || fileOperations || stopAt != null;
+    }
+
+    /** The most runs that a hunt may simulate at once. */
+    public int simulations() {
+        return Math.max(1, simulations);
+    }
+
     public int schedulerSeeds() {
         return schedulerSeeds;
     }
@@ -92,6 +107,13 @@ public final class SimulationOptions {
     public int mostRuns() {
         if (!simulate) return 1;
         return USUAL_RUNS + (replayOf == null ? 0 : schedulerSeeds);
+    }
+
+    /** Whether this case has a file of its own, and no flag that conflicts with a simulation. */
+    public static boolean suit(Case c) {
+        return !c.run.sharesJvm()
+                && Files.isRegularFile(c.header().file())
+                && c.options().flagsGiven().stream().allMatch(flag -> conflictOf(flag).isEmpty());
     }
 
     void validate(List<String> givenFlags) {
@@ -109,10 +131,8 @@ public final class SimulationOptions {
     private static Optional<String> conflictOf(String flag) {
         if (OUTSIDE_SERVERS.contains(flag))
             return Optional.of("a simulation reaches only local servers that it starts");
-        return switch (flag) {
-            case "--keep-running" -> Optional.of("no outside client reaches the servers; use --stop-at TIME");
-            case "--corpus" -> Optional.of("a simulated run must not depend on earlier ones");
-            default -> Optional.empty();
-        };
+        if (flag.equals("--keep-running"))
+            return Optional.of("no outside client reaches the servers; use --stop-at TIME");
+        return Optional.empty();
     }
 }

@@ -2,11 +2,14 @@ package probe;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The server's own functions that have run and that have not, by package. */
 public record FunctionCoverage(List<Part> packages) {
@@ -25,6 +28,18 @@ public record FunctionCoverage(List<Part> packages) {
             (reached.contains(function) ? part.reached() : part.unreached()).add(function);
         });
         return new FunctionCoverage(List.copyOf(parts.values()));
+    }
+
+    /** The same after these functions have run, too. */
+    public FunctionCoverage withReached(Set<String> further) {
+        Map<String, String> packageOfFunction = new HashMap<>();
+        Set<String> reached = new HashSet<>(further);
+        for (Part part : packages) {
+            reached.addAll(part.reached());
+            Stream.concat(part.reached().stream(), part.unreached().stream())
+                    .forEach(function -> packageOfFunction.put(function, part.name()));
+        }
+        return of(packageOfFunction, reached);
     }
 
     /** One line with the largest gaps; empty if no node was probed. */

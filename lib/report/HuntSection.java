@@ -29,7 +29,7 @@ final class HuntSection {
                 () -> Json.MAPPER.readTree(folder.resolve("hunt.json").toFile()));
         JsonNode slices = hunt.path("slices");
         boolean hadRequests = !slices.path("right").isEmpty();
-        if (!hadRequests && !hunt.has("crashStates")) return "";
+        if (!hadRequests && !hunt.has("crashStates") && !hunt.has("simulation")) return "";
         dropSetUp(slices);
         var page = new StringBuilder("<h3>Hunt</h3>");
         if (hadRequests)

@@ -34,6 +34,7 @@ public final class HuntCommand extends RunCommand {
                 "--target",
                 "--binary",
                 "--minutes",
+                "--simulate",
                 "--faults",
                 "--choose",
                 "--nodes",

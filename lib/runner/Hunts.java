@@ -19,11 +19,16 @@ final class Hunts {
         return !selected.isEmpty() && selected.stream().allMatch(Hunts::isHunt);
     }
 
-    /** The number of rounds that keeps the jobs of {@code --jobs} busy. */
+    /** The number of rounds that keeps the jobs of {@code --jobs} busy. A simulated hunt does that by itself. */
     static int rounds(RunOptions asked, List<CaseFile> selected) {
-        return asked.jobs != null && areAll(selected)
+        return asked.jobs != null && areAll(selected) && !asked.options.simulation().isOn()
                 ? Math.max(asked.rounds(), asked.jobs / selected.size())
                 : asked.rounds();
+    }
+
+    /** The simulations of each hunt: its share of the jobs, when so many turns are to run. */
+    static int simulations(RunOptions asked, long turns) {
+        return (int) Math.max(1, asked.lanes() / turns);
     }
 
     /** The seed of a turn, given that of {@code --seed}. */

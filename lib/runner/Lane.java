@@ -13,6 +13,7 @@ import kit.Header;
 import kit.Patience;
 import kit.Result;
 import kit.SetupError;
+import kit.SimulationOptions;
 import kit.TextFile;
 import kit.Unchecked;
 import kit.Verdict;
@@ -153,6 +154,7 @@ final class Lane {
         run.seed(t).or(() -> earlier.stream().map(it -> it.result().seed()).filter(seed -> seed != 0).findFirst())
             .ifPresent(seed -> words.addAll(List.of("--seed", seed.toString())));
         earlier.forEach(attempt -> words.addAll(List.of("--retry-of", attempt.folder().toString())));
+        if (run.options.simulation().isOn()) words.add(SimulationOptions.SIMULATIONS + "=" + run.simulations());
         words.addAll(List.of("--run-folder", runFolder.toString()));
         return words;
     }

@@ -9,7 +9,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import kit.SimulationOptions;
 import kit.Unchecked;
 import kit.UsageError;
 import kit.cli.CommandText;
@@ -104,15 +103,14 @@ public class ReplayCommand extends RunnerCommand {
         return 1;
     }
 
-    /** The folder of the simulated run that is to be repeated as a whole. */
+    /** The saved simulation that is to be repeated. */
     Optional<Path> simulatedRun() {
-        return SavedRun.folderOf(finding).map(CommandText::path);
+        return SavedRun.fileOf(finding).map(CommandText::path);
     }
 
     private ReplayFlags savedFlags() {
         return simulatedRun()
-                .map(folder -> new ReplayFlags(SavedRun.read(folder).arguments())
-                        .with(List.of(SimulationOptions.REPLAY_OF, folder.toString())))
+                .map(SavedRun::replayFlags)
                 .orElseGet(() -> new ReplayFlags(FindingFile.replayArguments(finding)));
     }
 

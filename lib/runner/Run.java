@@ -203,6 +203,11 @@ final class Run {
 
     Optional<Long> seed(Turn t) { return options.seed().map(given -> Hunts.seed(given, t, asked)); }
 
+    int simulations() {
+        long runnable = selected.stream().filter(f -> notRunnable(new Turn(f, 1)).isEmpty()).count();
+        return Hunts.simulations(asked, Math.max(1, runnable) * rounds);
+    }
+
     synchronized boolean isInterrupted() { return interrupted; }
 
     /** Ctrl-C or SIGTERM: reports what there is. */

@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
+import simulation.site.SavedRun;
 
 /** {@code casebook shrink}. */
 @Command(
@@ -40,7 +41,7 @@ public final class ShrinkCommand extends ReplayCommand {
     /** Only a finding has steps to shrink. */
     @Override
     Optional<Path> simulatedRun() {
-        return Optional.empty();
+        return super.simulatedRun().filter(path -> SavedRun.read(path).huntRun().isPresent());
     }
 
     @Override

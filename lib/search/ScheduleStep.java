@@ -1,5 +1,6 @@
 package search;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import java.util.Arrays;
 import java.util.List;
 import kit.UsageError;
@@ -26,6 +27,7 @@ public record ScheduleStep(String name, List<String> arguments) {
         return new ScheduleStep(words.getFirst(), words.subList(1, words.size()));
     }
 
+    @JsonIgnore
     public boolean isWait() {
         return name.equals(WAIT) && arguments.size() == 1;
     }

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
@@ -23,6 +24,27 @@ public final class Refusals {
     private final Map<String, String> lastErrors = new TreeMap<>();
 
     private int minFailures = CONCLUSIVE_FAILURES;
+
+    /** The content, for another JVM. */
+    public record Counts(
+            Set<String> served, Map<String, Integer> failures, Map<String, String> lastErrors, int minFailures) {}
+
+    public synchronized Counts counts() {
+        return new Counts(new TreeSet<>(served), new TreeMap<>(failures), new TreeMap<>(lastErrors), minFailures);
+    }
+
+    public synchronized void merge(Counts other) {
+        served.addAll(other.served);
+        other.failures.forEach((feature, count) -> failures.merge(feature, count, Integer::sum));
+        lastErrors.putAll(other.lastErrors);
+        lastErrors.keySet().removeAll(served);
+        minFailures = Math.min(minFailures, other.minFailures);
+    }
+
+    /** Takes over the features that need no further proof. */
+    public synchronized void addServedOf(Refusals earlier) {
+        served.addAll(earlier.counts().served);
+    }
 
     /** Requires a success for each feature that was tried, even only once. */
     public synchronized void tolerateNone() {

@@ -46,7 +46,7 @@ public final class ClusterRun {
         files = new ClusterFiles(c, name);
     }
 
-    String name() {
+    public String name() {
         return name;
     }
 

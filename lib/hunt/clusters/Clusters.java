@@ -233,6 +233,17 @@ public final class Clusters {
         return runs.getLast();
     }
 
+    public Optional<ClusterRun> latest() {
+        return previous;
+    }
+
+    /** Deletes the files of all clusters so far, even those that were kept. */
+    public void deleteFiles() {
+        previous.ifPresent(run -> run.files().deleteIfSpent());
+        previous = Optional.empty();
+        for (int number = 1; number <= started; number++) new ClusterFiles(c, "c" + number).deleteKept();
+    }
+
     public void interrupted() {
         running.ifPresent(HuntedCluster::interrupted);
     }

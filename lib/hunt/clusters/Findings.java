@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import hunt.finding.Signature;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -17,6 +18,7 @@ import java.util.stream.Collectors;
 import kit.Case;
 import kit.Finding;
 import kit.Inconclusive;
+import kit.os.CpuMeter;
 import kit.text.Json;
 import org.apache.commons.lang3.StringUtils;
 
@@ -29,6 +31,9 @@ public final class Findings {
     private final LongSupplier huntedMs;
     private final Consumer<Group> listener;
     private final Map<String, Group> groups = new LinkedHashMap<>();
+    private final Map<String, Long> cpuMsByTitle = new HashMap<>();
+    private final CpuMeter cpu = new CpuMeter();
+    private Optional<Consumer<Occurrence>> receiver = Optional.empty();
     private volatile long seekEndMs = Long.MAX_VALUE;
     private volatile Optional<Finding> sought = Optional.empty();
 
@@ -53,6 +58,20 @@ public final class Findings {
         this.listener = listener;
     }
 
+    /** From now on, nothing is grouped or printed here, since that happens outside the simulation. */
+    public synchronized void passOnTo(Consumer<Occurrence> outside) {
+        receiver = Optional.of(outside);
+    }
+
+    /** The CPU time of the hunt and its servers so far. */
+    public long cpuMs() {
+        return cpu.spentMs();
+    }
+
+    public synchronized boolean has(Finding finding) {
+        return groups.containsKey(Signature.title(finding));
+    }
+
     /** Adds and prints the failures of one round. Returns whether any is new. */
     public synchronized boolean add(
             List<Finding> ofRound,
@@ -64,6 +83,17 @@ public final class Findings {
                 .filter(finding -> !isSought(finding))
                 .sorted(Comparator.comparing(Finding::known))
                 .forEach(finding -> distinct.putIfAbsent(Signature.title(finding), finding));
+        if (receiver.isEmpty()) return addToGroups(distinct, describe, cluster, countsRepeats);
+        for (Finding finding : distinct.values())
+            if (!finding.known()) describe.apply(finding).ifPresent(receiver.get());
+        return !distinct.isEmpty();
+    }
+
+    private boolean addToGroups(
+            Map<String, Finding> distinct,
+            Function<Finding, Optional<Occurrence>> describe,
+            String cluster,
+            boolean countsRepeats) {
         int before = groups.size();
         distinct.forEach((title, finding) -> {
             boolean getsCase = groups.size() == before && !finding.known();
@@ -79,6 +109,7 @@ public final class Findings {
                             new AtomicInteger()));
             if (group.count.get() > 0 && !countsRepeats) return;
             if (group.count.incrementAndGet() > 1) return;
+            cpuMsByTitle.put(title, cpuMs());
             if (groups.size() == before + 1) announce(group);
             listener.accept(group);
         });
@@ -135,7 +166,7 @@ public final class Findings {
         return unknown().stream().filter(group -> group.occurrence.isPresent()).toList();
     }
 
-    public void addTo(ObjectNode json) {
+    public synchronized void addTo(ObjectNode json) {
         for (Group group : all())
             json.withArray("findings")
                     .addObject()
@@ -144,6 +175,7 @@ public final class Findings {
                     .put("known", group.first.known())
                     .put("count", group.count.get())
                     .put("firstMs", group.atMs)
+                    .put("cpuMs", cpuMsByTitle.get(group.title))
                     .put("cluster", group.cluster)
                     .put("counterexample", group.first.failure().counterexample())
                     .set("signature", Json.MAPPER.valueToTree(Signature.of(group.first)));

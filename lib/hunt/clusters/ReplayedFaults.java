@@ -25,6 +25,11 @@ public final class ReplayedFaults {
     private final Set<Integer> hit = new TreeSet<>();
     private boolean showedKnownBug;
 
+    /** The indexes of the steps that attempts have applied, and of those that hit. */
+    public record Hits(Set<Integer> applied, Set<Integer> hit, boolean showedKnownBug) {
+        public static final Hits NONE = new Hits(Set.of(), Set.of(), false);
+    }
+
     public ReplayedFaults(Script script) {
         this.script = script;
         steps = script.body();
@@ -48,6 +53,16 @@ public final class ReplayedFaults {
                 index++;
             }
         }
+    }
+
+    public Hits hits() {
+        return new Hits(applied, hit, showedKnownBug);
+    }
+
+    public void merge(Hits other) {
+        applied.addAll(other.applied);
+        hit.addAll(other.hit);
+        showedKnownBug |= other.showedKnownBug;
     }
 
     public Optional<String> gap(Coverage coverage) {

@@ -46,6 +46,7 @@ public final class Coverage {
     private String functions = "";
     private boolean shrinking;
     private boolean embedded;
+    private int nodes;
     private int clusters;
     private int rounds;
     private int decidedRounds;
@@ -62,16 +63,70 @@ public final class Coverage {
         return coverage;
     }
 
+    /** An empty one for a simulated run that follows on this warm-up. */
+    public Coverage forRun() {
+        var coverage = new Coverage(pace);
+        coverage.requests.refusals.addServedOf(requests.refusals);
+        return coverage;
+    }
+
+    /** The counts of a run that has ended. */
+    public synchronized RunCoverage ofRun() {
+        var totals = new RunCoverage.Totals(
+                embedded, nodes, clusters, rounds, decidedRounds, leaderChanges.get(), pace.measuredMs());
+        return new RunCoverage(
+                totals,
+                requests.counts(),
+                time.spentMs(),
+                situations,
+                faults,
+                tested,
+                leftOut,
+                choices,
+                assertions,
+                unsettled());
+    }
+
+    /** Adds the simulated run of this name. The first one starts the time of the hunt. */
+    public synchronized void merge(String name, RunCoverage run) {
+        mergeTotals(run.totals());
+        requests.merge(run.requests());
+        time.merge(run.spentMs());
+        run.situations().forEach((situation, count) -> situations.merge(situation, count, Long::sum));
+        run.faults().forEach((kind, count) -> faults.merge(kind, count, Long::sum));
+        tested.addAll(run.tested());
+        leftOut.putAll(run.leftOut());
+        leftOut.keySet().removeAll(faults.keySet());
+        run.choices().forEach((choice, uses) -> uses.forEach((value, count) -> countChoice(choice, value, count)));
+        run.assertions().forEach(this::assertionSeen);
+        run.undecided().forEach(reason -> undecided.putIfAbsent(name, reason));
+    }
+
+    private void mergeTotals(RunCoverage.Totals totals) {
+        if (firstServedMs < 0) firstServedMs = requests.elapsedMs();
+        embedded |= totals.embedded();
+        clusters += totals.clusters();
+        rounds += totals.rounds();
+        decidedRounds += totals.decidedRounds();
+        leaderChanges.addAndGet(totals.leaderChanges());
+        if (totals.rounds() > 0) pace.add(totals.failoverMs());
+    }
+
     public boolean isShrinking() {
         return shrinking;
     }
 
     public synchronized void clusterStarted(Target target, Repertoire repertoire) {
         embedded = target.isEmbedded();
+        nodes = target.deployment().ids().size();
         if (clusters++ == 0) firstServedMs = requests.elapsedMs();
         repertoire.names().forEach(name -> faults.putIfAbsent(name, 0L));
         leftOut.putAll(repertoire.leftOut());
         leftOut.keySet().removeAll(faults.keySet());
+    }
+
+    public synchronized boolean isOfLibrary() {
+        return embedded;
     }
 
     /** All stores of a library have the same machine and size. A server's next cluster may allow more. */
@@ -95,10 +150,16 @@ public final class Coverage {
         for (Choices some : List.of(settings, ofRound))
             some.offered().forEach((name, values) -> {
                 String chosen = "," + some.chosen().get(name) + ",";
-                for (String value : values)
-                    choices.computeIfAbsent(name, _ -> new TreeMap<>())
-                            .merge(value, chosen.contains("," + value + ",") ? 1 : 0, Integer::sum);
+                for (String value : values) countChoice(name, value, chosen.contains("," + value + ",") ? 1 : 0);
             });
+    }
+
+    private void countChoice(String name, String value, int uses) {
+        choices.computeIfAbsent(name, _ -> new TreeMap<>()).merge(value, uses, Integer::sum);
+    }
+
+    public synchronized long faultsThatHit() {
+        return sum(faults);
     }
 
     public synchronized void faultHit(String kind, long sinceMs) {
@@ -163,15 +224,27 @@ public final class Coverage {
     public synchronized PassRule passRule(List<String> named) {
         var rule = new PassRule("rounds");
         for (int i = 0; i < decidedRounds; i++) rule.decided();
-        undecided.forEach((cluster, reason) -> {
-            if (!settled.contains(cluster)) rule.undecided(reason);
-        });
+        unsettled().forEach(rule::undecided);
         requests.missingEvidence().ifPresent(rule::lacksEvidence);
         tested.forEach(rule::faultHit);
         for (String name : named)
             if (leftOut.containsKey(name)) rule.requireFault(name, "no " + name + ": " + leftOut.get(name));
             else rule.requireFault(name);
         return rule;
+    }
+
+    /** The rule for a search with these words of {@code --faults}. */
+    public PassRule passRuleOfSearch(List<String> asked) {
+        PassRule rule = passRule(Repertoire.named(asked));
+        rule.requireAnyFault();
+        return rule;
+    }
+
+    private List<String> unsettled() {
+        return undecided.keySet().stream()
+                .filter(cluster -> !settled.contains(cluster))
+                .map(undecided::get)
+                .toList();
     }
 
     public synchronized String headline() {
@@ -184,7 +257,7 @@ public final class Coverage {
         return embedded ? work : work + ", " + counted(leaderChanges.get(), "leader change");
     }
 
-    private static String counted(long count, String noun) {
+    public static String counted(long count, String noun) {
         return count + " " + noun + (count == 1 ? "" : "s");
     }
 

@@ -37,6 +37,25 @@ public final class Requests {
         long failed;
     }
 
+    record Counts(
+            Map<String, Long> served,
+            Map<String, Long> checked,
+            Map<String, String> required,
+            long failed,
+            Refusals.Counts refusals) {}
+
+    synchronized Counts counts() {
+        return new Counts(served(), checked(), new TreeMap<>(required), failed, refusals.counts());
+    }
+
+    synchronized void merge(Counts other) {
+        other.served.forEach((operation, count) -> served.merge(operation, count, Long::sum));
+        other.checked.forEach(this::checked);
+        required.putAll(other.required);
+        failed += other.failed;
+        refusals.merge(other.refusals);
+    }
+
     /** Records a request that has just ended. A successful write shows that the cluster serves. */
     public synchronized void record(String operation, boolean write, long callNanos, boolean success) {
         Slice slice = sliceAt(elapsedMs());

@@ -2,6 +2,7 @@ package hunt.coverage;
 
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -41,10 +42,19 @@ public final class TimeProfile {
                 .sum();
     }
 
+    synchronized Map<Phase, Long> spentMs() {
+        return new TreeMap<>(spentMs);
+    }
+
+    synchronized void merge(Map<Phase, Long> otherMs) {
+        otherMs.forEach((phase, millis) -> spentMs.merge(phase, millis, Long::sum));
+    }
+
     synchronized String summary() {
+        long totalMs = spentMs.values().stream().mapToLong(Long::longValue).sum();
         return spentMs.entrySet().stream()
                 .map(it -> Choices.word(it.getKey()).replace('-', ' ') + " "
-                        + 100 * it.getValue() / Math.max(1, sinceMs) + "%")
+                        + 100 * it.getValue() / Math.max(1, totalMs) + "%")
                 .collect(Collectors.joining(", "));
     }
 }

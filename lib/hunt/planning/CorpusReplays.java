@@ -1,15 +1,8 @@
 package hunt.planning;
 
-import hunt.Target;
-import hunt.clusters.ClusterRun;
-import hunt.clusters.Clusters;
-import hunt.clusters.ReplayedFaults;
 import hunt.corpus.HuntMemory;
 import hunt.corpus.KeptFinding;
-import hunt.coverage.Coverage;
 import hunt.finding.Signature;
-import hunt.shrinking.Simplification;
-import hunt.states.StateReplays;
 import hunt.steps.DiskSetting;
 import hunt.steps.Repertoire;
 import hunt.steps.Role;
@@ -21,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import kit.Case;
 import kit.Circumstances;
@@ -32,8 +26,13 @@ import kit.UsageError;
 import search.ScheduleStep;
 
 /** Replays the findings of earlier hunts, and labels them. */
-public record CorpusReplays(Case c, Clusters clusters, StateReplays states, HuntMemory memory, Coverage coverage) {
-    private static final int ATTEMPTS = 3;
+public record CorpusReplays(Case c, HuntMemory memory, Replayer replayer) {
+    /** Makes the attempts of a finding. */
+    @FunctionalInterface
+    public interface Replayer {
+        /** Throws {@link Skipped} if the attempts say nothing. The predicate gets the findings of each. */
+        boolean isGone(KeptFinding finding, Script script, Predicate<List<Finding>> cameAgain, BooleanSupplier isOver);
+    }
 
     /** Begins no attempt once the supplier says so, except for the first. */
     public void run(BooleanSupplier isOver) {
@@ -95,38 +94,8 @@ public record CorpusReplays(Case c, Clusters clusters, StateReplays states, Hunt
         String phase = StateScript.matches(script) ? Repertoire.CRASH_STATES : Repertoire.LIVE_CRASHES;
         if (!Repertoire.includesPhase(c.options().hunt().faults(), phase))
             throw new Skipped("this hunt has no " + phase);
-        if (StateScript.matches(script)) record(finding, script);
-        else runRounds(finding, script, isOver);
-    }
-
-    private void record(KeptFinding finding, Script script) {
-        StateReplays.Outcome outcome = states.recordWithinHunt(script);
-        if (cameAgain(finding, outcome.findings)) return;
-        if (outcome.hasFailed()) throw new Skipped("another finding came first");
-        if (outcome.gap.isPresent()) throw new Skipped(outcome.gap.get());
-        memory.keep(finding.replayed(KeptFinding.Status.NO_LONGER_SEEN, System.currentTimeMillis()));
-    }
-
-    private void runRounds(KeptFinding finding, Script script, BooleanSupplier isOver) {
-        var faults = new ReplayedFaults(script);
-        Coverage own = Coverage.ofShrinking(coverage.pace);
-        int perAttempt = script.repetition().clusters();
-        int left = perAttempt * (finding.status() == KeptFinding.Status.NO_LONGER_SEEN ? 1 : ATTEMPTS);
-        int completed = 0;
-        do {
-            ClusterRun run = clusters.replay(script, own, target -> requireFit(target, finding, script), isOver);
-            coverage.addUndecidedOf(own);
-            if (cameAgain(finding, run.findings())) return;
-            if (run.wasEndedByFinding()) throw new Skipped("another finding came first");
-            faults.add(run);
-            if (run.rounds().size()
-                    == script.rounds().size() - 1 + script.repetition().rounds()) completed++;
-        } while (--left > 0 && !isOver.getAsBoolean());
-        faults.gap(own).ifPresent(gap -> {
-            throw new Skipped(gap);
-        });
-        if (completed < perAttempt) throw new Skipped("its repetitions were cut short; raise --minutes");
-        memory.keep(finding.replayed(KeptFinding.Status.NO_LONGER_SEEN, System.currentTimeMillis()));
+        if (replayer.isGone(finding, script, found -> cameAgain(finding, found), isOver))
+            memory.keep(finding.replayed(KeptFinding.Status.NO_LONGER_SEEN, System.currentTimeMillis()));
     }
 
     private boolean cameAgain(KeptFinding finding, List<Finding> found) {
@@ -138,15 +107,6 @@ public record CorpusReplays(Case c, Clusters clusters, StateReplays states, Hunt
         memory.keep(finding.replayed(KeptFinding.Status.KNOWN, System.currentTimeMillis())
                 .listed(excused));
         return true;
-    }
-
-    private void requireFit(Target target, KeptFinding finding, Script script) {
-        int nodes = finding.origin().nodes();
-        if (nodes > 0 && nodes != target.deployment().ids().size()) throw new Skipped("it needs " + nodes + " nodes");
-        Repertoire.of(
-                        target,
-                        Simplification.withSimplerFaults(c.options().hunt().faults()))
-                .requireFaultsOf(script);
     }
 
     private void requireSameChoices(Script script) {

@@ -57,6 +57,11 @@ public final class MachineCalls {
         return numbers.inode(FileNumbers.UNNAMED, realInode);
     }
 
+    /** Makes the original an input of the run, should a program read the copy. */
+    public void copied(Path copy, Path original) {
+        outerFiles.copied(copy.toString(), original.toString());
+    }
+
     /** Call this after the run. It reads all outer files that the run has opened. */
     public RunInputs inputs() {
         return RunInputs.of(outerFiles.used());

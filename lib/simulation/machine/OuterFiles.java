@@ -3,8 +3,10 @@ package simulation.machine;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -17,6 +19,7 @@ import trace.ProcessMemory;
 final class OuterFiles implements Lifecycle {
     private final Sandbox sandbox;
     private final FileNumbers numbers;
+    private final Map<String, String> originals = new HashMap<>();
     private final Set<String> seen = new HashSet<>();
     private final SortedSet<String> used = new TreeSet<>();
     private final SortedSet<String> missing = new TreeSet<>();
@@ -33,7 +36,12 @@ final class OuterFiles implements Lifecycle {
             if (region.hasFile()) opened(region.name());
     }
 
-    void opened(String path) {
+    void copied(String copy, String original) {
+        originals.put(copy, original);
+    }
+
+    void opened(String innerPath) {
+        String path = originals.getOrDefault(innerPath, innerPath);
         if (!path.startsWith("/") || path.startsWith("/proc/") || !seen.add(path)) return;
         NativeFiles.status(sandbox.outerPath(path))
                 .filter(status ->

@@ -1,13 +1,13 @@
 package simulation.site;
 
+import hunt.runs.InnerRun;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
-import kit.Few;
 import kit.Leftovers;
 import kit.Result;
 import kit.Unchecked;
@@ -17,6 +17,7 @@ import kit.text.SecretFiles;
 import simulation.Outcome;
 import simulation.Simulation;
 import simulation.kernel.Ending;
+import simulation.kernel.Kernel;
 import simulation.machine.MachineCalls;
 import simulation.machine.Sandbox;
 import simulation.machine.SandboxSpec;
@@ -33,12 +34,13 @@ final class Attempts implements AutoCloseable {
     private final OuterWork outerWork;
     private final RunFiles files;
     private MachineCalls machine;
+    private boolean hunts;
 
     Attempts(SimulatedCase c, RealTimeLimit limit) throws IOException {
         this.c = c;
         this.limit = limit;
         spec = InnerJvm.prepare(c);
-        outerWork = new OuterWork(c.repository(), limit);
+        outerWork = new OuterWork(c.repository(), limit, new HashMap<>());
         files = new RunFiles(CommandText.path(c.folder().getParent()));
     }
 
@@ -52,6 +54,10 @@ final class Attempts implements AutoCloseable {
                 var inspection = new Inspection(c, limit, mayStop, () -> Unchecked.run(() -> copyFiles(box)));
                 Simulation simulation = Simulation.in(box).seed(schedulerSeed).install(inspection::install);
                 Outcome outcome = await(simulation.callLog(c.folder().resolve(CALL_LOG)), events);
+                if (hunts) {
+                    Leftovers.deleteTree(c.folder().resolve(RunFiles.DATA));
+                    throw new NeedsCoordinator();
+                }
                 if (outerWork.needsRestart()) continue;
                 if (inspection.hasSkippedStop()) { // the driver's check has failed, so it is the run to look into
                     mayStop = () -> true;
@@ -74,6 +80,7 @@ final class Attempts implements AutoCloseable {
     private Outcome await(Simulation simulation, CaseEvents events) {
         simulation.output(events).install(outerWork::install).install(kernel -> {
             events.install(kernel);
+            kernel.serve(InnerRun.SERVICE, (_, _, _) -> stopAtHunt(kernel));
             machine = kernel.get(MachineCalls.class);
         });
         limit.watch(simulation::cancel);
@@ -82,6 +89,12 @@ final class Attempts implements AutoCloseable {
         } finally {
             limit.suspend();
         }
+    }
+
+    private String stopAtHunt(Kernel kernel) {
+        hunts = true;
+        kernel.stop("the case hunts");
+        return "";
     }
 
     private void clearFolder() throws IOException {
@@ -97,15 +110,10 @@ final class Attempts implements AutoCloseable {
 
     private Attempt conclude(Outcome outcome, CaseEvents events, Sandbox box, long schedulerSeed) {
         Path file = c.folder().resolve(SimulatedCase.RESULT);
-        if (outcome.ending() != Ending.EXITED || outcome.exitCode() != 0 || !events.hasEnded() || !Files.exists(file))
+        if (!events.hasEnded(outcome) || !Files.exists(file))
             return new Attempt(withoutVerdict(outcome, events), Optional.empty());
         Result result = Result.read(file);
-        if (!result.verdict().good() && !machine.hiddenPaths().isEmpty())
-            c.host()
-                    .prepares("the simulation does not have "
-                            + Few.of(machine.hiddenPaths().stream()
-                                    .map(Path::toString)
-                                    .toList()) + "; name such a path in a variable of --pass-env");
+        if (!result.verdict().good()) c.nameHiddenPaths(machine);
         List<String> failed = result.telling(Verdict.FAIL).stream()
                 .map(Result.CheckResult::id)
                 .toList();
@@ -115,25 +123,14 @@ final class Attempts implements AutoCloseable {
                 outcome.hash(),
                 failed,
                 SavedRun.startOf(box),
-                machine.inputs());
+                machine.inputs(),
+                List.of());
         return new Attempt(result, Optional.of(saved));
     }
 
     private Result withoutVerdict(Outcome outcome, CaseEvents events) {
         if (limit.isInterrupted()) return c.unfinished(Verdict.ERROR, "interrupted" + events.inStep());
-        return c.simulatorFailed(
-                switch (outcome.ending()) {
-                    case EXITED ->
-                        events.error()
-                                .orElse("the case's JVM exited with code " + outcome.exitCode() + events.inStep());
-                    case CANCELLED -> timedOut(outcome.virtualTime(), events);
-                    default -> outcome.reason();
-                });
-    }
-
-    private String timedOut(Duration virtualTime, CaseEvents events) {
-        return limit.seconds() + " s of real time were over after " + virtualTime.toSeconds() + " virtual s"
-                + events.inStep() + "; --timeout allows more, and --stop-at TIME shows what each thread waits for";
+        return c.simulatorFailed(events.causeOf(outcome, limit));
     }
 
     @Override

@@ -9,7 +9,9 @@ import java.util.Optional;
 import kit.Case;
 import kit.text.Json;
 import kit.text.Secrets;
+import simulation.Outcome;
 import simulation.kernel.ControlService;
+import simulation.kernel.Ending;
 import simulation.kernel.Kernel;
 import simulation.kernel.SimProcess;
 import simulation.kernel.SimThread;
@@ -74,16 +76,25 @@ final class CaseEvents extends OutputStream implements ControlService {
         if (!others.isEmpty()) host.prepares("at the case's deadline:" + ThreadReport.of(others));
     }
 
-    boolean hasEnded() {
-        return hasEnded;
+    /** Whether the case has come to a verdict, and its JVM to a regular end. */
+    boolean hasEnded(Outcome outcome) {
+        return hasEnded && outcome.ending() == Ending.EXITED && outcome.exitCode() == 0;
     }
 
     String inStep() {
         return step.map(title -> " in step '" + title + "'").orElse("");
     }
 
-    Optional<String> error() {
-        return error;
+    /** Explains a simulation that has ended without a verdict. */
+    String causeOf(Outcome outcome, RealTimeLimit limit) {
+        return switch (outcome.ending()) {
+            case EXITED -> error.orElse("the case's JVM exited with code " + outcome.exitCode() + inStep());
+            case CANCELLED ->
+                limit.seconds() + " s of real time were over after " + outcome.virtualTime().toSeconds()
+                        + " virtual s" + inStep()
+                        + "; --timeout allows more, and --stop-at TIME shows what each thread waits for";
+            default -> outcome.reason();
+        };
     }
 
     @Override

@@ -16,6 +16,8 @@ import simulation.storage.FileLog;
 
 /** Applies the options that look into a run without changing it: packets, file operations and a stop. */
 final class Inspection {
+    static final String STOPPED = "stopped by --stop-at";
+
     private final SimulatedCase c;
     private final RealTimeLimit limit;
     private final BooleanSupplier mayStop;
@@ -51,8 +53,7 @@ final class Inspection {
         ResultFile.keep(c.folder().resolve("stacks.txt"), stacks.getBytes(StandardCharsets.UTF_8));
         stopped().write(c.folder().resolve(SimulatedCase.RESULT));
         var hold = new Hold();
-        limit.watch(hold::release);
-        limit.suspend();
+        limit.watchWithoutLimit(hold::release);
         c.host()
                 .holds(
                         stopped(),
@@ -64,6 +65,6 @@ final class Inspection {
     }
 
     Result stopped() {
-        return c.unfinished(Verdict.INCONCLUSIVE, "stopped by --stop-at");
+        return c.unfinished(Verdict.INCONCLUSIVE, STOPPED);
     }
 }

@@ -1,8 +1,8 @@
 package simulation.site;
 
+import deploy.BorrowedFiles;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -19,13 +19,15 @@ import simulation.kernel.Kernel;
 final class OuterWork implements AutoCloseable {
     private final ExecutorService thread = Executors.newSingleThreadExecutor(
             Thread.ofPlatform().daemon().name("preparations").factory());
-    private final Map<String, String> replies = new HashMap<>();
+    private final Map<String, String> replies;
     private final Path cache;
     private final RealTimeLimit limit;
     private boolean isFillingCache;
     private boolean needsRestart;
 
-    OuterWork(Repository repository, RealTimeLimit limit) {
+    /** The simulations of one case share the replies. */
+    OuterWork(Repository repository, RealTimeLimit limit, Map<String, String> replies) {
+        this.replies = replies;
         this.cache = repository.cache().resolve("simulated");
         this.limit = limit;
         thread.execute(() -> {}); // started by the simulator's thread, it would be pinned to that core
@@ -37,6 +39,7 @@ final class OuterWork implements AutoCloseable {
         kernel.serve(
                 Preparation.SERVICE, (_, type, json) -> replies.computeIfAbsent(type + json, _ -> prepare(type, json)));
         kernel.serve(SimulatedOnce.SERVICE, (_, key, value) -> once(kernel, key, value));
+        kernel.serve(BorrowedFiles.SERVICE, new BorrowingService(kernel));
     }
 
     /** Whether the current simulation has begun work that is not cached. */

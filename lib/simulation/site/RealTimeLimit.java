@@ -6,19 +6,25 @@ import java.util.concurrent.Future;
 import kit.Patience;
 
 /** Cancels the current simulation when its real time is over, or at Ctrl-C. */
-final class RealTimeLimit {
+public final class RealTimeLimit {
     private final Duration limit;
     private Runnable cancel = () -> {};
     private Optional<Future<?>> alarm = Optional.empty();
     private volatile boolean interrupted;
 
-    RealTimeLimit(Duration limit) {
+    public RealTimeLimit(Duration limit) {
         this.limit = limit;
     }
 
     synchronized void watch(Runnable cancelRun) {
         cancel = cancelRun;
         restart();
+    }
+
+    /** Cancels only at Ctrl-C. */
+    public synchronized void watchWithoutLimit(Runnable cancelRun) {
+        watch(cancelRun);
+        suspend();
     }
 
     /** Grants the whole time again. */
@@ -32,12 +38,12 @@ final class RealTimeLimit {
         alarm.ifPresent(pending -> pending.cancel(false));
     }
 
-    synchronized void interrupt() {
+    public synchronized void interrupt() {
         interrupted = true;
         cancel.run();
     }
 
-    boolean isInterrupted() {
+    public boolean isInterrupted() {
         return interrupted;
     }
 

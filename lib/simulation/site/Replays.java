@@ -10,28 +10,34 @@ import kit.Few;
 import kit.Leftovers;
 import kit.Result;
 import kit.Verdict;
-import kit.cli.CommandText;
 import simulation.Outcome;
 import simulation.kernel.CallLog;
 import simulation.kernel.Ending;
 
 /** Decides how often a case is simulated: a failure runs twice, and a replay that is not exact tries many schedules. */
-final class Replays {
+public final class Replays {
     private static final Path SECOND_CALL_LOG = Attempts.CALL_LOG.resolveSibling("calls-2.bin");
 
     private final SimulatedCase c;
     private final Attempts attempts;
     private final List<String> notes = new ArrayList<>();
 
-    Replays(SimulatedCase c, Attempts attempts) {
+    private Replays(SimulatedCase c, Attempts attempts) {
         this.c = c;
         this.attempts = attempts;
     }
 
-    Result result() throws IOException {
+    /** Throws {@link NeedsCoordinator} if the case hunts. */
+    public static Result resultOf(SimulatedCase c, RealTimeLimit limit) throws IOException {
+        try (var attempts = new Attempts(c, limit)) {
+            return new Replays(c, attempts).result();
+        }
+    }
+
+    private Result result() throws IOException {
         Optional<Path> earlier = c.options().simulation().replayOf();
         Attempt last = earlier.isPresent() ? replay(earlier.get()) : confirmed(shown(c.seed()));
-        last.saved().ifPresent(saved -> saved.write(c.folder()));
+        last.saved().ifPresent(saved -> saved.write(c.folder().resolve(SavedRun.FILE)));
         if (last.saved().isPresent() && c.options().simulation().stopAt().isPresent())
             note("the run ended before the time of --stop-at");
         if (last.result().verdict().good() && !c.options().keepArtifacts()) deleteCallLog();
@@ -55,9 +61,7 @@ final class Replays {
         else if (second.ending() == Ending.CANCELLED) note("not known to be exact: the second run was cut short");
         else note("not exact: a second run had trace " + second.hash() + difference(callLog(), secondLog));
         Files.deleteIfExists(secondLog);
-        note("replay: "
-                + CommandText.command("replay "
-                        + CommandText.quoted(CommandText.path(c.folder()).toString())));
+        note("replay: " + SavedRun.replayCommand(c.folder()));
         return attempt;
     }
 
@@ -108,8 +112,9 @@ final class Replays {
         return attempt.result().verdict().good() && attempt.result().verdict() != Verdict.SKIP;
     }
 
-    private static String difference(Path firstLog, Path secondLog) {
-        if (!Files.exists(firstLog)) return "; to see the first differing call, save a run with --keep-artifacts";
+    public static String difference(Path firstLog, Path secondLog) {
+        if (!Files.exists(firstLog) || !Files.exists(secondLog))
+            return "; to see the first differing call, save a run with --keep-artifacts";
         return CallLog.firstDifference(firstLog, secondLog)
                 .map(call -> "; " + call)
                 .orElse("");

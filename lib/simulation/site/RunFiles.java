@@ -6,12 +6,16 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import kit.Leftovers;
 import kit.Unchecked;
 
 /** Copies a case's folder out of the sandbox, and replaces the inner run folder in its texts by the outer one. */
 record RunFiles(Path outerRun) {
     private static final long LARGEST_TEXT_BYTES = 64 << 20;
+    private static final Pattern CASE_FILE = Pattern.compile(InnerJvm.RUN_FOLDER + "(/[^/\\s\"]+/(nodes/|data/)?)");
     /** The folder for large files with unmasked secrets, which reports and CI leave out. */
     static final String DATA = "data";
 
@@ -19,11 +23,27 @@ record RunFiles(Path outerRun) {
         return text.replace(InnerJvm.RUN_FOLDER.toString(), outerRun.toString());
     }
 
-    /** Sockets and pipes are left out, and so is server data that cannot be read. */
+    /** Gives the paths in a report the names that the files of this run get. */
+    String translateJson(String json, String run) {
+        String outer = new String(JsonStringEncoder.getInstance().quoteAsString(outerRun.toString()));
+        return CASE_FILE.matcher(json).replaceAll(Matcher.quoteReplacement(outer) + "$1" + run + "-");
+    }
+
+    /** Copies a folder with the names that it has. */
     void copy(Path from, Path to) throws IOException {
+        copy(from, to, UnaryOperator.identity());
+    }
+
+    /** The path below a case's folder with the name of a hunt's run, so that the files of many runs can lie there. */
+    static Path ofRun(String run, Path path) {
+        return Path.of(path.toString().replaceFirst("^(?!(nodes|data)?$)(nodes/|data/)?", "$0" + run + "-"));
+    }
+
+    /** Sockets and pipes are left out, and so is server data that cannot be read. */
+    void copy(Path from, Path to, UnaryOperator<Path> rename) throws IOException {
         for (Path source : Leftovers.tree(from).toList()) {
             Path name = from.relativize(source);
-            Path target = to.resolve(name);
+            Path target = to.resolve(rename.apply(name));
             boolean isFile = Files.isRegularFile(source, LinkOption.NOFOLLOW_LINKS);
             if (Files.isDirectory(source, LinkOption.NOFOLLOW_LINKS)) Files.createDirectories(target);
             else if (isFile && !name.startsWith(DATA) && Files.size(source) <= LARGEST_TEXT_BYTES)

@@ -1,6 +1,17 @@
 package simulation.site;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
+import com.fasterxml.jackson.core.JsonParseException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonMappingException;
+import hunt.finding.FindingFile;
+import hunt.finding.ReplayFlags;
+import hunt.finding.SavedFinding;
+import hunt.runs.Order;
+import java.io.FileNotFoundException;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,12 +21,15 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import kit.Digests;
+import kit.Leftovers;
+import kit.SimulationOptions;
 import kit.Unchecked;
 import kit.UsageError;
 import kit.cli.CommandText;
 import kit.text.Json;
 import kit.text.ResultFile;
 import kit.text.Secrets;
+import org.apache.commons.lang3.exception.ExceptionUtils;
 import simulation.machine.RunInputs;
 import simulation.machine.Sandbox;
 
@@ -25,6 +39,7 @@ import simulation.machine.Sandbox;
  * @param arguments the case and its options, for the command {@code run}; secrets are masked
  * @param failedChecks their ids, the first failure first
  * @param start a digest of each part of the inner JVM's start, by its description
+ * @param ofHunt has one entry for the run of a hunt, and none for a whole case
  */
 public record SavedRun(
         List<String> arguments,
@@ -32,22 +47,77 @@ public record SavedRun(
         String trace,
         List<String> failedChecks,
         Map<String, String> start,
-        RunInputs inputs) {
-    private static final String FILE = "simulation.json";
+        RunInputs inputs,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY) List<HuntRun> ofHunt) {
+    static final String FILE = "simulation.json";
 
-    /** The folder of a simulated run, if the path names one or its file. It has no link such as runs/latest. */
-    public static Optional<Path> folderOf(Path path) {
-        Path file = Files.isDirectory(path) ? path.resolve(FILE) : path;
-        if (!file.endsWith(FILE) || !Files.isRegularFile(file)) return Optional.empty();
-        return Optional.of(Unchecked.get(file::toRealPath).getParent());
+    /** The steps are those that ran, for a replay that cannot be exact. An unfinished run may have none. */
+    public record HuntRun(String name, Order order, List<String> steps) {}
+
+    /** The file of a hunt's run. */
+    public static Path fileIn(Path folder, String run) {
+        return folder.resolve(run + "-" + FILE);
     }
 
-    public static SavedRun read(Path folder) {
-        Path file = folder.resolve(FILE);
-        var reader = Json.MAPPER.readerFor(SavedRun.class).with(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES);
+    /**
+     * The simulation that a path names: its file, the folder of a whole case, or a finding of a simulated hunt. The
+     * result is the folder of such a case, or the file of a hunt's run. It has no link such as runs/latest.
+     */
+    public static Optional<Path> fileOf(Path path) {
+        if (!Files.exists(path)) return Optional.empty();
+        Path real = Unchecked.get(path::toRealPath);
+        Path folder = Files.isDirectory(real) ? real : real.getParent();
+        if (real.endsWith(FILE) || Files.isRegularFile(real.resolve(FILE))) return Optional.of(folder);
+        if (real.toString().endsWith(FILE)) return Optional.of(real);
+        if (real.toString().endsWith(".java")) return Optional.empty(); // the user may have edited its steps
+        return Unchecked.<Optional<SavedFinding>>orElse(
+                        Optional.empty(), UsageError.class, () -> Optional.of(FindingFile.read(real)))
+                .map(finding -> fileIn(folder, finding.sighting().cluster()))
+                .filter(Files::isRegularFile);
+    }
+
+    /** The orders of all runs that a hunt has kept in this folder. */
+    public static List<Order> ordersIn(Path folder) {
+        return Leftovers.entries(folder).stream()
+                .filter(file -> file.toString().endsWith(FILE))
+                .sorted()
+                .flatMap(file -> read(file).ofHunt.stream())
+                .map(HuntRun::order)
+                .toList();
+    }
+
+    /** Takes the file, or the folder of a whole case. */
+    public static SavedRun read(Path path) {
+        Path file = Files.isDirectory(path) ? path.resolve(FILE) : path;
+        var reader = Json.MAPPER
+                .readerFor(SavedRun.class)
+                .with(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES);
         return Unchecked.orThrow(
-                () -> reader.readValue(file.toFile()),
-                e -> new UsageError(CommandText.path(file) + " is not a saved simulation: " + e.getMessage()));
+                () -> Optional.<SavedRun>ofNullable(reader.readValue(file.toFile())).orElseThrow(IOException::new),
+                e -> new UsageError(CommandText.path(file) + " is not a saved simulation: " + defectOf(e)));
+    }
+
+    private static String defectOf(Exception e) {
+        JsonParseException syntax = ExceptionUtils.throwableOfType(e, JsonParseException.class);
+        if (syntax != null) return "its JSON is broken in line " + syntax.getLocation().getLineNr();
+        if (e instanceof FileNotFoundException) return "it cannot be read";
+        if (!(e instanceof JsonMappingException mapping) || mapping.getPath().isEmpty()) return "it has no JSON object";
+        return "the key '" + mapping.getPath().getFirst().getFieldName() + "' is missing, unknown or has a wrong value";
+    }
+
+    /** The case and the flags that repeat a saved simulation. The many seeds of a hunt's run need more time. */
+    public static ReplayFlags replayFlags(Path path) {
+        SavedRun saved = read(path);
+        var flags = new ReplayFlags(saved.arguments).with(List.of(SimulationOptions.REPLAY_OF, path.toString()));
+        return saved.ofHunt.isEmpty() ? flags : flags.with(List.of("--timeout=" + SavedFinding.REPLAY_SECONDS));
+    }
+
+    public static String replayCommand(Path path) {
+        return CommandText.command("replay " + CommandText.quoted(CommandText.path(path).toString()));
+    }
+
+    public Optional<HuntRun> huntRun() {
+        return ofHunt.stream().findFirst();
     }
 
     static List<String> argumentsOf(SimulatedCase c) {
@@ -73,12 +143,12 @@ public record SavedRun(
         return parts;
     }
 
-    void write(Path folder) {
-        ResultFile.keep(folder.resolve(FILE), Json.indented(this));
+    void write(Path file) {
+        ResultFile.keep(file, Json.indented(this));
     }
 
     /** The inputs that are new, changed or deleted. */
-    List<String> changesSince(SavedRun earlier) {
+    public List<String> changesSince(SavedRun earlier) {
         return Stream.of(
                         changed(inputs.files(), earlier.inputs.files()),
                         changed(inputs.machine(), earlier.inputs.machine()),

@@ -1,4 +1,4 @@
-package simulation.site;
+package simulation.entry;
 
 import java.util.List;
 import kit.Case;

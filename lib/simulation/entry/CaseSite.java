@@ -1,4 +1,4 @@
-package simulation.site;
+package simulation.entry;
 
 import compile.CompileError;
 import java.io.IOException;
@@ -10,10 +10,12 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import kit.Case;
 import kit.Header;
+import kit.HuntOptions;
 import kit.Options;
 import kit.Repository;
 import kit.Result;
 import kit.SetupError;
+import kit.SimulationOptions;
 import kit.SimulationSite;
 import kit.Unchecked;
 import kit.UsageError;
@@ -23,7 +25,13 @@ import kit.cleanup.CommandEnd;
 import kit.cli.CaseConsole;
 import kit.text.Secrets;
 import kit.verdict.Ending;
+import simulation.hunt.SimulatedHunt;
 import simulation.machine.SandboxUnavailable;
+import simulation.site.NeedsCoordinator;
+import simulation.site.RealTimeLimit;
+import simulation.site.Replays;
+import simulation.site.SavedRun;
+import simulation.site.SimulatedCase;
 
 /** The outer side of {@code --simulate}: skips what needs real time, and leaves a result however the run ends. */
 public final class CaseSite implements SimulationSite {
@@ -44,7 +52,7 @@ public final class CaseSite implements SimulationSite {
         var console = new CaseConsole(header, options, seed, folder, host.isPresent());
         console.begin();
         Case.Host listener = host.orElse(new ConsoleHost(header, console));
-        return runUntilSignal(new SimulatedCase(repository, header, options, seed, folder, listener));
+        return runUntilSignal(new SimulatedCase(repository, header, options, seed, folder, listener, SimulationOptions.FLAGS));
     }
 
     private static Result runUntilSignal(SimulatedCase c) {
@@ -67,11 +75,28 @@ public final class CaseSite implements SimulationSite {
         }
     }
 
+    /** Only the case's code decides whether it hunts. Its tag saves a start of the JVM. */
+    private static Result simulate(SimulatedCase c, RealTimeLimit limit) throws IOException {
+        Optional<Result> hunted = seemsToHunt(c) ? SimulatedHunt.resultOf(c, limit) : Optional.empty();
+        if (hunted.isPresent()) return hunted.get();
+        try {
+            return Replays.resultOf(c, limit);
+        } catch (NeedsCoordinator _) {
+            return SimulatedHunt.resultOf(c, limit).orElseThrow();
+        }
+    }
+
+    private static boolean seemsToHunt(SimulatedCase c) {
+        Optional<SavedRun> replayed = c.options().simulation().replayOf().map(SavedRun::read);
+        if (replayed.isPresent()) return replayed.get().huntRun().isPresent();
+        return c.header().tags().contains(HuntOptions.TAG) && c.options().log().schedule().isEmpty();
+    }
+
     private static Result resultOf(SimulatedCase c, RealTimeLimit limit) {
         for (String tag : c.header().tags())
             if (SKIPPED_TAGS.containsKey(tag)) return c.unfinished(Verdict.SKIP, SKIPPED_TAGS.get(tag));
-        try (var attempts = new Attempts(c, limit)) {
-            return new Replays(c, attempts).result();
+        try {
+            return simulate(c, limit);
         } catch (SandboxUnavailable e) {
             return c.simulatorFailed(e.getMessage());
         } catch (SetupError | UsageError | CompileError e) {

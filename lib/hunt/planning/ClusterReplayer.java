@@ -1,0 +1,68 @@
+package hunt.planning;
+
+import hunt.Target;
+import hunt.clusters.ClusterRun;
+import hunt.clusters.Clusters;
+import hunt.clusters.ReplayedFaults;
+import hunt.corpus.KeptFinding;
+import hunt.coverage.Coverage;
+import hunt.shrinking.Simplification;
+import hunt.states.StateReplays;
+import hunt.steps.Repertoire;
+import hunt.steps.Script;
+import hunt.steps.StateScript;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+import kit.Case;
+import kit.Finding;
+import kit.Skipped;
+
+/** Replays the findings of a corpus in real time. */
+public record ClusterReplayer(Case c, Clusters clusters, StateReplays states, Coverage coverage)
+        implements CorpusReplays.Replayer {
+    private static final int ATTEMPTS = 3;
+
+    @Override
+    public boolean isGone(
+            KeptFinding finding, Script script, Predicate<List<Finding>> cameAgain, BooleanSupplier isOver) {
+        if (!StateScript.matches(script)) return passesRounds(finding, script, cameAgain, isOver);
+        StateReplays.Outcome outcome = states.recordWithinHunt(script);
+        if (cameAgain.test(outcome.findings)) return false;
+        if (outcome.hasFailed()) throw new Skipped("another finding came first");
+        if (outcome.gap.isPresent()) throw new Skipped(outcome.gap.get());
+        return true;
+    }
+
+    private boolean passesRounds(
+            KeptFinding finding, Script script, Predicate<List<Finding>> cameAgain, BooleanSupplier isOver) {
+        var faults = new ReplayedFaults(script);
+        Coverage own = Coverage.ofShrinking(coverage.pace);
+        int perAttempt = script.repetition().clusters();
+        int left = perAttempt * (finding.status() == KeptFinding.Status.NO_LONGER_SEEN ? 1 : ATTEMPTS);
+        int completed = 0;
+        do {
+            ClusterRun run = clusters.replay(script, own, target -> requireFit(target, finding, script), isOver);
+            coverage.addUndecidedOf(own);
+            if (cameAgain.test(run.findings())) return false;
+            if (run.wasEndedByFinding()) throw new Skipped("another finding came first");
+            faults.add(run);
+            if (run.rounds().size()
+                    == script.rounds().size() - 1 + script.repetition().rounds()) completed++;
+        } while (--left > 0 && !isOver.getAsBoolean());
+        faults.gap(own).ifPresent(gap -> {
+            throw new Skipped(gap);
+        });
+        if (completed < perAttempt) throw new Skipped("its repetitions were cut short; raise --minutes");
+        return true;
+    }
+
+    private void requireFit(Target target, KeptFinding finding, Script script) {
+        int nodes = finding.origin().nodes();
+        if (nodes > 0 && nodes != target.deployment().ids().size()) throw new Skipped("it needs " + nodes + " nodes");
+        Repertoire.of(
+                        target,
+                        Simplification.withSimplerFaults(c.options().hunt().faults()))
+                .requireFaultsOf(script);
+    }
+}

@@ -1,0 +1,38 @@
+package hunt.runs;
+
+import hunt.clusters.Occurrence;
+import java.util.List;
+import java.util.Optional;
+import kit.Finding;
+
+/**
+ * A run that has ended. Its times are virtual.
+ *
+ * @param name begins the names of its files, and is the cluster of its occurrences
+ */
+public record Run(String name, Order order, String trace, long beganNanos, long endedNanos, RunReport report) {
+    /** Includes those that the ledger excuses. */
+    public List<Finding> findings() {
+        return report.tally().findings();
+    }
+
+    /** One for each unknown finding in a round. */
+    public List<Occurrence> occurrences() {
+        return report.occurrences();
+    }
+
+    public boolean hasFailed() {
+        return findings().stream().anyMatch(finding -> !finding.known());
+    }
+
+    /** The reason for which it proves nothing, if it is unfinished or undecided. */
+    public Optional<String> gap() {
+        return report.problem()
+                .map(RunReport.Problem::reason)
+                .or(() -> report.coverage().undecided().stream().findFirst());
+    }
+
+    public boolean hasPassed() {
+        return findings().isEmpty() && gap().isEmpty();
+    }
+}

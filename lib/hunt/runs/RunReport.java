@@ -1,0 +1,67 @@
+package hunt.runs;
+
+import hunt.clusters.Occurrence;
+import hunt.clusters.ReplayedFaults;
+import hunt.corpus.Explored;
+import hunt.coverage.RunCoverage;
+import java.util.List;
+import java.util.Optional;
+import kit.CaseTally;
+import kit.Inconclusive;
+import kit.SetupError;
+import kit.Skipped;
+import kit.Verdict;
+import probe.FunctionCoverage;
+
+/**
+ * The result of a run, as the simulated JVM gives it.
+ *
+ * @param learnt only the additions of this run
+ * @param functions all of the server's for the warm-up, and else none
+ * @param steps the script that ran on the last cluster; none after a pass
+ * @param hits of a given script
+ * @param probed whether the nodes of a run with a finding had probes
+ * @param problems holds the cause if the run did not finish
+ */
+public record RunReport(
+        CaseTally tally,
+        RunCoverage coverage,
+        Explored learnt,
+        FunctionCoverage functions,
+        List<Occurrence> occurrences,
+        List<String> steps,
+        ReplayedFaults.Hits hits,
+        boolean probed,
+        List<Problem> problems) {
+    static final FunctionCoverage NO_FUNCTIONS = new FunctionCoverage(List.of());
+
+    /** The verdict is SKIP for a script that the cluster cannot have. */
+    public record Problem(Verdict verdict, String reason) {
+        /** Ends a case with this verdict. Its failed checks take precedence. */
+        public RuntimeException asException() {
+            return switch (verdict) {
+                case SKIP -> new Skipped(reason);
+                case ERROR -> new SetupError(reason);
+                default -> new Inconclusive(reason);
+            };
+        }
+    }
+
+    /** For a run that has given no report itself. */
+    public static RunReport of(CaseTally tally, Optional<Problem> problem) {
+        return new RunReport(
+                tally,
+                RunCoverage.EMPTY,
+                Explored.NOTHING,
+                NO_FUNCTIONS,
+                List.of(),
+                List.of(),
+                ReplayedFaults.Hits.NONE,
+                false,
+                problem.stream().toList());
+    }
+
+    public Optional<Problem> problem() {
+        return problems.stream().findFirst();
+    }
+}

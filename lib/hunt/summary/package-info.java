@@ -1,0 +1,2 @@
+/** Prints and saves the figures of a hunt. */
+package hunt.summary;
