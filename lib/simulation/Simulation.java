@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import kit.simulated.Simulator;
 import simulation.checkpoint.Checkpoint;
 import simulation.kernel.Command;
@@ -25,8 +24,8 @@ import simulation.machine.SandboxUnavailable;
 public final class Simulation {
     private static final Duration DEFAULT_SPIN_LIMIT = Duration.ofSeconds(5);
 
-    private final Supplier<Sandbox> sandbox;
-    private final boolean ownsSandbox;
+    private final SandboxSpec spec;
+    private final Optional<Sandbox> givenSandbox;
     private final List<Consumer<Kernel>> settings = new ArrayList<>();
     private final List<Consumer<Kernel>> extensions = new ArrayList<>();
     private final List<Consumer<Kernel>> resumeActions = new ArrayList<>();
@@ -39,9 +38,9 @@ public final class Simulation {
     private Duration spinLimit = DEFAULT_SPIN_LIMIT;
     private volatile boolean isCancelled;
 
-    private Simulation(Supplier<Sandbox> sandbox, boolean ownsSandbox) {
-        this.sandbox = sandbox;
-        this.ownsSandbox = ownsSandbox;
+    private Simulation(SandboxSpec spec, Optional<Sandbox> givenSandbox) {
+        this.spec = spec;
+        this.givenSandbox = givenSandbox;
     }
 
     public static Simulation of(List<String> command) {
@@ -50,12 +49,12 @@ public final class Simulation {
 
     /** Each run gets a new sandbox, which is discarded afterwards. */
     public static Simulation of(SandboxSpec spec) {
-        return new Simulation(() -> Sandbox.start(spec), true);
+        return new Simulation(spec, Optional.empty());
     }
 
     /** The sandbox serves for one run. The caller may read its files afterwards, and closes it. */
     public static Simulation in(Sandbox sandbox) {
-        return new Simulation(() -> sandbox, false);
+        return new Simulation(sandbox.spec(), Optional.of(sandbox));
     }
 
     public Simulation seed(long given) {
@@ -132,7 +131,16 @@ public final class Simulation {
         if (origin.isPresent()) throw new IllegalStateException("a resumed run cannot have a further checkpoint");
         var taken = new AtomicReference<Checkpoint>();
         Outcome outcome = runWith(kernel -> Checkpoint.take(kernel, taken::set));
-        return new WarmUp(outcome, Optional.ofNullable(taken.get()));
+        Optional<Checkpoint> checkpoint = Optional.ofNullable(taken.get());
+        checkpoint.filter(it -> it.obstacle().isEmpty()).ifPresent(this::tryToRestore);
+        return new WarmUp(outcome, checkpoint);
+    }
+
+    /** Some obstacles, such as a missing feature of Linux, show only in an attempt. */
+    private void tryToRestore(Checkpoint checkpoint) {
+        Outcome trial = of(spec).resume(checkpoint, "").onResume(kernel -> kernel.stop("restored")).run();
+        if (trial.ending() != Ending.STOPPED)
+            checkpoint.discardImage(trial.reason().lines().findFirst().orElse("the restored command ends at once"));
     }
 
     private String answerCheckpoint(Kernel kernel) {
@@ -145,14 +153,14 @@ public final class Simulation {
     private Outcome runWith(Consumer<Kernel> checkpointService) {
         Sandbox started;
         try {
-            started = sandbox.get();
+            started = givenSandbox.orElseGet(() -> Sandbox.start(spec));
         } catch (SandboxUnavailable e) {
             return new Outcome(Ending.UNAVAILABLE, -1, e.getMessage(), "", Duration.ZERO, 0);
         }
         try {
             return runIn(started, checkpointService);
         } finally {
-            if (ownsSandbox) started.close();
+            if (givenSandbox.isEmpty()) started.close();
         }
     }
 

@@ -1,7 +1,9 @@
 package trace;
 
 import java.io.IOException;
+import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
+import java.lang.foreign.ValueLayout;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.LinkedHashMap;
@@ -33,6 +35,8 @@ final class Ptrace {
     private static final int GETEVENTMSG = 0x4201;
     private static final int GETSIGINFO = 0x4202;
     private static final int SETSIGINFO = 0x4203;
+    private static final int GETREGSET = 0x4204;
+    private static final int SETREGSET = 0x4205;
     private static final int SEIZE = 0x4206;
     private static final int INTERRUPT = 0x4207;
     private static final int LISTEN = 0x4208;
@@ -48,6 +52,7 @@ final class Ptrace {
     private static final int WNOHANG = 1;
     private static final int EINTR = 4;
     private static final int SIGINFO_BYTES = 128;
+    private static final int MAX_REGISTER_BYTES = 1 << 16;
     private static final int SI_CODE = 8;
     // the offsets in ptrace_syscall_info
     private static final int ARCHITECTURE = 4;
@@ -224,6 +229,23 @@ final class Ptrace {
 
     void set(int thread, Register register, long value) {
         call(POKEUSER, thread, register.offset, value);
+    }
+
+    byte[] registerSet(int thread, int type) throws IOException {
+        return transferRegisters(GETREGSET, thread, type, new byte[MAX_REGISTER_BYTES]);
+    }
+
+    void setRegisterSet(int thread, int type, byte[] values) throws IOException {
+        transferRegisters(SETREGSET, thread, type, values);
+    }
+
+    private byte[] transferRegisters(int request, int thread, int type, byte[] values) throws IOException {
+        try (var arena = Arena.ofConfined()) {
+            MemorySegment set = arena.allocateFrom(ValueLayout.JAVA_BYTE, values);
+            buffer.putLong(0, set.address()).putLong(Long.BYTES, values.length);
+            if (call(request, thread, type, bufferAddress) < 0) throw new IOException("registers are not accessible");
+            return set.asSlice(0, buffer.getLong(Long.BYTES)).toArray(ValueLayout.JAVA_BYTE);
+        }
     }
 
     /** The arguments of the thread's system call. */

@@ -1,7 +1,9 @@
 package trace;
 
+import com.google.common.primitives.Bytes;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.Arrays;
 
 /** A thread that runs only when its {@link ThreadScheduler} resumes it. The other listeners get their usual events. */
 public final class ScheduledThread {
@@ -46,6 +48,31 @@ public final class ScheduledThread {
         if (call == null && status.event() == 0) call = StoppedCall.atSignal(tracer, ptrace, tracee);
         if (call == null) throw new IllegalStateException("the thread has not stopped at a system call");
         return call;
+    }
+
+    /** Abandons its own code. It makes further calls by an instruction that is found in this executable memory. */
+    public void divert(long start, int length) throws IOException {
+        byte[] code = tracee.program().memory().read(start, length).array();
+        int offset = Bytes.indexOf(code, StoppedCall.SYSCALL_INSTRUCTION);
+        if (offset < 0) throw new IOException("the code makes no system call");
+        tracee.set(Register.RIP, start + offset + StoppedCall.SYSCALL_INSTRUCTION.length);
+        call = StoppedCall.afterFork(tracer, ptrace, tracee);
+    }
+
+    /** Brings a diverted thread to this call, as if its program had made it. */
+    public void beginCall(int number, long... arguments) {
+        call().replace(number, arguments);
+        call = new StoppedCall(tracer, ptrace, tracee, number, Arrays.copyOf(arguments, Register.ARGUMENTS.size()));
+    }
+
+    public SavedRegisters saveRegisters() throws IOException {
+        return new SavedRegisters(ptrace, tracee.id(), call());
+    }
+
+    /** When it is resumed, it repeats the call at which these were saved. */
+    public void restore(SavedRegisters registers) throws IOException {
+        registers.loadInto(ptrace, tracee.id());
+        call = null;
     }
 
     /** The signal of {@link Stop#SIGNAL}. */

@@ -27,7 +27,7 @@ public final class StoppedCall {
     private static final long FIRST_RESTART = -516;
     private static final long LAST_RESTART = -512;
 
-    private static final byte[] SYSCALL_INSTRUCTION = {0x0f, 0x05};
+    static final byte[] SYSCALL_INSTRUCTION = {0x0f, 0x05};
     static final long ALL_SIGNALS = -1;
     private static final List<Register> OVERWRITTEN =
             List.of(Register.RAX, Register.ORIG_RAX, Register.RCX, Register.R11);

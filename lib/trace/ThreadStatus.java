@@ -61,7 +61,7 @@ public record ThreadStatus(String text) {
         return (signals(set) & (1L << (signal - 1))) != 0;
     }
 
-    private String field(String name) {
+    public String field(String name) {
         return StringUtils.substringBetween(text, "\n" + name + ":\t", "\n");
     }
 }

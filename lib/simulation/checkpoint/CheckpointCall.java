@@ -4,6 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 import kit.simulated.Simulator;
 import simulation.kernel.Call;
@@ -18,6 +19,9 @@ import simulation.kernel.WaitQueue;
 final class CheckpointCall implements CallHandler {
     private static final byte[] REQUEST = Simulator.CHECKPOINT_REQUEST.getBytes(StandardCharsets.UTF_8);
     private static final Duration MAX_DELAY = Duration.ofSeconds(1);
+
+    /** The calls that have had no effect while they wait. */
+    private static final Set<Sys> REPEATABLE = Set.of(Sys.FUTEX, Sys.NANOSLEEP, Sys.CLOCK_NANOSLEEP, Sys.POLL, Sys.PPOLL, Sys.SELECT, Sys.PSELECT6, Sys.EPOLL_WAIT, Sys.EPOLL_PWAIT, Sys.EPOLL_PWAIT2, Sys.READ, Sys.READV, Sys.ACCEPT, Sys.ACCEPT4, Sys.WAIT4, Sys.WAITID, Sys.PAUSE, Sys.RT_SIGSUSPEND, Sys.RT_SIGTIMEDWAIT);
 
     private final Kernel kernel;
     private final Consumer<SimThread> action;
@@ -34,14 +38,15 @@ final class CheckpointCall implements CallHandler {
         var handler = new CheckpointCall(kernel, action);
         kernel.handleFirst(Sys.CONTROL, handler);
         kernel.onIdle(() -> {
-            if (!handler.idle.isEmpty() && busyThreads(kernel).isEmpty()) handler.idle.wakeAll();
+            if (!handler.idle.isEmpty() && busyThreads(kernel).size() == 1) handler.idle.wakeAll();
         });
     }
 
+    /** The caller is always among them. */
     static List<SimThread> busyThreads(Kernel kernel) {
         return kernel.processes().stream()
                 .flatMap(process -> process.threads().stream())
-                .filter(it -> it.isReady() || it.waiting() == null || !it.waiting().isPending())
+                .filter(it -> it.isReady() || it.isHeld() || it.waiting() == null || !REPEATABLE.contains(it.call().sys()))
                 .toList();
     }
 

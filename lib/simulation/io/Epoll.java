@@ -5,11 +5,14 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.function.IntFunction;
 import simulation.kernel.Errno;
 import simulation.kernel.ErrnoException;
 import simulation.kernel.Memory;
 import simulation.kernel.SimThread;
+import simulation.kernel.Sys;
 
 /** An epoll instance. As in Linux, a signal makes a file a candidate, and its readiness is checked on delivery. */
 final class Epoll extends VirtualFile {
@@ -153,5 +156,28 @@ final class Epoll extends VirtualFile {
     protected void closed() {
         candidates.clear();
         List.copyOf(registered).forEach(Interest::remove);
+    }
+
+    @Override
+    protected SavedFile save() {
+        return thread -> thread.emulate(Sys.EPOLL_CREATE1);
+    }
+
+    /** An interest at a checkpoint. The epoll and the file are given by their numbers among the saved files. */
+    record SavedInterest(int epoll, int file, int descriptor, int mask, long data, boolean isCandidate) {
+        void restore(IntFunction<OpenFile> files) {
+            Interest interest = ((Epoll) files.apply(epoll)).add(files.apply(file), descriptor);
+            interest.mask = mask;
+            interest.data = data;
+            if (isCandidate) interest.enqueue();
+        }
+    }
+
+    /** A file without a number has been closed. */
+    List<SavedInterest> saveInterests(Map<OpenFile, Integer> numbers) {
+        return registered.stream()
+                .filter(it -> numbers.containsKey(it.file))
+                .map(it -> new SavedInterest(numbers.get(this), numbers.get(it.file), it.descriptor, it.mask, it.data, it.isCandidate))
+                .toList();
     }
 }

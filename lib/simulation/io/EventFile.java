@@ -63,4 +63,15 @@ final class EventFile extends VirtualFile {
         signal(Events.IN);
         return Long.BYTES;
     }
+
+    @Override
+    protected SavedFile save() {
+        long saved = count;
+        int flags = isSemaphore ? EFD_SEMAPHORE : 0;
+        return thread -> {
+            int descriptor = thread.emulate(Sys.EVENTFD2, 0, flags);
+            ((EventFile) Descriptors.virtual(thread.process(), descriptor)).count = saved;
+            return descriptor;
+        };
+    }
 }

@@ -10,6 +10,7 @@ public final class IoCalls {
     public static void install(Kernel kernel) {
         var files = new KernelFiles(kernel);
         kernel.onClose(files);
+        kernel.provide(KernelFiles.class, files);
         var transfers = new KernelTransfers(files);
         new DescriptorCalls(files).install(kernel);
         new ReadWriteCalls(files, transfers).install(kernel);

@@ -2,6 +2,7 @@ package simulation.io;
 
 import simulation.kernel.Call;
 import simulation.kernel.Errno;
+import simulation.kernel.NotRestorable;
 
 /** A file that lives wholly in the simulator. Its methods never block: they return -EAGAIN, and it signals later. */
 public abstract class VirtualFile extends OpenFile {
@@ -30,6 +31,11 @@ public abstract class VirtualFile extends OpenFile {
     /** Whether a write that fails with EPIPE also sends the signal. */
     public boolean raisesSigpipe() {
         return true;
+    }
+
+    /** The caller saves O_NONBLOCK and the file's place in epolls. */
+    protected SavedFile save() {
+        throw new NotRestorable(name() + " is open");
     }
 
     /** Runs when the last reference is gone. */

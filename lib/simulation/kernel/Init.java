@@ -2,8 +2,6 @@ package simulation.kernel;
 
 import java.io.IOException;
 import java.io.OutputStream;
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -29,12 +27,14 @@ final class Init {
 
     private final Kernel kernel;
     private final SimThread init;
+    private final DrivenThread driven;
     private final Command command;
 
     Init(Kernel kernel, ScheduledThread control, Command command) {
         this.kernel = kernel;
         this.command = command;
         init = kernel.tree.addInit(control);
+        driven = DrivenThread.init(kernel);
     }
 
     /** Returns the command's process, before the first instruction of its program. */
@@ -44,11 +44,11 @@ final class Init {
         resetSignals();
         openStreams();
         kernel.tree.report(it -> it.initStarted(init));
-        long entered = init.inject(Sys.CHDIR, push(command.directory().toString()));
+        long entered = init.inject(Sys.CHDIR, driven.push(command.directory().toString()));
         if (entered < 0) throw cannotStart(command.directory() + " cannot be entered", entered);
         long program = findProgram();
-        long arguments = pushAll(command.line());
-        long variables = pushAll(variables());
+        long arguments = driven.pushAll(command.line());
+        long variables = driven.pushAll(variables());
         init.control.call().replace(Sys.FORK.number());
         if (init.control.finishCall() != ScheduledThread.Stop.CHILD)
             throw cannotStart("fork failed", init.tracee().get(Register.RAX));
@@ -71,7 +71,7 @@ final class Init {
     }
 
     private void openStreams() {
-        move(require(Sys.OPEN, push("/dev/null")), STDIN);
+        move(require(Sys.OPEN, driven.push("/dev/null")), STDIN);
         openPipe(STDOUT, command.output());
         if (command.errors().equals(command.output())) require(Sys.DUP2, STDOUT, STDERR);
         else openPipe(STDERR, command.errors());
@@ -96,9 +96,9 @@ final class Init {
 
     private long findProgram() {
         String name = command.line().getFirst();
-        if (name.contains("/")) return push(name);
+        if (name.contains("/")) return driven.push(name);
         for (String folder : StringUtils.split(command.environment().getOrDefault("PATH", ""), ':')) {
-            long path = push(folder + "/" + name);
+            long path = driven.push(folder + "/" + name);
             if (init.inject(Sys.ACCESS, path, X_OK) == 0) return path;
         }
         throw cannotStart("it is not on the PATH", -Errno.ENOENT);
@@ -110,16 +110,6 @@ final class Init {
         return sorted.entrySet().stream()
                 .map(it -> it.getKey() + "=" + it.getValue())
                 .toList();
-    }
-
-    private long push(String text) {
-        return init.push((text + "\0").getBytes(StandardCharsets.UTF_8));
-    }
-
-    private long pushAll(List<String> texts) {
-        ByteBuffer pointers = Memory.struct((texts.size() + 1) * Long.BYTES);
-        for (String text : texts) pointers.putLong(push(text));
-        return init.push(Memory.bytesOf(pointers));
     }
 
     private long require(Sys call, long... arguments) {

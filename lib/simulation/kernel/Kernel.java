@@ -229,6 +229,11 @@ public final class Kernel {
         scheduler.end(Ending.UNSUPPORTED, reason);
     }
 
+    /** Ends the run as {@link Ending#FAILED}, before any thread runs again. */
+    public void fail(String reason) {
+        scheduler.end(Ending.FAILED, reason);
+    }
+
     /** Ends the run as {@link Ending#STOPPED}, before any thread runs again. */
     public void stop(String reason) {
         scheduler.end(Ending.STOPPED, reason);

@@ -24,6 +24,7 @@ public final class KernelRun implements ThreadScheduler, AutoCloseable {
     private final Command command;
     private final StallCheck stalls;
     private SimProcess process;
+    private boolean isCollecting;
 
     public KernelRun(Kernel kernel, Command command, Duration spinLimit) {
         this.kernel = kernel;
@@ -90,6 +91,7 @@ public final class KernelRun implements ThreadScheduler, AutoCloseable {
         core.pinWith(first.tracee().id());
         try {
             process = new Init(kernel, first, command).startCommand();
+            kernel.tree.report(it -> it.commandStarted(process));
             scheduler.runUntilEndOf(process);
         } catch (RunEnded _) {
             // the scheduler has the reason
@@ -97,14 +99,15 @@ public final class KernelRun implements ThreadScheduler, AutoCloseable {
             scheduler.output.drain();
         }
         kernel.tree.report(Lifecycle::runEnding);
-        if (scheduler.end() == null) kernel.tree.killRemaining();
+        isCollecting = true;
+        if (scheduler.end() == null || ending() == Ending.STOPPED) kernel.tree.killRemaining();
         scheduler.end(Ending.EXITED, "");
     }
 
     @Override
     public void waitInterrupted() {
         if (scheduler.end() == null) Unchecked.quietly(stalls::check); // the thread may just have ended
-        if (scheduler.end() != null) throw new RunEnded();
+        if (scheduler.end() != null && !(isCollecting && ending() == Ending.STOPPED)) throw new RunEnded();
     }
 
     @Override

@@ -7,6 +7,9 @@ public interface Lifecycle {
     /** Process 1 is about to fork the command, which inherits the effects of the calls that are injected here. */
     default void initStarted(SimThread init) throws IOException {}
 
+    /** The command's program is loaded, and no thread has run yet. */
+    default void commandStarted(SimProcess command) throws IOException {}
+
     default void processStarted(SimProcess child, SimThread creator) throws IOException {}
 
     /** For the first thread of a process, this follows {@link #processStarted}. */

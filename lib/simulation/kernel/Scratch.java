@@ -18,15 +18,16 @@ final class Scratch {
     }
 
     long push(SimThread thread, byte[] bytes) {
-        if (used + bytes.length >= size) map(thread, Math.max(REGION_BYTES, 2 * (used + bytes.length)));
+        if (used + bytes.length >= size) map(thread, 0, Math.max(REGION_BYTES, 2 * (used + bytes.length)));
         long address = start + used;
         thread.memory().write(address, bytes);
         used += Math.ceilDiv((long) bytes.length, ALIGNMENT) * ALIGNMENT;
         return address;
     }
 
-    private void map(SimThread thread, long bytes) {
-        long address = thread.inject(Sys.MMAP, 0, bytes, READ_WRITE, PRIVATE_ANONYMOUS, -1, 0);
+    /** Linux chooses the address if the wanted one is 0. */
+    void map(SimThread thread, long wanted, long bytes) {
+        long address = thread.inject(Sys.MMAP, wanted, bytes, READ_WRITE, PRIVATE_ANONYMOUS, -1, 0);
         if (address < 0) throw new ErrnoException(Errno.ENOMEM);
         start = address;
         size = bytes;

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.stream.LongStream;
 
 /** The data that exec puts on the stack of a program. The map has the addresses of the auxiliary values, by type. */
-record StartStack(List<String> arguments, List<String> environment, Map<Integer, Long> auxiliary) {
+public record StartStack(List<String> arguments, List<String> environment, Map<Integer, Long> auxiliary) {
     static final StartStack OF_INIT = new StartStack(List.of("init"), List.of(), Map.of());
 
     static StartStack read(Memory memory, long stackPointer) {

@@ -3,6 +3,7 @@ package simulation.machine;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
+import trace.FileStatus;
 import trace.NativeFiles;
 
 /** Numbers devices, and the inodes of each, in the order in which the run sees them. Real numbers vary. */
@@ -15,6 +16,11 @@ final class FileNumbers {
     private final Map<Long, Device> devices = new HashMap<>();
     private final long store;
     private final long proc;
+    private int lastDevice;
+    private long firstInode = FIRST_INODE;
+
+    /** The numbers that programs see for a file. */
+    record Shown(int device, long inode) {}
 
     private record Device(int number, Map<Long, Long> inodes) {}
 
@@ -47,12 +53,31 @@ final class FileNumbers {
 
     long inode(long realDevice, long realInode) {
         Map<Long, Long> inodes = find(realDevice).inodes();
-        long next = (long) FIRST_INODE + inodes.size();
+        long next = firstInode + inodes.size();
         return inodes.computeIfAbsent(realInode, _ -> next);
     }
 
     private Device find(long realDevice) {
-        int next = devices.size() + 1;
-        return devices.computeIfAbsent(realDevice, _ -> new Device(next, new HashMap<>()));
+        return devices.computeIfAbsent(realDevice, _ -> new Device(++lastDevice, new HashMap<>()));
+    }
+
+    Shown shown(FileStatus.Id file) {
+        return new Shown(device(file.device()), inode(file.device(), file.inode()));
+    }
+
+    /** Gives a restored file its former numbers. */
+    void assign(FileStatus.Id file, Shown shown) {
+        Device device = devices.computeIfAbsent(file.device(), _ -> new Device(shown.device(), new HashMap<>()));
+        device.inodes().put(file.inode(), shown.inode());
+    }
+
+    /** No file has higher numbers so far. */
+    Shown limit() {
+        return new Shown(lastDevice, firstInode + devices.values().stream().mapToLong(it -> it.inodes().size()).sum());
+    }
+
+    void continueAfter(Shown limit) {
+        lastDevice = limit.device();
+        firstInode = limit.inode();
     }
 }

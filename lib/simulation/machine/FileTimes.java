@@ -1,9 +1,13 @@
 package simulation.machine;
 
+import java.io.IOException;
+import java.lang.foreign.Arena;
 import java.nio.ByteBuffer;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
+import java.util.Optional;
 import java.util.Set;
 import simulation.kernel.Call;
 import simulation.kernel.Kernel;
@@ -11,6 +15,7 @@ import simulation.kernel.Native;
 import simulation.kernel.SimProcess;
 import simulation.kernel.Sys;
 import simulation.machine.StatBuffer.Time;
+import trace.ThreadFiles;
 
 /**
  * Keeps the times of files virtual. Linux gives a changed file the real time, which this replaces in the inode: at once
@@ -125,6 +130,23 @@ final class FileTimes {
         markVirtual(now);
         long accessNanos = isReal(status.accessed()) ? now.nanos() : UTIME_OMIT;
         return Structs.ofLongs(now.seconds(), accessNanos, now.seconds(), now.nanos());
+    }
+
+    /** Empty if Linux has given this time, and no program has asked for it yet. */
+    Optional<Instant> ifVirtual(Instant time) {
+        return Optional.of(time).filter(it -> !isReal(new Time(it.getEpochSecond(), it.getNano())));
+    }
+
+    /** Gives a restored file its time of modification, also as that of access. */
+    void restore(Path file, Instant time) throws IOException {
+        markVirtual(new Time(time.getEpochSecond(), time.getNano()));
+        byte[] both = Structs.ofLongs(time.getEpochSecond(), time.getNano(), time.getEpochSecond(), time.getNano());
+        buffer.put(0, both);
+        try (var arena = Arena.ofConfined()) {
+            long path = arena.allocateFrom(file.toString()).address();
+            if (Native.call(Sys.UTIMENSAT, ThreadFiles.WORKING_DIRECTORY, path, bufferAddress, FileArgument.NO_FOLLOW) < 0)
+                throw new IOException("cannot set the time of " + file.getFileName());
+        }
     }
 
     private void markVirtual(Time time) {

@@ -23,6 +23,8 @@ public final class MachineCalls {
         new SystemFiles(kernel, sandbox, clock, this::hostName).addTo(files);
         kernel.add(clock);
         kernel.add(outerFiles);
+        kernel.add(new InitialState(kernel));
+        new SandboxFiles(kernel, sandbox, numbers, times, outerFiles).install();
         times.install(kernel);
         new OpenCalls(files, times, outerFiles).install(kernel);
         new StatCalls(files, numbers, times, outerFiles).install(kernel);

@@ -21,8 +21,16 @@ final class MachineClock implements Lifecycle {
     /** The uptime at the start of each process, which a zombie still shows. */
     private final Map<Integer, Long> starts = new HashMap<>();
 
+    private record Saved(Map<Integer, Long> starts) {}
+
     MachineClock(Kernel kernel) {
         this.kernel = kernel;
+        kernel.carry(Saved.class, () -> new Saved(Map.copyOf(starts)));
+    }
+
+    @Override
+    public void commandStarted(SimProcess command) {
+        kernel.find(Saved.class).ifPresent(saved -> starts.putAll(saved.starts()));
     }
 
     @Override

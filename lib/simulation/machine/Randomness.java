@@ -4,6 +4,7 @@ import java.util.Set;
 import java.util.UUID;
 import simulation.io.Buffers;
 import simulation.io.Events;
+import simulation.io.SavedFile;
 import simulation.io.VirtualFile;
 import simulation.kernel.Call;
 import simulation.kernel.Errno;
@@ -18,6 +19,7 @@ import simulation.kernel.Sys;
 final class Randomness {
     static final Set<String> DEVICES = Set.of("/dev/random", "/dev/urandom");
 
+    private static final int O_RDWR = 2;
     private static final int AT_RANDOM = 25;
     private static final int AT_RANDOM_BYTES = 16;
     private static final int CHUNK_BYTES = 1 << 16;
@@ -88,6 +90,11 @@ final class Randomness {
             int length = from.remaining();
             from.skip(length);
             return length;
+        }
+
+        @Override
+        protected SavedFile save() {
+            return thread -> thread.emulate(Sys.OPEN, thread.push("/dev/urandom"), O_RDWR);
         }
 
         @Override

@@ -24,6 +24,9 @@ public final class Sandbox implements AutoCloseable {
     /** A fresh folder, and the default working directory. */
     public static final Path WORK = Path.of("/tmp/casebook-work");
 
+    /** Process 1 may write this file before the run, and so choose the id of the next thread. */
+    public static final String LAST_PID = "/proc/sys/kernel/ns_last_pid";
+
     static final String USER = "casebook";
     static final int USER_ID = 1000;
     static final String HOST_NAME = "casebook";
@@ -41,6 +44,9 @@ public final class Sandbox implements AutoCloseable {
     private FileChannel mountNamespace;
 
     private PinnedFolder root;
+    private PinnedFolder store;
+
+    final List<WritableFolder> writableFolders = new ArrayList<>();
 
     private Sandbox(SandboxSpec spec, ProcessBuilder launcher) throws IOException {
         this.spec = spec;
@@ -124,7 +130,16 @@ public final class Sandbox implements AutoCloseable {
         return spec.directory;
     }
 
-    SandboxSpec spec() {
+    /** Keeps the root of the sandbox's tmpfs reachable, although a later mount covers it. */
+    void pinStore(Path inner) throws IOException {
+        store = new PinnedFolder(outerPath(inner));
+    }
+
+    Path store() {
+        return Path.of(store.path());
+    }
+
+    public SandboxSpec spec() {
         return spec;
     }
 
@@ -139,6 +154,7 @@ public final class Sandbox implements AutoCloseable {
         if (init != null) init.destroyForcibly();
         else unshare.destroyForcibly();
         unshare.onExit().join();
+        if (store != null) store.close();
         if (root != null) root.close();
         if (mountNamespace != null) Unchecked.quietly(mountNamespace::close);
     }

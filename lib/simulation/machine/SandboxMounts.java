@@ -62,7 +62,10 @@ final class SandboxMounts {
         makeReadOnly(Path.of("/"));
         process.require(
                 "mount a tmpfs", Sys.MOUNT.number(), "tmpfs", STORE.toString(), "tmpfs", MS_NOATIME, "mode=755");
+        sandbox.pinStore(STORE);
+        unlockLastPid();
         for (Path fresh : FRESH) {
+            addWritable(stored(fresh));
             createFolder(stored(fresh));
             NativeFiles.setPermissions(sandbox.outerPath(stored(fresh).toString()), SHARED_FOLDER_MODE);
         }
@@ -84,7 +87,26 @@ final class SandboxMounts {
         for (Path folder : spec.writable)
             if (!overlay(existing(folder)))
                 throw new IOException("cannot mount an overlay on " + folder + ", which must contain no other mount");
-        for (Path folder : spec.empty) bind(spareFolder(), existing(folder));
+        for (Path folder : spec.empty) {
+            Path spare = spareFolder();
+            addWritable(spare);
+            bind(spare, existing(folder));
+        }
+    }
+
+    private void addWritable(Path stored) {
+        sandbox.writableFolders.add(new WritableFolder(pinned(stored), Optional.empty()));
+    }
+
+    private Path pinned(Path stored) {
+        return sandbox.store().resolve(STORE.relativize(stored));
+    }
+
+    /** A failure only keeps checkpoints from being restored. */
+    private void unlockLastPid() throws IOException {
+        byte[] change = Structs.ofLongs(0, READ_ONLY, 0, 0);
+        process.call(Sys.MOUNT.number(), Sandbox.LAST_PID, Sandbox.LAST_PID, 0, BIND_TREE);
+        process.call(Sys.MOUNT_SETATTR.number(), 0, Sandbox.LAST_PID, 0, change, change.length);
     }
 
     private Path existing(Path folder) {
@@ -119,11 +141,13 @@ final class SandboxMounts {
     /** Returns whether the folder is now writable. The options name it as ".", which needs no escapes. */
     private boolean overlay(Path folder) throws IOException {
         if (FRESH.contains(folder) || overlays.stream().anyMatch(folder::startsWith)) return true;
-        String options = "userxattr,xino=off,lowerdir=.,upperdir=" + spareFolder() + ",workdir=" + spareFolder();
+        Path upper = spareFolder();
+        String options = "userxattr,xino=off,lowerdir=.,upperdir=" + upper + ",workdir=" + spareFolder();
         if (process.call(Sys.CHDIR.number(), folder.toString()) < 0) return false;
         if (process.call(Sys.MOUNT.number(), "overlay", folder.toString(), "overlay", MS_NOATIME, options) < 0)
             return false;
         overlays.add(folder);
+        sandbox.writableFolders.add(new WritableFolder(pinned(upper), Optional.of(folder)));
         return true;
     }
 

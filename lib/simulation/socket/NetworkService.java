@@ -6,6 +6,7 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import simulation.kernel.ControlService;
+import simulation.kernel.NotRestorable;
 import simulation.kernel.SimThread;
 import simulation.net.Host;
 import simulation.net.ListenerWait;
@@ -110,5 +111,11 @@ final class NetworkService implements ControlService {
                 .map(socket -> socket.owner().pid() + " " + socket.local().address() + " "
                         + socket.local().port())
                 .collect(Collectors.joining("\n"));
+    }
+
+    /** A run from a checkpoint has a new network. */
+    void requireUnchanged() {
+        if (!idsInForce().isEmpty()) throw new NotRestorable("a network fault is in force");
+        if (network.hosts().size() > 1) throw new NotRestorable("the host " + network.hosts().getLast().name() + " exists");
     }
 }

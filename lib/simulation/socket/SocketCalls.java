@@ -40,7 +40,9 @@ public final class SocketCalls {
     public static void install(Kernel kernel) {
         var calls = new SocketCalls(kernel, kernel.get(MachineCalls.class));
         kernel.provide(Network.class, calls.network);
-        kernel.serve("net", new NetworkService(calls.network));
+        var service = new NetworkService(calls.network);
+        kernel.serve("net", service);
+        kernel.beforeCheckpoint(service::requireUnchanged);
         calls.network.router().observe(calls::hash);
         calls.addHandlers();
     }

@@ -18,7 +18,7 @@ abstract class SocketFile extends VirtualFile {
     record Kind(int family, int type, int protocol) {}
 
     private final Kind kind;
-    private final Map<Option, Long> options = new EnumMap<>(Option.class);
+    final Map<Option, Long> options = new EnumMap<>(Option.class);
 
     SocketFile(Kind kind) {
         this.kind = kind;

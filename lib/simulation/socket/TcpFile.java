@@ -1,6 +1,9 @@
 package simulation.socket;
 
 import java.time.Duration;
+import java.util.Map;
+import simulation.io.Descriptors;
+import simulation.io.SavedFile;
 import simulation.io.Transfer;
 import simulation.kernel.Call;
 import simulation.kernel.Clock;
@@ -8,6 +11,7 @@ import simulation.kernel.Errno;
 import simulation.kernel.ErrnoException;
 import simulation.kernel.Sys;
 import simulation.kernel.Wait;
+import simulation.net.SavedSocket;
 import simulation.net.TcpSocket;
 
 /** An open TCP socket. */
@@ -109,5 +113,19 @@ final class TcpFile extends InetFile<TcpSocket> {
     private boolean waitsForMore(Message message, int count) {
         if (!blocks(message) || socket.isInputShut() || count == message.buffers.remaining()) return false;
         return count < socket.lowWaterBytes() || (message.has(Message.MSG_PEEK) && message.has(Message.MSG_WAITALL));
+    }
+
+    @Override
+    protected SavedFile save() {
+        var saved = new SavedSocket(socket);
+        Map<Option, Long> savedOptions = Map.copyOf(options);
+        int family = kind().family();
+        return thread -> {
+            int descriptor = thread.emulate(Sys.SOCKET, family, SOCK_STREAM);
+            var file = (TcpFile) Descriptors.virtual(thread.process(), descriptor);
+            file.options.putAll(savedOptions);
+            saved.restore(file.socket);
+            return descriptor;
+        };
     }
 }

@@ -19,6 +19,7 @@ import org.apache.commons.lang3.StringUtils;
 import simulation.kernel.Call;
 import simulation.kernel.ControlService;
 import simulation.kernel.Kernel;
+import simulation.kernel.NotRestorable;
 import simulation.kernel.SimThread;
 import simulation.kernel.WaitQueue;
 import simulation.machine.Sandbox;
@@ -46,6 +47,9 @@ final class Disks implements ControlService {
         this.kernel = kernel;
         this.log = log;
         kernel.onClose(folders);
+        kernel.beforeCheckpoint(() -> {
+            if (!mounted.isEmpty()) throw new NotRestorable("a lossy disk is mounted");
+        });
     }
 
     private Collection<ThreadFiles> filesOfProcesses() {

@@ -10,7 +10,7 @@ final class CpuClock extends ProgramClock {
     static final Key<CpuClock> KEY = new Key<>();
 
     private final Clock virtual;
-    private long used;
+    long used;
     /** The CPU time of a process's ended descendants. */
     long usedByChildren;
 

@@ -1,5 +1,7 @@
 package simulation.time;
 
+import java.util.HashMap;
+import java.util.Map;
 import simulation.kernel.Call;
 import simulation.kernel.Errno;
 import simulation.kernel.ErrnoException;
@@ -20,6 +22,9 @@ final class CpuUsage implements Lifecycle {
     private final Clocks clocks;
     private final ClockReads reads;
 
+    /** The CPU times at a checkpoint, by id. */
+    private record Saved(Map<Integer, Long> processes, Map<Integer, Long> threads) {}
+
     CpuUsage(Kernel kernel, Clocks clocks, ClockReads reads) {
         this.kernel = kernel;
         this.clocks = clocks;
@@ -30,6 +35,28 @@ final class CpuUsage implements Lifecycle {
         kernel.add(this);
         kernel.handle(Sys.GETRUSAGE, this::getUsage);
         kernel.handle(Sys.TIMES, this::getTimes);
+        kernel.carry(Saved.class, this::save);
+    }
+
+    private Saved save() {
+        var saved = new Saved(new HashMap<>(), new HashMap<>());
+        for (SimProcess process : kernel.processes()) {
+            saved.processes().put(process.pid(), process.get(CpuClock.KEY).used);
+            for (SimThread thread : process.threads()) saved.threads().put(thread.tid(), thread.get(CpuClock.KEY).used);
+        }
+        return saved;
+    }
+
+    @Override
+    public void commandStarted(SimProcess command) {
+        kernel.find(Saved.class).ifPresent(this::restore);
+    }
+
+    private void restore(Saved saved) {
+        for (SimProcess process : kernel.processes()) {
+            process.get(CpuClock.KEY).used = saved.processes().get(process.pid());
+            for (SimThread thread : process.threads()) thread.get(CpuClock.KEY).used = saved.threads().get(thread.tid());
+        }
     }
 
     @Override

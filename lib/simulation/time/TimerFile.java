@@ -3,6 +3,7 @@ package simulation.time;
 import simulation.io.Buffers;
 import simulation.io.Descriptors;
 import simulation.io.Events;
+import simulation.io.SavedFile;
 import simulation.io.VirtualFile;
 import simulation.kernel.Call;
 import simulation.kernel.Clock;
@@ -93,5 +94,17 @@ final class TimerFile extends VirtualFile {
     protected void closed() {
         timer.disarm();
         clock.observers.remove(onClockSet);
+    }
+
+    /** An expiry that was not read comes again at once. */
+    @Override
+    protected SavedFile save() {
+        if (!(clock instanceof MonotonicClock)) return super.save();
+        TimerSetting setting = timer.hasExpired() ? new TimerSetting(timer.remaining().interval(), 1) : timer.remaining();
+        return thread -> {
+            int descriptor = thread.emulate(Sys.TIMERFD_CREATE, Clocks.MONOTONIC);
+            ((TimerFile) Descriptors.virtual(thread.process(), descriptor)).timer.set(setting, false);
+            return descriptor;
+        };
     }
 }

@@ -1,0 +1,82 @@
+package simulation.checkpoint;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import simulation.io.NamedFile;
+import simulation.kernel.DrivenThread;
+import simulation.kernel.NotRestorable;
+import simulation.kernel.SimProcess;
+import simulation.kernel.Sys;
+
+/** The address space of a process. A region with few changed pages is mapped as before, and gets those written. */
+final class SavedMemory {
+    private static final int MAX_WRITTEN_PAGES = 64;
+    private static final int MAP_SHARED = 0x1;
+    private static final int MAP_GROWSDOWN = 0x100;
+    private static final int PROT_WRITE = 2;
+    private static final int O_RDONLY = 0;
+    private static final int O_RDWR = 2;
+
+    private final PageFile pageFile;
+    private final List<Mapping> fromExec = new ArrayList<>();
+    private final List<Mapping> anonymous = new ArrayList<>();
+    private final Map<NamedFile, List<Mapping>> ofFiles = new LinkedHashMap<>();
+    private final Map<Mapping, Long> positionsInPageFile = new LinkedHashMap<>();
+    private final Map<Long, byte[]> writtenPages = new LinkedHashMap<>();
+
+    SavedMemory(SimProcess process, PageFile pageFile) throws IOException {
+        this.pageFile = pageFile;
+        for (Mapping mapping : Mapping.of(process)) {
+            if (mapping.comesWithExec()) fromExec.add(mapping);
+            else save(mapping, new PageReader(process));
+        }
+    }
+
+    private void save(Mapping mapping, PageReader reader) throws IOException {
+        boolean hasFile = NamedFile.isPath(mapping.name());
+        if (mapping.isShared() && !hasFile) throw new NotRestorable(reader.process() + " has shared memory");
+        if (mapping.overlaps(DrivenThread.SCRATCH_START, DrivenThread.SCRATCH_START + DrivenThread.SCRATCH_BYTES))
+            throw new NotRestorable(reader.process() + " uses addresses that the simulator needs");
+        long[] changed = mapping.isShared() ? new long[0] : reader.changedPages(mapping);
+        if (changed.length > MAX_WRITTEN_PAGES && !mapping.isStack()) {
+            long position = pageFile.reserve(mapping.length());
+            positionsInPageFile.put(mapping, position);
+            for (long page : hasFile ? PageReader.allPages(mapping).toArray() : changed)
+                pageFile.write(position + page - mapping.start(), reader.read(page));
+            return;
+        }
+        if (hasFile) ofFiles.computeIfAbsent(NamedFile.of(mapping.name()), _ -> new ArrayList<>()).add(mapping);
+        else anonymous.add(mapping);
+        for (long page : changed) writtenPages.put(page, reader.read(page));
+    }
+
+    /** The thread has just loaded the same program. */
+    void restore(DrivenThread thread) throws IOException {
+        if (!Mapping.of(thread.process()).containsAll(fromExec))
+            throw new IOException("the program of " + thread.process() + " is loaded at other addresses");
+        for (Mapping mapping : anonymous)
+            mapping.map(thread, Mapping.MAP_PRIVATE | Mapping.MAP_ANONYMOUS | (mapping.isStack() ? MAP_GROWSDOWN : 0), -1, 0);
+        for (var file : ofFiles.entrySet()) mapFile(thread, file.getKey(), file.getValue());
+        if (!positionsInPageFile.isEmpty()) mapPageFile(thread);
+        writtenPages.forEach(thread.process().memory()::patch);
+    }
+
+    private static void mapFile(DrivenThread thread, NamedFile file, List<Mapping> mappings) throws IOException {
+        boolean writes = mappings.stream().anyMatch(it -> it.isShared() && (it.protection() & PROT_WRITE) != 0);
+        int descriptor = file.open(thread, writes ? O_RDWR : O_RDONLY);
+        for (Mapping mapping : mappings)
+            mapping.map(thread, mapping.isShared() ? MAP_SHARED : Mapping.MAP_PRIVATE, descriptor, mapping.offset());
+        thread.run(Sys.CLOSE, descriptor);
+    }
+
+    private void mapPageFile(DrivenThread thread) throws IOException {
+        int descriptor = pageFile.openIn(thread);
+        for (var region : positionsInPageFile.entrySet())
+            region.getKey().map(thread, Mapping.MAP_PRIVATE, descriptor, region.getValue());
+        thread.run(Sys.CLOSE, descriptor);
+        DiscardedPages.watch(thread.process(), positionsInPageFile.keySet().stream().filter(Mapping::isAnonymous).toList());
+    }
+}
