@@ -8,6 +8,7 @@ import kit.ClientThreads;
 import kit.Patience;
 import kit.SetupError;
 import kit.WaitObserver;
+import kit.simulated.SkippedTime;
 import kit.verdict.KitFailure;
 
 /** Waiting that has a condition and a deadline, says what it last saw, and ends at once when a node died. */
@@ -59,7 +60,7 @@ public final class Wait {
     /** As {@link #until(String, Duration, Server, Callable)}, asked after each such period. */
     public static <T> T until(String what, Duration limit, Duration period, Server server, Callable<Seen<T>> probe) {
         var patience = Patience.of(limit);
-        var starts = new StartWatch(server, limit, System::nanoTime);
+        var starts = new StartWatch(server, limit, SkippedTime::nanoTime);
         String last = "nothing";
         while (!patience.isOver()) {
             server.requireAlive();

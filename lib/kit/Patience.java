@@ -81,7 +81,7 @@ public final class Patience {
     /** Ends a blocking call: runs the action when the time is over, and again until the result is cancelled. */
     public Future<?> whenOver(Runnable act) {
         long period = Math.max(0, limit) / Math.max(1, limit / LOOK_NANOS) + 1; // so that a look falls on the end
-        return ALARMS.scheduleAtFixedRate(
+        return ALARMS.scheduleWithFixedDelay(
                 () -> {
                     if (isOver()) act.run();
                 },

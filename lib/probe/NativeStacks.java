@@ -22,7 +22,7 @@ public final class NativeStacks {
     private static final int MAX_DEPTH = 64;
     private static final Set<String> JDK_LIBRARIES = Set.of("libjava.so", "libnio.so", "libjvm.so");
 
-    private final Catalog catalog = new Catalog();
+    private final Catalog catalog;
     /** The keys are the inodes and names of the files. */
     private final Map<String, Optional<ElfImage>> images = new HashMap<>();
 
@@ -30,6 +30,19 @@ public final class NativeStacks {
     private final Map<Program, Map<Long, Optional<Caller>>> callersByAddress = new WeakHashMap<>();
 
     private record Caller(Optional<ElfImage.Entry> entry, boolean isOwn, FrameRule rule) {}
+
+    public NativeStacks() {
+        this(new Catalog());
+    }
+
+    private NativeStacks(Catalog catalog) {
+        this.catalog = catalog;
+    }
+
+    /** It shares the parsed programs with other simulated runs. */
+    public static NativeStacks ofSimulation() {
+        return new NativeStacks(new Catalog(ElfImages.ofSimulation(file -> file)));
+    }
 
     /** The innermost first, without those of common libraries. None if no frame has a symbol. */
     public synchronized List<String> callers(Tracee thread, int limit) {

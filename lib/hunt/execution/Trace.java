@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import kit.simulated.SkippedTime;
 
 /** The events of one episode, for the witnesses of situations. */
 public final class Trace {
@@ -24,11 +25,11 @@ public final class Trace {
 
     public boolean hadSilence;
 
-    private final long beganNanos = System.nanoTime();
+    private final long beganNanos = SkippedTime.nanoTime();
     private boolean snapshotSent;
 
     public long elapsedMs() {
-        return (System.nanoTime() - beganNanos) / 1_000_000;
+        return (SkippedTime.nanoTime() - beganNanos) / 1_000_000;
     }
 
     public void functionRan(String name) {

@@ -9,6 +9,7 @@ import kit.Case;
 import kit.Inconclusive;
 import kit.Patience;
 import kit.WaitObserver;
+import kit.simulated.SkippedTime;
 import kit.verdict.Ending;
 
 /**
@@ -59,9 +60,13 @@ public final class Watchdog extends WaitObserver {
         phase = name;
         planned = plannedTime;
         deadline = Patience.of(scaled(DEADLINE).plus(planned));
-        beganMs = c.elapsedMs();
+        beganMs = nowMs();
         condition = "";
         reports = 0;
+    }
+
+    private static long nowMs() {
+        return Duration.ofNanos(SkippedTime.nanoTime()).toMillis();
     }
 
     private Duration scaled(Duration time) {
@@ -72,7 +77,7 @@ public final class Watchdog extends WaitObserver {
     protected void polled(String awaited) {
         synchronized (this) {
             condition = awaited;
-            polledMs = c.elapsedMs();
+            polledMs = nowMs();
         }
         requireAlive.run();
     }
@@ -83,7 +88,7 @@ public final class Watchdog extends WaitObserver {
             overrun = Optional.of("broken off: " + state() + ", in " + caller());
             c.trail().note(overrun.get() + Ending.stack(watched));
             watched.interrupt();
-        } else if (c.elapsedMs() - beganMs
+        } else if (nowMs() - beganMs
                 >= REPORT_AFTER.multipliedBy(reports + 1L).plus(planned).toMillis()) {
             reports++;
             c.announce(state());
@@ -92,8 +97,8 @@ public final class Watchdog extends WaitObserver {
     }
 
     private String state() {
-        boolean polling = !condition.isEmpty() && c.elapsedMs() - polledMs < REPORT_AFTER.toMillis() / 2;
-        return phase + " has taken " + (c.elapsedMs() - beganMs) / 1000 + " s"
+        boolean polling = !condition.isEmpty() && nowMs() - polledMs < REPORT_AFTER.toMillis() / 2;
+        return phase + " has taken " + (nowMs() - beganMs) / 1000 + " s"
                 + (polling
                         ? ", and waits until " + condition.lines().findFirst().orElseThrow()
                         : "");

@@ -21,7 +21,7 @@ final class Places {
     private static final Key<String> THREAD_NAME = new Key<>();
     private static final int MAX_LABEL_LENGTH = 48;
 
-    private final NativeStacks stacks = new NativeStacks();
+    private final NativeStacks stacks = NativeStacks.ofSimulation();
 
     /** The label is only for readers. */
     record Place(String label, String hash) {
