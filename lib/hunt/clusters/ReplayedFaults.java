@@ -6,6 +6,7 @@ import hunt.steps.OptionalSteps;
 import hunt.steps.Script;
 import hunt.steps.StepSyntax;
 import hunt.steps.TakenStep;
+import hunt.steps.Trigger;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -16,18 +17,19 @@ import search.ScheduleStep;
 /**
  * The faults that a replay must hit with, in any of its attempts: each kind, and each step that was applied. A step
  * that is always left out, because its node has a fault already, is covered by its kind. If all faults are
- * optional, one of them must hit.
+ * optional, one of them must hit. Each trigger that is not optional must fire.
  */
 public final class ReplayedFaults {
     private final Script script;
     private final List<ScheduleStep> steps;
     private final Set<Integer> applied = new TreeSet<>();
     private final Set<Integer> hit = new TreeSet<>();
+    private final Set<Integer> fired = new TreeSet<>();
     private boolean showedKnownBug;
 
-    /** The indexes of the steps that attempts have applied, and of those that hit. */
-    public record Hits(Set<Integer> applied, Set<Integer> hit, boolean showedKnownBug) {
-        public static final Hits NONE = new Hits(Set.of(), Set.of(), false);
+    /** The indexes of the steps that attempts have applied, of those that hit, and of the triggers that fired. */
+    public record Hits(Set<Integer> applied, Set<Integer> hit, Set<Integer> fired, boolean showedKnownBug) {
+        public static final Hits NONE = new Hits(Set.of(), Set.of(), Set.of(), false);
     }
 
     public ReplayedFaults(Script script) {
@@ -49,6 +51,7 @@ public final class ReplayedFaults {
                     .sum();
             for (TakenStep taken : rounds.get(turn).steps()) {
                 if (taken.wasBegun() && isRequired(steps.get(index))) applied.add(index);
+                if (taken.hasFired()) fired.add(index);
                 if (taken.hasHit()) hit.add(index);
                 index++;
             }
@@ -56,12 +59,13 @@ public final class ReplayedFaults {
     }
 
     public Hits hits() {
-        return new Hits(applied, hit, showedKnownBug);
+        return new Hits(applied, hit, fired, showedKnownBug);
     }
 
     public void merge(Hits other) {
         applied.addAll(other.applied);
         hit.addAll(other.hit);
+        fired.addAll(other.fired);
         showedKnownBug |= other.showedKnownBug;
     }
 
@@ -74,6 +78,9 @@ public final class ReplayedFaults {
         if (steps.stream().map(OptionalSteps::unwrap).anyMatch(StepSyntax::isFault)) rule.requireAnyFault();
         applied.forEach(index -> rule.requireFault(name(index)));
         hit.forEach(index -> rule.faultHit(name(index)));
+        for (int index = 0; index < steps.size(); index++)
+            if (steps.get(index).name().equals(Trigger.STEP) && !fired.contains(index))
+                rule.lacksEvidence(name(index) + " never met its event");
         return rule.gap();
     }
 

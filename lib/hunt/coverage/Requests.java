@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import kit.simulated.SkippedTime;
 import kit.text.Json;
 import org.HdrHistogram.IntCountsHistogram;
 import workload.Refusals;
@@ -19,7 +20,7 @@ public final class Requests {
 
     public final Refusals refusals = new Refusals();
 
-    private final long startNanos = System.nanoTime();
+    private final long startNanos = SkippedTime.nanoTime();
     private final Map<String, Long> served = new TreeMap<>();
     private final Map<String, Long> checked = new TreeMap<>();
     /** The message for each kind of evidence, should it be missing. */
@@ -29,7 +30,7 @@ public final class Requests {
     private long sliceMs = 200;
     private long failed;
     private long writes;
-    private volatile long lastWriteNanos = startNanos;
+    private volatile long lastWriteNanos = System.nanoTime();
 
     private static final class Slice {
         final IntCountsHistogram micros = new IntCountsHistogram(MAX_MICROS, 1);
@@ -76,7 +77,7 @@ public final class Requests {
     }
 
     public long elapsedMs() {
-        return (System.nanoTime() - startNanos) / 1_000_000;
+        return (SkippedTime.nanoTime() - startNanos) / 1_000_000;
     }
 
     synchronized void markFault(String kind, long sinceMs) {

@@ -22,6 +22,10 @@ public final class SkippedTime {
         Simulator.ask("clock skip " + time.toNanos());
     }
 
+    public static Duration total() {
+        return Duration.ofNanos(last.totalAt(System.nanoTime()));
+    }
+
     /** As {@link System#nanoTime}, less all skipped time. */
     public static long nanoTime() {
         long now = System.nanoTime();

@@ -16,7 +16,7 @@ final class Rarity {
     /** Most places do not occur during a given wait, and leave their share to the others. */
     private static final int SHARES_PER_PLACE = 2;
     /** The places that are assumed to be still unseen. */
-    private static final int UNSEEN_PLACES = 8;
+    private static final int UNSEEN_PLACES = 3;
     /** Random file names or log lines would make the places endless. */
     private static final int MAX_PLACES = 500;
 
