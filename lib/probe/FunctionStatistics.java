@@ -21,10 +21,13 @@ final class FunctionStatistics {
     private static final int MAX_RARE_ARMED = 200;
     private static final int ARMED_PER_ACTIVITY = 3;
     private static final int EMPTY_SURVEYS = 30;
+    /** A trivial function counts as tried so many times. */
+    private static final int TRIVIAL_HANDICAP = 5;
 
     private final Map<String, Integer> sightings = new HashMap<>();
     private final Map<String, Integer> tries = new HashMap<>();
     private final Map<String, Set<String>> ofActivity = new HashMap<>();
+    private final Map<String, Boolean> trivial = new HashMap<>();
     private RandomGenerator random;
     private int surveys;
 
@@ -56,8 +59,12 @@ final class FunctionStatistics {
     synchronized List<String> leastTriedFirst(Collection<String> functions) {
         List<String> order = new ArrayList<>(functions);
         Collections.shuffle(order, random);
-        order.sort(Comparator.comparingInt(function -> tries.getOrDefault(function, 0)));
+        order.sort(Comparator.comparingInt(function -> tries.getOrDefault(function, 0) + handicap(function)));
         return order;
+    }
+
+    private int handicap(String function) {
+        return trivial.computeIfAbsent(function, TrivialFunctions::includes) ? TRIVIAL_HANDICAP : 0;
     }
 
     /** Every second order begins with the project's own functions, which its libraries may outnumber by far. */

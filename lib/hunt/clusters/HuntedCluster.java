@@ -222,9 +222,4 @@ public final class HuntedCluster {
         for (BreakableNode node : target.deployment().nodes())
             node.findLossyDisk().ifPresent(disk -> disk.slow(choices.choose(DiskSetting.FSYNC_MS, 0, 0, 4)));
     }
-
-    /** Brings the coverage of assertions up to date. Failed ones are checked at the end of the round. */
-    public void readAssertions() {
-        signals.read();
-    }
 }

@@ -75,7 +75,8 @@ public final class ClusterControl implements Injector.Listener, AutoCloseable {
                 injector.disabled(),
                 recoveries.starting(),
                 recoveries.behind(),
-                actions.running());
+                actions.running(),
+                atEvent);
     }
 
     private void actionSucceeded(String name) {

@@ -10,6 +10,7 @@ import java.util.Set;
  * @param starting the nodes that were restarted, and have not served since
  * @param behind the nodes that have not caught up since their last fault
  * @param actions the actions that are running
+ * @param atEvent whether a trigger holds a node at an event
  */
 public record ClusterState(
         int size,
@@ -20,7 +21,8 @@ public record ClusterState(
         Set<Integer> disabled,
         Set<Integer> starting,
         Set<Integer> behind,
-        Set<String> actions) {
+        Set<String> actions,
+        boolean atEvent) {
     public boolean isLeaderless() {
         return disabled.contains(leader);
     }

@@ -65,7 +65,9 @@ public final class RoundState {
     public void applyFaults() {
         if (applied) throw new SetupError("a round has one schedule: call applyFaults() once");
         applied = true;
-        runner.run(plan, steps, this::skipsSteps);
+        try (var _ = new LinkDelay(runner.control().deployment, choices)) {
+            runner.run(plan, steps, this::skipsSteps);
+        }
     }
 
     public boolean wasApplied() {

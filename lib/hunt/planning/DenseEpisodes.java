@@ -1,10 +1,12 @@
 package hunt.planning;
 
 import hunt.ActionNames;
+import hunt.steps.FaultTraits;
 import hunt.steps.Role;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import kit.simulated.NodeEvent;
 import nemesis.kinds.Trait;
 import search.Dice;
 
@@ -25,7 +27,7 @@ record DenseEpisodes(StepWriter out, Dice dice) {
         for (int i = dice.between(5, 12); i > 0; i--) {
             String name = dice.oneOf(names);
             out.fault(name, dice.oneOf(roles));
-            if (Scene.lasts(name)) active++;
+            if (FaultTraits.named(Trait.MOMENTARY.negate()).test(name)) active++;
             if (active > overlap) {
                 out.recover("oldest");
                 active--;
@@ -71,13 +73,22 @@ record DenseEpisodes(StepWriter out, Dice dice) {
         Role side = dice.chance(70) ? Role.LEADER : Role.MINORITY;
         out.fault(out.mainFault(), side);
         out.times(3, 7, () -> {
-            out.add("await leader");
-            if (dice.chance(25)) out.add("await write");
-            else if (dice.chance(60)) out.briefPause();
-            out.fault(dice.oneOf(out.kinds.faults()), side);
+            if (side == Role.LEADER && dice.chance(50)) {
+                awaitCandidate();
+                out.faultNow(dice.oneOf(out.kinds.faults()), Role.SAME);
+            } else {
+                out.add(dice.chance(75) ? "await leader" : "await write");
+                out.fault(dice.oneOf(out.kinds.faults()), side);
+            }
             out.recover("oldest");
         });
         out.add("await write");
+    }
+
+    /** A status comes too late for the first messages of a term, but terms, votes and entries are synced. */
+    private void awaitCandidate() {
+        out.aims().awaitEvent(dice.chance(50) ? NodeEvent.ROLE : NodeEvent.SYNC, Role.FOLLOWERS, 2);
+        out.aims().awaitEvent(dice.chance(50) ? NodeEvent.BEFORE_SEND : NodeEvent.RECEIVE, Role.SAME, 8);
     }
 
     /** Two candidates do not hear each other, and the node between them restarts just after its vote. */
@@ -87,9 +98,11 @@ record DenseEpisodes(StepWriter out, Dice dice) {
             out.pause(10, 30);
             out.add(Scene.BRIDGE + " " + Role.FOLLOWER + " " + Role.LAGGING);
             restart(Role.LEADER);
-            out.add(dice.chance(75) ? "await leader" : "await write");
-            out.faultNow(dice.oneOf(out.scene.faults(Trait.SILENCES_NODE)), Role.LEADER);
-            restart(Role.PREVIOUS_LEADER);
+            out.add("wait " + out.failoverMs / 5); // a start has syncs of its own
+            out.aims().awaitEvent(NodeEvent.SYNC, Role.SAME, 1);
+            out.aims().awaitEvent(NodeEvent.SEND, Role.SAME, 1);
+            out.add(Scene.BRIDGE + " " + Role.SAME + " " + Role.PEER);
+            restart(Role.SAME);
             out.add("await write");
             if (dice.chance(50)) out.add("recover newest", "await write");
             out.recover("");
@@ -129,7 +142,8 @@ record DenseEpisodes(StepWriter out, Dice dice) {
         out.times(2, 5, () -> {
             disturb();
             out.times(1, 2, () -> {
-                out.awaitRareEvent();
+                out.aims().awaitRareEvent();
+                if (out.aims().starve(Role.SAME)) out.briefPause();
                 out.faultNow(dice.oneOf(out.kinds.faults()), dice.chance(85) ? Role.SAME : Role.ALL);
                 if (dice.chance(40)) nextMoment();
                 out.recover("");

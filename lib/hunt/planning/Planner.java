@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import kit.Case;
+import nemesis.kinds.Trait;
 import search.Dice;
 import search.ScheduleStep;
 
@@ -70,7 +71,7 @@ final class Planner {
     }
 
     private List<ScheduleStep> crashLoop(Scene scene) {
-        List<String> names = swarm.forCrashLoop(scene.without(Scene::needsSimulator));
+        List<String> names = swarm.forCrashLoop(scene.without(FaultTraits.named(Trait.NEEDS_SIMULATOR)));
         return new CrashLoop(
                         new Dice(dice.random().split()),
                         scene.target().deployment(),

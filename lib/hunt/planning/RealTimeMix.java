@@ -13,6 +13,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import nemesis.kinds.FaultKinds;
+import nemesis.kinds.Trait;
 import search.Dice;
 
 /**
@@ -133,7 +134,7 @@ final class RealTimeMix implements Mix {
 
     /** Some functions run only in an election, a recovery or a catch-up. */
     private Planned sweep(Scene scene) {
-        List<String> crashes = scene.faults(Scene.CRASH_AT_FUNCTION);
+        List<String> crashes = scene.faults(Trait.NEEDS_PROBE.and(Trait.RESTARTS));
         if (crashes.isEmpty() || !spentMs.containsKey(Family.SWEEP) || !dice.chance(FAILPOINT_IN_BASIC_PERCENT))
             return provoke(deck.draw(Family.SWEEP.possibleIn(scene)).orElseThrow(), scene, Family.SWEEP);
         Situation situation = dice.oneOf(

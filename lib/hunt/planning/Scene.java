@@ -18,24 +18,9 @@ public record Scene(Target target, List<String> names, Pace pace, Style style) {
     static final String BRIDGE = "cut-between";
     static final String HOLD = "hold";
     static final String SKIP_TIME = "skip-time";
-    static final Predicate<FaultKind> CRASH_AT_FUNCTION = Trait.NEEDS_PROBE.and(Trait.RESTARTS);
-    static final Predicate<FaultKind> ON_THREADS =
-            kind -> List.of("starve", "prioritize", "preempt").contains(kind.name());
 
     public Scene(Target target, List<String> names, Pace pace) {
         this(target, names, pace, Style.REAL_TIME);
-    }
-
-    static boolean restarts(FaultKind kind) {
-        return kind.has(Trait.RESTARTS) || kind.name().startsWith("quick-");
-    }
-
-    static boolean lasts(String name) {
-        return FaultTraits.named(kind -> !kind.name().startsWith("quick-")).test(name);
-    }
-
-    static boolean needsSimulator(String name) {
-        return FaultTraits.named(ON_THREADS).test(name) || !lasts(name) || name.equals(SKIP_TIME);
     }
 
     int size() {

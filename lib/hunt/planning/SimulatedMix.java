@@ -61,7 +61,7 @@ final class SimulatedMix implements Mix {
     @Override
     public List<Episode> nextRound(Scene all) {
         Scene scene = subset(all).in(style(all));
-        boolean dear = startCost == StartCost.HIGH && scene.has(Scene::restarts);
+        boolean dear = startCost == StartCost.HIGH && scene.has(Trait.RESTARTS);
         long end = faults + (dear ? ROUND_FAULTS.getFirst() : dice.oneOf(ROUND_FAULTS));
         List<Episode> episodes = new ArrayList<>();
         while (faults < end) {
@@ -73,9 +73,9 @@ final class SimulatedMix implements Mix {
 
     /** A restart clears what is wrong in memory, and a failing disk excuses crashes, so some rounds do without. */
     private Scene subset(Scene all) {
-        Scene scene = all.without(FaultTraits.named(Scene.ON_THREADS));
+        Scene scene = all.without(FaultTraits.named(Trait.ON_THREADS));
         if (!dice.chance(FAILING_DISK_PERCENT)) scene = scene.without(FaultTraits.named(Trait.EXCUSES_CRASH));
-        Scene withoutRestarts = scene.without(FaultTraits.named(Scene::restarts).or(all::takesNodeOver));
+        Scene withoutRestarts = scene.without(FaultTraits.named(Trait.RESTARTS).or(all::takesNodeOver));
         if (!dice.chance(startCost.restartPercent) && withoutRestarts.hasPeers() && withoutRestarts.canSilenceNode())
             scene = withoutRestarts;
         String certain = dice.oneOf(scene.canSilenceNode() ? scene.faults(Trait.SILENCES_NODE) : scene.names());
@@ -88,8 +88,8 @@ final class SimulatedMix implements Mix {
                 true,
                 dice.oneOf(WAIT_PERCENTS),
                 dice.oneOf(WRITE_PERCENTS),
-                0 * dice.oneOf(EVENT_PERCENTS),
-                all.faults(Scene.ON_THREADS).stream()
+                dice.oneOf(EVENT_PERCENTS),
+                all.faults(Trait.ON_THREADS).stream()
                         .filter(_ -> threads && dice.chance(KEEP_PERCENT))
                         .toList());
     }

@@ -5,6 +5,7 @@ import hunt.clusters.Clusters;
 import hunt.clusters.HuntedCluster;
 import hunt.corpus.Explored;
 import hunt.coverage.Coverage;
+import hunt.execution.EventCounts;
 import hunt.execution.RoundPlan;
 import hunt.planning.SimulatedMix.StartCost;
 import hunt.steps.DiskSetting;
@@ -22,6 +23,7 @@ import search.Dice;
 
 /** The clusters of a hunt inside a simulation: one for the warm-up, and one for each run. */
 public final class SimulatedRuns {
+    private static final String EVENTS = "events";
     private static final int MAX_ROUNDS = 11;
     /** The rounds of a cluster that has no episodes, and so cannot count their faults. */
     private static final int PLAIN_ROUNDS = 2;
@@ -53,7 +55,8 @@ public final class SimulatedRuns {
                 coverage.requireKnownChoices(c.options().hunt().choices().keySet());
             if (cluster.isUsable()) runRound(cluster, dice, 1, warmUp.secondRound());
         });
-        var _ = feedback.explored(Map.of()).since(Explored.NOTHING);
+        // only to load the code that ends each run
+        var _ = feedback.explored(Map.of(EVENTS, EventCounts.takeNew())).since(Explored.NOTHING);
         return run;
     }
 
@@ -74,6 +77,7 @@ public final class SimulatedRuns {
     public Outcome draw(long seed, int number, Explored known, List<String> onlyFaults, Coverage coverage) {
         var dice = new Dice(seed);
         var feedback = new Feedback(clusters, coverage, known);
+        EventCounts.add(known.counts(EVENTS));
         Explored before = feedback.explored(Map.of());
         ClusterRun run = use(number, coverage, (cluster, all) -> {
             Scene scene = all.without(name -> !onlyFaults.contains(name));
@@ -90,7 +94,7 @@ public final class SimulatedRuns {
             if (damaged && cluster.isUsable())
                 runRound(cluster, dice, turn, planner.plan(cluster, scene.only(dice.oneOf(damages))));
         });
-        return new Outcome(run, feedback.explored(Map.of()).since(before));
+        return new Outcome(run, feedback.explored(Map.of(EVENTS, EventCounts.takeNew())).since(before));
     }
 
     private ClusterRun use(int turn, Coverage coverage, BiConsumer<HuntedCluster, Scene> work) {

@@ -247,11 +247,11 @@ public enum Situation {
             trace -> trace.count(hit -> hit.deposedLeader() && hit.writes() == 0) >= 2),
     RIVAL_CANDIDATES(
             3,
-            scene -> scene.failsOver() && scene.allowsManyFaults() && scene.names().contains(Scene.BRIDGE),
+            scene -> scene.failsOver() && scene.size() == 3 && scene.allowsManyFaults() && scene.names().contains(Scene.BRIDGE),
             Trait.ENDS_PROCESS_AT_ONCE,
             episodes -> episodes.dense().rivalCandidates(),
-            trace -> trace.count(hit -> FaultTraits.cutsOneLink(hit.kind()) && hit.changedLeader()) > 0
-                    && trace.count(hit -> hit.restarts() && hit.before().isLeaderless()) > 0),
+            trace -> trace.count(hit -> FaultTraits.cutsOneLink(hit.kind()) && hit.changedLeader()) >= 2
+                    && trace.count(Hit::restarts) >= 2),
     LATE_MESSAGES(
             3,
             scene -> scene.failsOver() && scene.names().contains(Scene.HOLD),
@@ -261,9 +261,9 @@ public enum Situation {
     FAULT_AT_EVENT(
             6,
             Scene::canSilenceNode,
-            Trait.SILENCES_NODE,
+            Trait.DISABLES_NODE.and(Trait.STRIKES_LATER.negate()).or(FaultTraits::aimsAtConnection),
             episodes -> episodes.dense().rareEvents(),
-            _ -> false),
+            some(hit -> hit.before().atEvent())),
     LEADER_LOST_IN_MEMBER_CHANGE(
             1,
             scene -> scene.failsOver() && scene.names().stream().anyMatch(ActionNames::changesMembers),
@@ -354,6 +354,7 @@ public enum Situation {
 
     public List<ScheduleStep> provoke(StepWriter out) {
         var episodes = new Episodes(out);
+        out.aims().episodeBegins();
         episode.accept(episodes);
         episodes.end();
         return out.steps();

@@ -72,16 +72,18 @@ public final class StepWriter {
         fault(dice.oneOf(kinds.faults()), role);
     }
 
+    /** In a simulation, it may wait for an event first. */
     void fault(String name, Role role) {
-        faultNow(name, role);
+        faultNow(name, aims().beforeFault(name, role));
     }
 
-    void awaitRareEvent() {
-        briefPause();
+    Aims aims() {
+        return new Aims(this, dice, scene.style());
     }
 
-    /** Undoes all faults, or the {@code oldest} or {@code newest} one. */
+    /** Undoes all faults, or the {@code oldest} or {@code newest} one. A node that returns has much to do at once. */
     void recover(String which) {
+        var _ = aims().starve(Role.SAME);
         add(("recover " + which).strip());
     }
 
@@ -121,6 +123,7 @@ public final class StepWriter {
     }
 
     private Role otherEnd(Role role) {
+        if (role == Role.SAME && scene.style().simulated()) return Role.PEER;
         boolean fromLeader = role == Role.LEADER || role == Role.MINORITY;
         return fromLeader ? dice.oneOf(List.of(Role.FOLLOWER, Role.FOLLOWERS)) : Role.LEADER;
     }
@@ -152,6 +155,10 @@ public final class StepWriter {
 
     void times(int least, int most, Runnable writer) {
         for (int i = dice.between(least, most); i > 0; i--) writer.run();
+    }
+
+    void add(ScheduleStep step) {
+        steps.add(step);
     }
 
     void add(String... lines) {

@@ -44,6 +44,8 @@ record WarmUp(Planner planner, HuntedCluster cluster, Scene scene, StartCost sta
                     out.faultNow(name, Role.FOLLOWER);
                     out.add("await write", "await actions", "recover", "await catch-up");
                 }));
+        if (scene.canSilenceNode())
+            episodes.add(episode(scene.names().getFirst(), out -> out.aims().awaitRareEvent()));
         if (Situation.CATCH_UP_BY_SNAPSHOT.isPossibleIn(scene))
             episodes.add(episode(scene.names().getFirst(), out -> new Episodes(out).snapshot()));
         return roundOf(episodes);
@@ -51,7 +53,7 @@ record WarmUp(Planner planner, HuntedCluster cluster, Scene scene, StartCost sta
 
     private boolean isWorthTrying(String name) {
         boolean harmful = FaultTraits.named(Trait.EXCUSES_CRASH.or(Trait.DAMAGES_NODE)).test(name);
-        boolean dear = startCost == StartCost.HIGH && FaultTraits.named(Scene::restarts).test(name);
+        boolean dear = startCost == StartCost.HIGH && FaultTraits.named(Trait.RESTARTS).test(name);
         boolean measured = FaultTraits.named(Trait.SILENCES_NODE.and(Trait.LOSES_POWER.negate())).test(name);
         return !harmful && !dear && !measured && !scene.takesNodeOver(name) && !name.equals(Scene.SKIP_TIME);
     }

@@ -60,7 +60,7 @@ class MixesTest {
             oneNode = new Scene(new FakeReplicas(c, 1, FakeReplicas.Defect.NONE), names, pace, Style.PLAIN)
                     .without(FaultTraits.named(Trait.ON_NETWORK));
         });
-        realTime = simulated.in(Style.REAL_TIME).without(name -> !name.equals("compact") && Scene.needsSimulator(name));
+        realTime = simulated.in(Style.REAL_TIME).without(FaultTraits.named(Trait.NEEDS_SIMULATOR));
     }
 
     private static List<Episode> hunt(int seed, Scene scene, int earlierEpisodes, int count, long episodeMs) {
@@ -159,7 +159,7 @@ class MixesTest {
     @Test
     void dearRestartsAreRare() {
         Predicate<ScheduleStep> restarts =
-                step -> FaultTraits.named(Scene::restarts).test(step.name());
+                step -> FaultTraits.named(Trait.RESTARTS).test(step.name());
         assertThat(percent(faults(runs(SEEDS, StartCost.LOW)), restarts), greaterThan(15));
         assertThat(
                 percent(faults(runs(SEEDS, StartCost.HIGH)), restarts),

@@ -1,0 +1,35 @@
+package hunt.execution;
+
+import deploy.Deployment;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import kit.simulated.Simulator;
+import nemesis.kinds.SimulatedKind;
+import search.Choices;
+
+/** The delay between simulated nodes during the steps of a round. With it, faults meet messages that are under way. */
+final class LinkDelay implements AutoCloseable {
+    private final List<String> rules = new ArrayList<>();
+
+    LinkDelay(Deployment deployment, Choices choices) {
+        boolean possible = Simulator.isInside()
+                && deployment.ids().size() > 1
+                && deployment.isOnPrivateNetwork()
+                && deployment.faultModel().includes("latency", true);
+        int delayMs = possible ? choices.choose("link-ms", 0, 0, 1, 3, 10) : 0;
+        if (delayMs == 0) return;
+        String effect = " all delay " + Duration.ofMillis(delayMs).toNanos() + " 0";
+        List<String> machines = deployment.ids().stream()
+                .map(id -> SimulatedKind.machine(deployment, id))
+                .toList();
+        for (String from : machines)
+            for (String to : machines)
+                if (!from.equals(to)) rules.add(Simulator.ask("net apply " + from + " " + to + effect));
+    }
+
+    @Override
+    public void close() {
+        rules.forEach(rule -> Simulator.ask("net release " + rule));
+    }
+}
