@@ -3,6 +3,9 @@ package hunt.planning;
 import hunt.planning.Situation.Family;
 import hunt.steps.FaultTraits;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -24,12 +27,15 @@ final class SimulatedMix implements Mix {
     private static final int KEEP_PERCENT = 60;
     private static final int FAILING_DISK_PERCENT = 25;
     private static final int THREADS_PERCENT = 60;
+    private static final int LAGGING_PERCENT = 60;
 
     private final Dice dice;
     private final Swarm swarm;
     private final Deck<Family> families;
     private final Deck<Situation> situations;
     private final StartCost startCost;
+    private final Map<String, Integer> earlierTurns;
+    private final Map<String, Integer> turns = new HashMap<>();
     private long faults;
 
     /** The CPU time that a node needs to start, which sets the length of a run and the share of rounds with restarts. */
@@ -46,12 +52,18 @@ final class SimulatedMix implements Mix {
         }
     }
 
-    SimulatedMix(Dice dice, StartCost startCost) {
+    SimulatedMix(Dice dice, StartCost startCost, Map<String, Integer> earlierTurns) {
+        this.earlierTurns = earlierTurns;
         this.dice = dice;
         this.startCost = startCost;
         swarm = new Swarm(new Dice(dice.random().split()));
         families = new Deck<>(dice, CARDS::get);
         situations = new Deck<>(dice, situation -> situation.cards);
+    }
+
+    /** The episodes of this run, by situation. */
+    Map<String, Integer> turns() {
+        return turns;
     }
 
     boolean hasPlannedEnough() {
@@ -101,7 +113,21 @@ final class SimulatedMix implements Mix {
         Family family = families.draw(Stream.of(Family.values()).filter(possible).toList())
                 .orElseThrow();
         Scene used = family == Family.SWEEP ? scene : plain;
-        Situation situation = situations.draw(family.possibleIn(used)).orElseThrow();
+        Situation situation = choose(family.possibleIn(used));
+        turns.merge(situation.toString(), 1, Integer::sum);
         return situation.episode(dice, used, swarm.forEpisode(used, situation));
+    }
+
+    /** Few subsets have all that some situations need, so those that lag behind their share are preferred. */
+    private Situation choose(List<Situation> possible) {
+        if (!dice.chance(LAGGING_PERCENT)) return situations.draw(possible).orElseThrow();
+        List<Situation> order = new ArrayList<>(possible);
+        Collections.shuffle(order, dice.random());
+        return Collections.min(order, Comparator.comparingDouble(this::turnsPerCard));
+    }
+
+    private double turnsPerCard(Situation situation) {
+        String name = situation.toString();
+        return (earlierTurns.getOrDefault(name, 0) + turns.getOrDefault(name, 0) + 0.5) / situation.cards;
     }
 }

@@ -24,6 +24,7 @@ import search.Dice;
 /** The clusters of a hunt inside a simulation: one for the warm-up, and one for each run. */
 public final class SimulatedRuns {
     private static final String EVENTS = "events";
+    private static final String EPISODES = "episodes";
     private static final int MAX_ROUNDS = 11;
     /** The rounds of a cluster that has no episodes, and so cannot count their faults. */
     private static final int PLAIN_ROUNDS = 2;
@@ -48,7 +49,7 @@ public final class SimulatedRuns {
         var feedback = new Feedback(clusters, coverage, Explored.NOTHING);
         ClusterRun run = use(0, coverage, (cluster, scene) -> {
             startCost = runsOnJvm(cluster) ? StartCost.HIGH : StartCost.LOW;
-            var planner = new Planner(c, dice, feedback, new SimulatedMix(dice, startCost));
+            var planner = new Planner(c, dice, feedback, new SimulatedMix(dice, startCost, Map.of()));
             var warmUp = new WarmUp(planner, cluster, scene, startCost);
             warmUp.rehearsePlanning();
             if (runRound(cluster, dice, 0, warmUp.firstRound()))
@@ -78,10 +79,10 @@ public final class SimulatedRuns {
         var dice = new Dice(seed);
         var feedback = new Feedback(clusters, coverage, known);
         EventCounts.add(known.counts(EVENTS));
+        var mix = new SimulatedMix(dice, startCost, known.counts(EPISODES));
         Explored before = feedback.explored(Map.of());
         ClusterRun run = use(number, coverage, (cluster, all) -> {
             Scene scene = all.without(name -> !onlyFaults.contains(name));
-            var mix = new SimulatedMix(dice, startCost);
             var planner = new Planner(c, dice, feedback, mix);
             List<String> damages = scene.faults(Trait.DAMAGES_NODE);
             boolean damaged = !damages.isEmpty() && dice.chance(DAMAGE_PERCENT);
@@ -94,7 +95,7 @@ public final class SimulatedRuns {
             if (damaged && cluster.isUsable())
                 runRound(cluster, dice, turn, planner.plan(cluster, scene.only(dice.oneOf(damages))));
         });
-        return new Outcome(run, feedback.explored(Map.of(EVENTS, EventCounts.takeNew())).since(before));
+        return new Outcome(run, feedback.explored(Map.of(EVENTS, EventCounts.takeNew(), EPISODES, mix.turns())).since(before));
     }
 
     private ClusterRun use(int turn, Coverage coverage, BiConsumer<HuntedCluster, Scene> work) {

@@ -21,11 +21,11 @@ import hunt.steps.FaultTraits;
 import hunt.steps.StepSyntax;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import nemesis.kinds.FaultKind;
 import nemesis.kinds.FaultKinds;
@@ -75,17 +75,22 @@ class MixesTest {
     }
 
     private static List<Episode> run(int seed, Scene scene, StartCost cost) {
-        var mix = new SimulatedMix(new Dice(seed), cost);
+        return run(seed, scene, cost, new HashMap<>());
+    }
+
+    private static List<Episode> run(int seed, Scene scene, StartCost cost, Map<String, Integer> turns) {
+        var mix = new SimulatedMix(new Dice(seed), cost, turns);
         List<Episode> ran = new ArrayList<>();
         while (!mix.hasPlannedEnough()) ran.addAll(mix.nextRound(scene));
+        mix.turns().forEach((name, count) -> turns.merge(name, count, Integer::sum));
         return ran;
     }
 
     private static List<Episode> runs(int count, StartCost cost) {
-        return IntStream.range(0, count)
-                .mapToObj(seed -> run(seed, simulated, cost))
-                .flatMap(List::stream)
-                .toList();
+        Map<String, Integer> turns = new HashMap<>();
+        List<Episode> ran = new ArrayList<>();
+        for (int seed = 0; seed < count; seed++) ran.addAll(run(seed, simulated, cost, turns));
+        return ran;
     }
 
     private static List<ScheduleStep> faults(List<Episode> episodes) {
@@ -136,7 +141,7 @@ class MixesTest {
     @Test
     void eachSituationIsDrawn() {
         assertThat(missed(realTime, hunt(1, realTime, 0, 200, EPISODE_MS)), is(empty()));
-        assertThat(missed(simulated, runs(50, StartCost.LOW)), is(empty()));
+        assertThat(missed(simulated, runs(25, StartCost.LOW)), is(empty()));
     }
 
     private static List<Situation> missed(Scene scene, List<Episode> ran) {
