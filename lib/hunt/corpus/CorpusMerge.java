@@ -75,6 +75,7 @@ public record CorpusMerge(Path root, PrintStream out, PrintStream err) {
                     .append("\n\n");
             text.append(code(finding.title() + "\nlast seen " + Instant.ofEpochMilli(finding.seenAt())));
             finding.origin().files().forEach(file -> text.append(code("with " + file)));
+            if (finding.simulated()) text.append(code("with --simulate"));
             if (finding.failsMerge())
                 text.append(code(finding.counterexample() + "\nsteps: " + String.join("; ", finding.steps())));
         }

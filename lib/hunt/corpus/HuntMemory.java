@@ -2,6 +2,8 @@ package hunt.corpus;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import hunt.clusters.Findings;
+import hunt.finding.Rate;
+import hunt.finding.ReplayFlags;
 import hunt.finding.Signature;
 import hunt.steps.Script;
 import java.io.IOException;
@@ -43,8 +45,17 @@ public final class HuntMemory {
                 .map(file -> project.relativize(file).toString())
                 .toList();
         earlier = corpus.map(Corpus::findings).orElse(List.of()).stream()
-                .filter(finding -> isOwn(finding, project))
+                .filter(finding -> isOwn(finding, project) && isOfThisKind(finding))
                 .toList();
+    }
+
+    /** A miss in real time says nothing about a simulated finding, and the reverse. */
+    private boolean isOfThisKind(KeptFinding finding) {
+        return finding.simulated() == isSimulated();
+    }
+
+    private boolean isSimulated() {
+        return new ReplayFlags(c.options().flagsGiven()).simulates();
     }
 
     private static Path projectOf(Path folder) {
@@ -93,7 +104,7 @@ public final class HuntMemory {
                 .toList();
     }
 
-    public void keep(Findings.Group group, Script script) {
+    public void keep(Findings.Group group, Script script, Rate rate) {
         Signature signature = Signature.of(group.first());
         Optional<KeptFinding> known = earlier.stream()
                 .filter(it -> it.signature().recursInAnyBuildAs(signature))
@@ -107,7 +118,7 @@ public final class HuntMemory {
                 signature.title(),
                 signature,
                 new KeptFinding.Origin(
-                        files, group.occurrence().orElseThrow().story().nodes().size()),
+                        files, group.occurrence().orElseThrow().story().nodes().size(), isSimulated() ? rate.replaySeeds() : 0),
                 Secrets.mask(group.first().failure().counterexample()),
                 script.steps().stream()
                         .map(step -> Secrets.mask(step.toString()))
@@ -144,7 +155,13 @@ public final class HuntMemory {
 
     public Optional<String> summary() {
         return corpus.map(it -> c.repository().shown(it.folder()) + "; findings "
-                + it.findings().size());
+                + it.findings().size() + remarkOnOtherKind(it));
+    }
+
+    private String remarkOnOtherKind(Corpus kept) {
+        long count = kept.findings().stream().filter(it -> !isOfThisKind(it)).count();
+        if (count == 0) return "";
+        return ", of which " + count + " can be replayed only " + (isSimulated() ? "without" : "with") + " --simulate";
     }
 
     public synchronized void addTo(ObjectNode json) {

@@ -40,9 +40,10 @@ public record KeptFinding(
      *
      * @param files the user's driver and case, from the root of their project
      * @param nodes 0 if that is not known
+     * @param seeds how many must pass before a simulated finding is no longer seen; 0 for one in real time
      */
-    public record Origin(List<String> files, int nodes) {
-        public static final Origin UNKNOWN = new Origin(List.of(), 0);
+    public record Origin(List<String> files, int nodes, int seeds) {
+        public static final Origin UNKNOWN = new Origin(List.of(), 0, 0);
     }
 
     public KeptFinding {
@@ -58,9 +59,13 @@ public record KeptFinding(
         json.putIfAbsent("inLedger", json.booleanNode(false));
     }
 
+    boolean simulated() {
+        return origin.seeds > 0;
+    }
+
     /** Findings with the same identity share a file. */
     String identity() {
-        return title + String.join("\n", origin.files);
+        return title + String.join("\n", origin.files) + (simulated() ? "\nsimulated" : "");
     }
 
     /** Whether it fails a merge. */

@@ -6,12 +6,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import kit.SimulationOptions;
 
 /** Edits the flags of a hunt for its replays. */
 public record ReplayFlags(List<String> words) {
     public Optional<String> value(String flag) {
         int index = words.indexOf(flag);
         return index < 0 ? Optional.empty() : words.stream().skip(index + 1L).findFirst();
+    }
+
+    public boolean simulates() {
+        return words.contains(SimulationOptions.SIMULATE);
     }
 
     public ReplayFlags without(Collection<String> flags) {

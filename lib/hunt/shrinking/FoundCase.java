@@ -25,6 +25,7 @@ import kit.DriverFiles;
 import kit.Header;
 import kit.Repository;
 import kit.Result;
+import kit.SimulationOptions;
 import kit.TextFile;
 import kit.Unchecked;
 import kit.cli.CommandText;
@@ -63,7 +64,7 @@ public record FoundCase(
 
     public void write(Reproduction reproduction) {
         Script script = reproduction.script();
-        memory.keep(group, script);
+        memory.keep(group, script, reproduction.rate());
         int nodes = reproduction.occurrence().story().nodes().size();
         new FaultSchedule(c.seed(), nodes, script.steps()).write(schedule(), List.of());
         writeSource(script, reproduction.rate());
@@ -168,6 +169,9 @@ public record FoundCase(
     private List<String> flags() {
         return new ReplayFlags(c.options().flagsGiven())
                 .without(FLAGS_OF_THE_SEARCH)
+                .without(SimulationOptions.FLAGS.stream()
+                        .filter(flag -> !flag.equals("--pass-env"))
+                        .toList())
                 .words();
     }
 
