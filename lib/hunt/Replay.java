@@ -19,6 +19,8 @@ import kit.CaseContext;
 import kit.LogOptions;
 import kit.Skipped;
 import kit.UsageError;
+import kit.simulated.Simulator;
+import kit.simulated.SkippedTime;
 import search.FaultSchedule;
 import search.ScheduleStep;
 
@@ -37,6 +39,7 @@ public final class Replay implements CaseContext.SelfBinding {
     private Optional<String> foundBy = Optional.empty();
     private Rate rate = Rate.UNKNOWN;
     private List<ScheduleStep> steps = List.of();
+    private boolean needsSimulation;
 
     private Replay(String target) {
         this.target = target;
@@ -56,7 +59,13 @@ public final class Replay implements CaseContext.SelfBinding {
     /** How often the steps failed on the server with the bug. That sets the attempts, and the confidence of a pass. */
     public Replay reproduced(int failures, int ofAttempts) {
         rate = new Rate(failures, ofAttempts);
-        return attempts(rate.replayAttempts());
+        return attempts(needsSimulation ? rate.replaySeeds() : rate.replayAttempts());
+    }
+
+    /** Comes before {@link #reproduced}, whose rate is then that of simulated runs. */
+    public Replay inSimulation() {
+        needsSimulation = true;
+        return this;
     }
 
     /** The number or name of the hunting case, whose ledger rows then excuse the target's other bugs. */
@@ -86,6 +95,8 @@ public final class Replay implements CaseContext.SelfBinding {
             if (!given.equals(target))
                 throw new UsageError(
                         "these steps are for " + target + ", not for " + given + ": name it by --driver or --target");
+            if (needsSimulation && !Simulator.isInside())
+                throw new UsageError("these steps failed in a simulation: add --simulate, or remove .inSimulation()");
             foundBy.ifPresent(c::sharesLedgerWith);
             c.context().bind(Replay.class, this);
             hunt.run(c);
@@ -129,7 +140,7 @@ public final class Replay implements CaseContext.SelfBinding {
         int perAttempt = script.repetition().clusters();
         int count = perAttempt * c.options().log().runs().orElse(attempts);
         int passes = 0;
-        long startMs = c.elapsedMs();
+        long startMs = spentMs(c);
         var last = new AtomicReference<ClusterRun>();
         for (int i = 1;
                 i <= count
@@ -138,7 +149,7 @@ public final class Replay implements CaseContext.SelfBinding {
                 i++) {
             // a missed deadline of the case would be held against the server
             if (i > 1
-                    && c.elapsedMs() + 2 * (c.elapsedMs() - startMs) / (i - 1)
+                    && spentMs(c) + 2 * (spentMs(c) - startMs) / (i - 1)
                             > c.options().limit(c.header()).toMillis()) {
                 c.untested("only " + (i - 1) / perAttempt
                         + " attempts fit into the time limit: lower --runs, or raise --timeout");
@@ -158,6 +169,10 @@ public final class Replay implements CaseContext.SelfBinding {
             coverage.attemptsPassed.set(++passes / perAttempt);
         }
         conclude(c, faults.gap(coverage), passes / perAttempt);
+    }
+
+    private static long spentMs(Case c) {
+        return c.elapsedMs() - SkippedTime.total().toMillis();
     }
 
     /** The clusters of one attempt share a title. */

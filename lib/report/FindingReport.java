@@ -16,6 +16,7 @@ import kit.cli.FailureText;
 import org.apache.commons.lang3.StringUtils;
 import runner.CaseOutcome;
 import runner.Contract;
+import simulation.site.SavedRun;
 
 /** The Markdown of a finding, for the tracker of the server's maintainers. */
 record FindingReport(CaseOutcome outcome, SavedFinding finding, String buildVersion) {
@@ -44,6 +45,7 @@ record FindingReport(CaseOutcome outcome, SavedFinding finding, String buildVers
                 + "\nUnpack `" + finding.name() + ".zip`, and run there:\n"
                 + fenced(buildCommands.stream().map(line -> line + "\n").collect(Collectors.joining()) + command())
                 + (isCrashState() ? savedState() : "")
+                + simulation()
                 + files();
     }
 
@@ -57,6 +59,16 @@ record FindingReport(CaseOutcome outcome, SavedFinding finding, String buildVers
                 + inline(story.zone())
                 + "). Log lines are shown if healthy rounds lacked them, or if they tell of a snapshot.\n"
                 + fenced(String.join("\n", story.lines()));
+    }
+
+    private String simulation() {
+        if (!new ReplayFlags(finding.origin().flags()).simulates()) return "";
+        Path run = SavedRun.fileIn(outcome.folder(), finding.sighting().cluster());
+        String exact = " `%s` is the saved run, which `casebook replay` repeats exactly where the hunt ran."
+                .formatted(run.getFileName());
+        return "\nThe unmodified server ran in a deterministic simulation, and all times are virtual. That command"
+                + " tries the steps many times, with other delays and orders of threads."
+                + (Files.exists(run) ? exact : "") + "\n";
     }
 
     private String savedState() {

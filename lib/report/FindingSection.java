@@ -2,10 +2,12 @@ package report;
 
 import static report.Shown.html;
 
+import hunt.finding.Edits;
 import hunt.finding.SavedFinding;
 import hunt.finding.Story;
 import hunt.finding.StoryEvent;
 import java.util.Comparator;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.commons.lang3.StringUtils;
@@ -17,6 +19,10 @@ final class FindingSection {
     private static final String LEGEND =
             "<i class=\"up\"></i>leader<i class=\"hatched\"></i>fault<i class=\"paused\"></i>action<i"
                     + " class=\"p99\"></i>operation<i class=\"point\"></i>failpoint, power loss";
+
+    private static final String LEGEND_OF_DETAILS =
+            "<i class=\"decisive\"></i>decisive moment<i class=\"message\"></i>message<i class=\"held-thread\"></i>held"
+                    + " thread";
 
     private final Story story;
     private final long startMs;
@@ -53,22 +59,32 @@ final class FindingSection {
                 .collect(Collectors.joining());
     }
 
-    /** It opens with the span from the first operation, or else from the last fault. */
+    /** The span around the decisive moment, or else from the first operation, or else from the last fault. */
+    private Edits.Period opening() {
+        Optional<StoryEvent> decisive = story.of(StoryEvent.Kind.DECISIVE).stream().findFirst();
+        long fromMs = Stream.of(
+                        decisive.stream(),
+                        story.of(StoryEvent.Kind.OPERATION).stream(),
+                        story.of(StoryEvent.Kind.FAULT).reversed().stream())
+                .flatMap(events -> events)
+                .findFirst()
+                .map(StoryEvent::atMs)
+                .orElse(startMs);
+        long toMs = decisive.isPresent() ? Math.min(story.endMs(), fromMs + MARGIN_MS) : story.endMs();
+        return new Edits.Period(Math.max(startMs, fromMs - MARGIN_MS), toMs);
+    }
+
     private String draw() {
         for (int node : story.nodes())
             lanes.row(
                     "n" + node,
                     () -> story.events().stream()
-                            .filter(event -> event.nodes().contains(node))
+                            .filter(event -> event.nodes().contains(node) || event.kind() == StoryEvent.Kind.DECISIVE)
                             .sorted(Comparator.comparing(StoryEvent::kind))
                             .forEach(this::draw));
-        long fromMs = Stream.concat(
-                        story.of(StoryEvent.Kind.OPERATION).stream(),
-                        story.of(StoryEvent.Kind.FAULT).reversed().stream())
-                .findFirst()
-                .map(StoryEvent::atMs)
-                .orElse(startMs);
-        String timeline = lanes.html(ms -> story.clock(midnightMs + ms).replaceFirst("\\.?0{1,3}$", ""), LEGEND);
+        Edits.Period opening = opening();
+        String legend = story.of(StoryEvent.Kind.THREAD).isEmpty() ? LEGEND : LEGEND + LEGEND_OF_DETAILS;
+        String timeline = lanes.html(ms -> story.clock(midnightMs + ms).replaceFirst("\\.?0{1,3}$", ""), legend);
         String log = story.events().stream()
                 .filter(event -> event.untilMs() >= startMs || event.kind() == StoryEvent.Kind.NEW_LOG)
                 .map(this::line)
@@ -77,7 +93,7 @@ final class FindingSection {
             <div class="body story" data-from="%s" data-to="%s">%s
             <div class="log" style="--source:5ch" tabindex="0" role="region" aria-label="Story and logs">%s</div></div>
             """.formatted(
-                        Math.max(startMs, fromMs - MARGIN_MS) - midnightMs, story.endMs() - midnightMs, timeline, log);
+                        opening.fromMs() - midnightMs, opening.toMs() - midnightMs, timeline, log);
     }
 
     private void draw(StoryEvent event) {
@@ -93,6 +109,9 @@ final class FindingSection {
             case ACTION -> lanes.bar("paused", from, until, Lanes.ROW_PX - 7, 6, title, "");
             case FAILPOINT, DISK -> lanes.tick("point", from, 1, title);
             case OPERATION -> lanes.bar("operation", from, until, 8, Lanes.ROW_PX - 16, title, "");
+            case DECISIVE -> lanes.tick("decisive", from, 0, title);
+            case MESSAGE -> lanes.tick("message", from, 7, title);
+            case HELD -> lanes.bar("held-thread", from, until, 1, 3, title, "");
             default -> {}
         }
     }
@@ -101,6 +120,9 @@ final class FindingSection {
         int colour = event.nodes().size() == 1 ? 1 + Math.floorMod(event.nodes().getFirst(), LOG_COLOURS) : 0;
         String style = switch (event.kind()) {
             case LOG -> "";
+            case DECISIVE -> "decisive";
+            case MESSAGE -> "message";
+            case THREAD -> "thread";
             case OPERATION, FINDING -> "failed";
             default -> "event";
         };

@@ -94,7 +94,9 @@ function clock(body, ms) {
 function openStory(story) {
   choose(story, Number(story.dataset.from), Number(story.dataset.to));
   const log = story.querySelector('.log');
-  log.scrollTop = log.querySelector('.failed').offsetTop - log.offsetTop - log.clientHeight / 3;
+  const decisive = log.querySelector('.decisive'); // its causes are the lines above it
+  const line = decisive ?? log.querySelector('.failed');
+  log.scrollTop = line.offsetTop - log.offsetTop - log.clientHeight * (decisive ? 3 / 4 : 1 / 3);
 }
 
 /** Shows only the log lines of a case between two moments; all lines without them. */

@@ -67,6 +67,17 @@ class HuntCorpusTest {
         assertThat(label(), is("no longer seen"));
     }
 
+    @Test
+    void aHuntInRealTimeLeavesASimulatedFindingOpen() throws IOException {
+        run("--minutes 0", true);
+        Path folder = Leftovers.entries(hunt.folder().resolve("corpus/v1")).getFirst();
+        for (Path file : Leftovers.entries(folder))
+            Files.writeString(file, Files.readString(file).replaceAll("\"seeds\" ?: 0", "\"seeds\": 9"));
+        assertThat(run("--minutes 0", false).verdict(), is(Verdict.PASS));
+        assertThat(label(), is(""));
+        assertThat(merge(), is(1));
+    }
+
     private int merge() {
         Path corpus = hunt.folder().resolve("corpus");
         var nowhere = new PrintStream(OutputStream.nullOutputStream(), true, UTF_8);

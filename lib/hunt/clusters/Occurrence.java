@@ -47,6 +47,10 @@ public record Occurrence(
                 offered);
     }
 
+    public Occurrence with(Story other) {
+        return new Occurrence(finding, cluster, script, other, suspectStep, lastStep, defaults, offered);
+    }
+
     /** A step of a repeated round stays if any repetition ran it. */
     static Script stepsThatRan(ClusterRun run) {
         Script planned = run.script();

@@ -70,6 +70,7 @@ public final class StepRunner implements AutoCloseable {
     /** Takes the steps of a round, adds them to the list, and heals the cluster. */
     void run(RoundPlan plan, List<TakenStep> taken, BooleanSupplier skipsRest) {
         skipping = skipsRest;
+        StepGate.roundBegins(deployment);
         try {
             cluster.placement.ifPresentOrElse(Placement::begin, this::awaitFirstRequest);
             awaits.write();
@@ -79,7 +80,7 @@ public final class StepRunner implements AutoCloseable {
             for (List<ScheduleStep> steps : plan.parts()) {
                 List<TakenStep> part = steps.stream().map(TakenStep::new).toList();
                 taken.addAll(part);
-                takeAll(part);
+                takeAll(part, taken);
                 if (!plan.listener().partEnded(cluster.takeTrace()) || skipping.getAsBoolean()) break;
             }
             heal();
@@ -94,8 +95,12 @@ public final class StepRunner implements AutoCloseable {
         }
     }
 
-    private void takeAll(List<TakenStep> steps) {
+    private void takeAll(List<TakenStep> steps, List<TakenStep> ofRound) {
         for (int i = 0; i < steps.size() && !skipping.getAsBoolean(); i++) {
+            if (!StepGate.admitsNext()) {
+                ofRound.remove(steps.get(i));
+                continue;
+            }
             c.trail().note("hunt: " + steps.get(i).step());
             if (target.isEmbedded()) useAgents(TakenStep.needsAgent(steps.subList(i, steps.size())));
             take(steps.get(i));

@@ -75,7 +75,7 @@ public final class FindingFile {
     }
 
     /** Without links, because the replay's own run becomes {@code runs/latest}. */
-    private static Path folderOf(Path path) {
+    public static Path folderOf(Path path) {
         Path real = Unchecked.get(path::toRealPath);
         return CommandText.path(Files.isDirectory(real) ? real : real.getParent());
     }

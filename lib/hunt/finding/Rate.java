@@ -46,7 +46,7 @@ public record Rate(int failures, int attempts) {
 
     /** The seeds that a simulated replay must pass to show that the finding is gone. */
     public int replaySeeds() {
-        return seedsFor(REPLAY_RISK);
+        return attempts == 0 ? MAX_REPLAY_ATTEMPTS : seedsFor(REPLAY_RISK);
     }
 
     /** The complement of a risk, rounded down. */

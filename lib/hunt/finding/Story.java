@@ -9,6 +9,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 
 /**
  * The events that led to a finding, in the order of time.
@@ -23,12 +24,20 @@ public record Story(List<Integer> nodes, String zone, long roundMs, List<StoryEv
     private static final DateTimeFormatter CLOCK = DateTimeFormatter.ofPattern("HH:mm:ss.SSS");
     private static final int MAX_CONTEXT_LINES = 24;
     private static final Set<StoryEvent.Kind> ALWAYS_SHOWN =
-            Set.of(StoryEvent.Kind.OPERATION, StoryEvent.Kind.NEW_LOG, StoryEvent.Kind.FINDING);
+            Set.of(StoryEvent.Kind.OPERATION, StoryEvent.Kind.NEW_LOG, StoryEvent.Kind.FINDING, StoryEvent.Kind.DECISIVE);
+    private static final Set<StoryEvent.Kind> ONLY_IN_TIMELINE =
+            Set.of(StoryEvent.Kind.LOG, StoryEvent.Kind.MESSAGE, StoryEvent.Kind.THREAD);
 
     public Story {
         events = events.stream()
                 .sorted(Comparator.comparingLong(StoryEvent::atMs))
                 .toList();
+    }
+
+    /** Events after the finding are left out. */
+    public Story with(List<StoryEvent> others) {
+        Stream<StoryEvent> added = others.stream().filter(event -> event.atMs() <= endMs());
+        return new Story(nodes, zone, roundMs, Stream.concat(added, events.stream()).toList());
     }
 
     public LocalTime timeOfDay(long atMs) {
@@ -47,9 +56,10 @@ public record Story(List<Integer> nodes, String zone, long roundMs, List<StoryEv
         return events.stream().filter(event -> event.kind() == kind).toList();
     }
 
-    /** The start of the last round, or an earlier operation on the affected key. */
+    /** The start of the last round, or an earlier operation on the affected key, or the decisive moment. */
     public long startMs() {
-        return of(StoryEvent.Kind.OPERATION).stream()
+        return Stream.of(StoryEvent.Kind.OPERATION, StoryEvent.Kind.DECISIVE, StoryEvent.Kind.THREAD)
+                .flatMap(kind -> of(kind).stream())
                 .mapToLong(StoryEvent::atMs)
                 .reduce(roundMs, Math::min);
     }
@@ -68,7 +78,7 @@ public record Story(List<Integer> nodes, String zone, long roundMs, List<StoryEv
 
     public String describe(StoryEvent event) {
         return switch (event.kind()) {
-            case FAULT, ACTION, OPERATION ->
+            case FAULT, ACTION, OPERATION, HELD ->
                 event.text() + (event.untilMs() > event.atMs() ? ", until " + clock(event.untilMs()) : "");
             case NEW_LOG, SNAPSHOT -> "logs: " + event.text();
             default -> event.text();
@@ -79,7 +89,7 @@ public record Story(List<Integer> nodes, String zone, long roundMs, List<StoryEv
     public List<String> lines() {
         long startMs = startMs();
         List<StoryEvent> context = events.stream()
-                .filter(event -> event.kind() != StoryEvent.Kind.LOG
+                .filter(event -> !ONLY_IN_TIMELINE.contains(event.kind())
                         && !ALWAYS_SHOWN.contains(event.kind())
                         && event.untilMs() >= startMs)
                 .sorted(Comparator.comparingLong(distance()))

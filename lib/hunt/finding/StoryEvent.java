@@ -22,7 +22,15 @@ public record StoryEvent(long atMs, long untilMs, List<Integer> nodes, Kind kind
         /** A log line of a kind that healthy rounds did not have. */
         NEW_LOG,
         LOG,
-        FINDING
+        FINDING,
+        /** The moment after which the branches of a simulated run fail. */
+        DECISIVE,
+        /** A packet with data, as it arrives. */
+        MESSAGE,
+        /** A period in which one thread ran. */
+        THREAD,
+        /** A period in which the scheduler kept a thread from running. */
+        HELD
     }
 
     public static StoryEvent at(long atMs, List<Integer> nodes, Kind kind, String text) {

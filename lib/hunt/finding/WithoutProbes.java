@@ -15,6 +15,10 @@ public enum WithoutProbes {
         return this != NOT_NEEDED && this != RECURRED;
     }
 
+    public String announcement(String title) {
+        return (isUnconfirmed() ? "unconfirmed: " : "confirmed: ") + title + "\n    " + explanation();
+    }
+
     /** Sentences for the console and the reports; empty if there is nothing to say. */
     public String explanation() {
         return switch (this) {

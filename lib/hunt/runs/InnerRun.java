@@ -10,6 +10,7 @@ import hunt.corpus.Explored;
 import hunt.coverage.Coverage;
 import hunt.coverage.Pace;
 import hunt.coverage.RunCoverage;
+import hunt.execution.StepGate;
 import hunt.planning.SimulatedRuns;
 import hunt.steps.Repertoire;
 import hunt.steps.Script;
@@ -56,6 +57,7 @@ public final class InnerRun {
         if (c.context().find(InnerRun.class).isPresent())
             throw new UsageError("a simulated case can hunt only once: give each hunt a case of its own");
         Simulator.ask(SERVICE + " " + BEGIN);
+        StepGate.use();
         var run = new InnerRun(c, clusters);
         c.context().bind(InnerRun.class, run);
         findings.passOnTo(run.occurrences::add);

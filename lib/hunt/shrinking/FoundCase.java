@@ -128,8 +128,9 @@ public record FoundCase(
     }
 
     private void writeSource(Script script, Rate rate) {
+        boolean simulates = new ReplayFlags(flags()).simulates();
         String attempts = rate.failures() == 0
-                ? "attempts(" + Trials.ATTEMPTS + ")"
+                ? "attempts(" + (simulates ? rate.replaySeeds() : Trials.ATTEMPTS) + ")"
                 : "reproduced(" + rate.failures() + ", " + rate.attempts() + ")";
         String steps = script.steps().stream()
                 .map(step -> "\n                        " + literal(step))
@@ -137,7 +138,7 @@ public record FoundCase(
         String replay = String.join(
                 "\n                .",
                 "hunt.Replay.on(" + literal(c.options().target(c.header())) + ")",
-                "foundBy(" + literal(huntId) + ")",
+                "foundBy(" + literal(huntId) + ")" + (simulates ? ".inSimulation()" : ""),
                 attempts,
                 "steps(" + steps + ")",
                 "of");

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import kit.Case;
+import kit.Finding;
 import kit.verdict.Blame;
 import org.apache.commons.lang3.StringUtils;
 
@@ -23,6 +24,7 @@ public final class ProbeControl {
     public static final Duration BUDGET = Duration.ofMinutes(2);
 
     private static final int ATTEMPTS = 3;
+    private static final int SEEDS = 10;
     private static final Set<String> CRASHES_AND_ERRORS = Set.of(
             Blame.CRASHED, "server.reports-no-bug", "server.assertions-hold", "recovery.opens", "requests.succeed");
 
@@ -41,10 +43,22 @@ public final class ProbeControl {
         this.pace = pace;
     }
 
+    public static boolean isCrashOrError(Finding finding) {
+        return CRASHES_AND_ERRORS.contains(StringUtils.substringAfter(finding.check(), "/"));
+    }
+
+    /** The control of a simulated finding. */
+    public static WithoutProbes underSeeds(Script script, SeededTrials trials, Duration budget) {
+        trials.endAt(trials.host().elapsedMs() + budget.toMillis());
+        List<Script> plain = List.of(Simplification.withoutFailpoints(script));
+        SeededTrials.Outcome outcome = trials.search(trials.seeded(plain, SEEDS));
+        outcome.failed().ifPresent(trials::discard);
+        return conclusion(script, outcome.failed().isPresent(), outcome.passes() > 0);
+    }
+
     public WithoutProbes resultOf(Findings.Group group) {
         boolean isNeeded = clusters.scriptUnderProbes(group.cluster()).isPresent()
-                && CRASHES_AND_ERRORS.contains(
-                        StringUtils.substringAfter(group.first().check(), "/"));
+                && isCrashOrError(group.first());
         return isNeeded
                 ? resultsByTitle.getOrDefault(group.title(), WithoutProbes.UNDECIDED)
                 : WithoutProbes.NOT_NEEDED;
@@ -57,8 +71,7 @@ public final class ProbeControl {
                 .map(script -> replay(group, best.map(Reproduction::script).orElse(script), endMs))
                 .orElse(WithoutProbes.RECURRED);
         resultsByTitle.put(group.title(), result);
-        c.announce((result.isUnconfirmed() ? "unconfirmed: " : "confirmed: ") + group.title() + "\n    "
-                + result.explanation());
+        c.announce(result.announcement(group.title()));
     }
 
     private WithoutProbes replay(Findings.Group group, Script script, long endMs) {
@@ -72,8 +85,12 @@ public final class ProbeControl {
             run.ifPresent(runs::add);
             run.ifPresent(ClusterRun::discardEvidence);
         }
-        if (showsFinding(runs)) return WithoutProbes.RECURRED;
-        if (runs.stream().noneMatch(Trials::hasPassed)) return WithoutProbes.UNDECIDED;
+        return conclusion(script, showsFinding(runs), runs.stream().anyMatch(Trials::hasPassed));
+    }
+
+    private static WithoutProbes conclusion(Script script, boolean hasRecurred, boolean hasPassed) {
+        if (hasRecurred) return WithoutProbes.RECURRED;
+        if (!hasPassed) return WithoutProbes.UNDECIDED;
         return script.hasFailpoints() ? WithoutProbes.GONE_WITHOUT_FAILPOINTS : WithoutProbes.GONE;
     }
 

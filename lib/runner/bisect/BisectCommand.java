@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import kit.Leftovers;
 import kit.Repository;
@@ -21,6 +22,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParseResult;
+import simulation.site.SavedRun;
 
 /** {@code casebook bisect}. */
 @Command(
@@ -107,7 +109,7 @@ public final class BisectCommand implements Subcommand {
             out.println(finding.title() + ", " + rate);
             return new Bisection(
                                     versions,
-                                    new FindingReplayer(Repository.find(), finding, scratch),
+                                    new FindingReplayer(Repository.find(), finding, savedRun(finding), scratch),
                                     rate,
                                     1 - confidence / 100,
                                     out)
@@ -117,6 +119,11 @@ public final class BisectCommand implements Subcommand {
         } finally {
             Leftovers.deleteTree(scratch);
         }
+    }
+
+    private Optional<Path> savedRun(SavedFinding finding) {
+        Path place = FindingFile.folderOf(folder.resolve(given)).toAbsolutePath();
+        return Optional.of(SavedRun.fileIn(place, finding.sighting().cluster())).filter(Files::exists);
     }
 
     private static void requireFiles(Versions.Invocation invocation) {

@@ -15,6 +15,7 @@ final class Bisection {
     /** So that one replay stays within the time limit of its case. */
     private static final int MAX_BATCH = 10;
 
+    private static final int MAX_BATCH_OF_SEEDS = 200;
     private static final int MAX_UNDECIDED = 2;
 
     private final Versions versions;
@@ -28,6 +29,11 @@ final class Bisection {
     interface Replayer {
         /** Stops at the first failure. Throws {@link Skipped} if the version does not run, and {@link Inconclusive} for any other result. */
         Rate replay(Versions.Invocation invocation, int attempts);
+
+        /** Whether an attempt is a seed of a simulated hunt. */
+        default boolean simulates() {
+            return false;
+        }
     }
 
     Bisection(Versions versions, Replayer replayer, Rate rate, double allowedRisk, PrintStream out) {
@@ -83,12 +89,13 @@ final class Bisection {
     }
 
     private Rate attempt(Versions.Invocation invocation) {
-        int wanted = rate.attemptsFor(riskPerVersion);
+        int wanted = replayer.simulates() ? rate.seedsFor(riskPerVersion) : rate.attemptsFor(riskPerVersion);
+        int maxBatch = replayer.simulates() ? MAX_BATCH_OF_SEEDS : MAX_BATCH;
         Rate seen = Rate.UNKNOWN;
         int undecided = 0;
         while (seen.failures() == 0 && seen.attempts() < wanted) {
             try {
-                Rate batch = replayer.replay(invocation, Math.min(MAX_BATCH, wanted - seen.attempts()));
+                Rate batch = replayer.replay(invocation, Math.min(maxBatch, wanted - seen.attempts()));
                 seen = seen.plus(batch.failures(), batch.attempts());
             } catch (Inconclusive e) {
                 if (++undecided == MAX_UNDECIDED) throw e;

@@ -9,10 +9,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import kit.Inconclusive;
 import kit.Leftovers;
 import kit.Repository;
 import kit.Result;
+import kit.SimulationOptions;
 import kit.Skipped;
 import kit.TextFile;
 import kit.Unchecked;
@@ -23,12 +25,21 @@ import runner.RunnerProcess;
 import search.FaultSchedule;
 import search.ScheduleStep;
 
-/** Replays a finding in a runner of its own, whose files go to a scratch folder. */
-record FindingReplayer(Repository repository, SavedFinding finding, Path scratch) implements Bisection.Replayer {
+/**
+ * Replays a finding in a runner of its own, whose files go to a scratch folder.
+ *
+ * @param savedRun the file of a simulated hunt's run. Each replay draws other seeds for its steps
+ */
+record FindingReplayer(Repository repository, SavedFinding finding, Optional<Path> savedRun, Path scratch) implements Bisection.Replayer {
     private static final Duration LIMIT = Duration.ofSeconds(SavedFinding.REPLAY_SECONDS);
 
     @Override
-    public Rate replay(Versions.Invocation invocation, int attempts) {
+    public boolean simulates() {
+        return savedRun.isPresent();
+    }
+
+    private List<String> flagsOfSteps() {
+        if (savedRun.isPresent()) return List.of(SimulationOptions.REPLAY_OF, savedRun.get().toString());
         Path schedule = scratch.resolve("schedule.json");
         new FaultSchedule(
                         0,
@@ -37,8 +48,13 @@ record FindingReplayer(Repository repository, SavedFinding finding, Path scratch
                                 .map(ScheduleStep::parse)
                                 .toList())
                 .write(schedule, List.of());
-        List<String> words =
-                new ArrayList<>(List.of(invocation.hunt(), "--schedule", schedule.toString(), "--runs", "" + attempts));
+        return List.of("--schedule", schedule.toString());
+    }
+
+    @Override
+    public Rate replay(Versions.Invocation invocation, int attempts) {
+        List<String> words = new ArrayList<>(List.of(invocation.hunt(), "--runs", "" + attempts));
+        words.addAll(flagsOfSteps());
         words.addAll(invocation
                 .flags()
                 .with(List.of("--timeout", "" + LIMIT.toSeconds()))
@@ -75,7 +91,7 @@ record FindingReplayer(Repository repository, SavedFinding finding, Path scratch
                 () -> Json.MAPPER.readTree(folder.resolve("hunt.json").toFile()));
         for (JsonNode found : summary.path("findings"))
             if (isSought(found))
-                return new Rate(1, summary.path("attemptsBegun").asInt());
+                return new Rate(1, Math.max(1, summary.path("attemptsBegun").asInt()));
         int passes = summary.path("attemptsPassed").asInt();
         String reason = result.verdict() + " " + StringUtils.substringBefore(result.reason(), "\n");
         if (result.verdict() == Verdict.ERROR || result.verdict() == Verdict.SKIP) throw new Skipped(reason);

@@ -76,20 +76,30 @@ final class RunFindings {
     }
 
     private void saveAsCase(Findings.Group group) {
-        group.occurrence().map(Reproduction::of).ifPresent(foundCase(group)::write);
+        group.occurrence().map(Reproduction::of).ifPresent(foundCase(group, WithoutProbes.NOT_NEEDED)::write);
     }
 
-    private FoundCase foundCase(Findings.Group group) {
+    /** The run replaces the one that was saved for this finding. */
+    void save(Findings.Group group, Run run, Reproduction reproduction, WithoutProbes withoutProbes) {
+        foundCase(group, withoutProbes).write(reproduction);
+        savedRuns.put(group.cluster(), run);
+    }
+
+    FoundCase foundCase(Findings.Group group, WithoutProbes withoutProbes) {
         int number = all.replayable().indexOf(group) + 1;
-        return new FoundCase(c, group, number, memory, c.header().id(), WithoutProbes.NOT_NEEDED);
+        return new FoundCase(c, group, number, memory, c.header().id(), withoutProbes);
     }
 
     /** The budget is for all findings. */
     void shrink(Duration budget) {
         List<Findings.Group> groups = all.replayable();
         for (Findings.Group group : groups) {
-            Reproduction result = Reproduction.of(group.occurrence().orElseThrow());
-            c.announce((groups.size() > 1 ? group.title() + ": " : "") + foundCase(group).announcement(result));
+            var examination = new Examination(c, this, group, savedRuns.get(group.cluster()));
+            try {
+                examination.run(pool, budget.dividedBy(groups.size()));
+            } finally {
+                c.announce((all.replayable().size() > 1 ? group.title() + ": " : "") + examination.announcement());
+            }
         }
     }
 

@@ -21,8 +21,6 @@ import simulation.site.SavedRun;
 
 /** Repeats a saved run of a hunt. If that cannot be exact, it tries the run's steps under many seeds. */
 final class RunReplay {
-    private static final double RISK = 0.01;
-
     private final Case c;
     private final RunPool pool;
     private final RunResults results;
@@ -41,11 +39,11 @@ final class RunReplay {
             announceChanges(saved.inputs().current().differences(saved.inputs()));
     }
 
-    /** The passes that show a finding of this rate to be gone. */
-    static int seedsFor(Case c, Rate rate) {
+    /** The passes that show a finding to be gone, unless the user sets them. */
+    static int seedsFor(Case c, int needed) {
         int usual = c.options().simulation().schedulerSeeds();
-        if (rate.attempts() == 0 || c.options().flagsGiven().contains("--scheduler-seeds")) return usual;
-        return Math.max(usual, rate.attemptsFor(RISK));
+        if (c.options().flagsGiven().contains("--scheduler-seeds")) return usual;
+        return Math.max(usual, needed);
     }
 
     boolean isOfWarmUp() {
@@ -94,7 +92,7 @@ final class RunReplay {
                 .map(SavedFinding::recipe)
                 .findFirst();
         Rate rate = recipe.map(SavedFinding.Recipe::rate).orElse(Rate.UNKNOWN);
-        int seeds = given.orElseGet(() -> seedsFor(c, rate));
+        int seeds = given.orElseGet(() -> seedsFor(c, rate.replaySeeds()));
         c.announce("trying the same steps under " + Coverage.counted(seeds, "seed"));
         var trials = new SeedTrials(c, pool, results, orderOf(recipe.map(SavedFinding.Recipe::steps).orElse(earlier.steps())));
         boolean hasFailed = trials.run(seeds, Run::hasFailed, () -> !new HuntTimes(c).left().isPositive());

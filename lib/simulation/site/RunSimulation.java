@@ -30,6 +30,7 @@ import simulation.Outcome;
 import simulation.Simulation;
 import simulation.WarmUp;
 import simulation.checkpoint.Checkpoint;
+import simulation.editing.RunEditor;
 import simulation.kernel.Kernel;
 import simulation.machine.MachineCalls;
 import simulation.machine.RunInputs;
@@ -47,6 +48,7 @@ final class RunSimulation {
     private Optional<Checkpoint> checkpoint = Optional.empty();
     private Optional<Run> reported = Optional.empty();
     private Kernel kernel;
+    private RunEditor editor;
     private Sandbox box;
     private long beganNanos;
     private boolean hasBegun;
@@ -95,6 +97,7 @@ final class RunSimulation {
 
     private void install(Kernel running) {
         kernel = running;
+        editor = new RunEditor(kernel);
         kernel.serve(InnerRun.SERVICE, (_, verb, text) -> answer(verb, text));
     }
 
@@ -115,7 +118,10 @@ final class RunSimulation {
         return simulation
                 .resume(from, request.order().innerJson())
                 .seed(request.order().seed())
-                .onResume(_ -> hasBegun = true)
+                .onResume(_ -> {
+                    hasBegun = true;
+                    editor.begin(request.order().edits());
+                })
                 .run();
     }
 
@@ -159,7 +165,7 @@ final class RunSimulation {
     }
 
     private Run conclude(RunReport report) {
-        var run = new Run(request.name(), request.order(), kernel.trace().hash(), beganNanos, kernel.now(), report);
+        var run = new Run(request.name(), request.order(), kernel.trace().hash(), beganNanos, kernel.now(), report, editor.log());
         if (!isKept && !request.limit().isInterrupted() && request.keepsFiles().test(run)) keep(run);
         return run;
     }

@@ -4,6 +4,9 @@ import simulation.kernel.Kernel;
 
 /** Installs the family of time calls, and the control service {@code clock}. */
 public final class TimeCalls {
+    /** In nanoseconds since 1970. */
+    public static final long TIME_OF_DAY_AT_START = WallClock.AT_START;
+
     private TimeCalls() {}
 
     public static void install(Kernel kernel) {

@@ -10,7 +10,7 @@ import simulation.kernel.SimProcess;
 /** A node's time of day. Its setting refers to the machine's time, which is that of a node without a clock fault. */
 final class WallClock extends ProgramClock {
     /** A run begins at midnight, so that the times in its logs are virtual times. */
-    private static final long AT_START = Instant.parse("2027-01-01T00:00:00Z").getEpochSecond() * Nanos.SECOND;
+    static final long AT_START = Instant.parse("2027-01-01T00:00:00Z").getEpochSecond() * Nanos.SECOND;
 
     private final Clock virtual;
     private final MonotonicClock monotonic;

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
+import kit.Leftovers;
 import kit.Together;
 import kit.Unchecked;
 import org.junit.jupiter.api.Test;
@@ -49,6 +50,18 @@ class CorpusTest {
 
     private static Explored reached(String function) {
         return new Explored(Map.of("functions", Set.of(function)), Map.of());
+    }
+
+    @Test
+    void aSimulatedFindingDoesNotReplaceItsNamesakeFromAnEarlierRelease() throws IOException {
+        KeptFinding real = finding("lost", 1);
+        open().add(Explored.NOTHING, List.of(real));
+        for (Path file : Leftovers.entries(open().folder()))
+            Files.writeString(file, Files.readString(file).replaceAll(",\\s*\"seeds\" ?: 0", ""));
+        var origin = new KeptFinding.Origin(List.of(), 3, 40);
+        var simulated = new KeptFinding("lost", real.signature(), origin, "", real.steps(), real.status(), false, 2, 2);
+        open().add(Explored.NOTHING, List.of(simulated));
+        assertThat(Set.copyOf(open().findings()), is(Set.of(real, simulated)));
     }
 
     @Test

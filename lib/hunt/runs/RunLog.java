@@ -1,0 +1,25 @@
+package hunt.runs;
+
+import hunt.finding.Edits;
+import hunt.finding.StoryEvent;
+import java.util.List;
+import org.apache.commons.lang3.StringUtils;
+
+/**
+ * The simulator's record of a run, with the times of a story.
+ *
+ * @param steps those that were taken
+ * @param details the messages and threads of {@link Edits#recorded}
+ */
+public record RunLog(long beganMs, List<Step> steps, List<Hold> holds, List<StoryEvent> details) {
+    /** A step by its number in {@link Edits}. */
+    public record Step(int number, long atMs) {}
+
+    /** A thread was kept from running, at a function or a system call. */
+    public record Hold(String id, Edits.Period period, String place) {
+        /** Functions are named by one word, as the arguments of steps are. */
+        public boolean isAtFunction() {
+            return !StringUtils.containsWhitespace(place);
+        }
+    }
+}

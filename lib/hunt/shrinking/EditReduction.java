@@ -1,0 +1,68 @@
+package hunt.shrinking;
+
+import hunt.finding.Edits;
+import hunt.runs.Order;
+import hunt.runs.RunLog;
+import java.util.ArrayList;
+import java.util.List;
+import search.Reduction;
+
+/** Shrinks a run by edits, which keep all that precedes them. That works however rare the failure is. */
+record EditReduction(SmallestRun smallest, SeededTrials trials) {
+    /** Besides the run's own seed. */
+    private static final int FURTHER_SEEDS = 1;
+
+    /** Bisects for the step after which a heal and the checks suffice. */
+    void cutTail() {
+        if (!smallest.get().isEditable()) return;
+        List<RunLog.Step> steps = smallest.get().run().log().steps();
+        int tooFew = -1;
+        int enough = steps.size();
+        while (enough - tooFew > 1 && !trials.isOver()) {
+            int count = (tooFew + enough) / 2;
+            RunLog.Step cut = steps.get(count);
+            if (smallest.takes(search(edits().skippingFrom(cut.number()), cut.atMs()))) enough = count;
+            else tooFew = count;
+        }
+    }
+
+    /** Steps before the given time stay, since the run would not get to its decisive moment without them. */
+    void skipStepsAfter(long atMs) {
+        if (!smallest.get().isEditable()) return;
+        List<RunLog.Step> steps = smallest.get().run().log().steps().stream()
+                .filter(step -> step.atMs() >= atMs)
+                .toList();
+        Reduction.run(Reduction.halves(steps), this::skips, trials::isOver);
+    }
+
+    private boolean skips(List<RunLog.Step> steps) {
+        Edits edits = edits().skipping(steps.stream().map(RunLog.Step::number).toList());
+        return smallest.takes(search(edits, steps.getFirst().atMs()));
+    }
+
+    /** The latest ones come first, since they change the least. */
+    void dropPreemptions() {
+        if (smallest.get().isEditable()) Reduction.run(List.of(holds().reversed()), this::drops, trials::isOver);
+    }
+
+    private boolean drops(List<RunLog.Hold> latestFirst) {
+        Edits edits = edits().dropping(latestFirst.stream().map(RunLog.Hold::id).toList());
+        return smallest.takes(
+                search(edits, latestFirst.getLast().period().fromMs()),
+                next -> next.run().log().holds().size() < holds().size());
+    }
+
+    private List<RunLog.Hold> holds() {
+        return smallest.get().run().log().holds();
+    }
+
+    private Edits edits() {
+        return smallest.get().edits();
+    }
+
+    private SeededTrials.Outcome search(Edits edits, long changeMs) {
+        List<Order> orders = new ArrayList<>(List.of(smallest.get().edited(edits)));
+        orders.addAll(trials.branched(orders.getFirst(), changeMs + 1, FURTHER_SEEDS));
+        return trials.search(orders);
+    }
+}

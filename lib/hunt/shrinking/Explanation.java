@@ -1,0 +1,75 @@
+package hunt.shrinking;
+
+import hunt.finding.Rate;
+import hunt.finding.Story;
+import hunt.finding.StoryEvent;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Says when a simulated failure was decided, and adds the messages and threads of that moment to its story. */
+record Explanation(Story story, List<String> remarks) {
+    private static final int BRANCHES = 8;
+
+    /** Fewer failing branches may be luck. */
+    private static final int LEAST_BRANCHES = 6;
+
+    private static final String DEFINITION =
+            "a branch repeats the run up to a time, and goes on with other delays and orders of threads";
+
+    /** The runnable gives the trials more time, for the one run that records the details. */
+    static Explanation of(FailedRun failed, SeededTrials trials, Runnable beforeRecording) {
+        Story story = failed.occurrence().story();
+        Branches branches = trials.branchesOf(failed);
+        Optional<Branches.Moment> likely = branches.likely(BRANCHES);
+        Optional<Branches.Moment> inevitable = branches.inevitable(BRANCHES);
+        List<Branches.Moment> moments = Stream.concat(likely.stream(), inevitable.stream())
+                .distinct()
+                .toList();
+        if (moments.isEmpty())
+            return new Explanation(story, List.of("no decisive moment was found; --shrink-minutes gives more time"));
+        List<String> remarks = new ArrayList<>();
+        moments.forEach(moment -> remarks.add(describe(moment, story)));
+        remarks.add(DEFINITION);
+        Branches.Moment decisive = Collections.max(moments, Comparator.comparingDouble(Branches.Moment::rise));
+        beforeRecording.run();
+        return new Explanation(story.with(eventsAt(decisive, failed, trials)), remarks);
+    }
+
+    /** If timing does not matter, the last fault is the best place to look. */
+    private static List<StoryEvent> eventsAt(Branches.Moment moment, FailedRun failed, SeededTrials trials) {
+        Story story = failed.occurrence().story();
+        if (moment.isAtStart()) {
+            long atMs = story.of(StoryEvent.Kind.FAULT).stream()
+                    .mapToLong(StoryEvent::atMs)
+                    .max()
+                    .orElse(story.endMs());
+            return trials.detailsAround(failed, atMs);
+        }
+        long atMs = moment.period().toMs();
+        List<StoryEvent> events = new ArrayList<>();
+        events.add(StoryEvent.at(atMs, List.of(), StoryEvent.Kind.DECISIVE, describe(moment, story)));
+        events.addAll(trials.detailsAround(failed, atMs));
+        return events;
+    }
+
+    static String describe(Branches.Moment moment, Story story) {
+        Rate after = moment.after();
+        if (moment.isAtStart()) return "from the start of the run, " + counts(after) + " branches failed";
+        boolean isInevitable = after.failures() == after.attempts() && after.attempts() >= LEAST_BRANCHES;
+        return "%s by %s: %s branches from there failed, and %s from %d ms earlier"
+                .formatted(
+                        isInevitable ? "inevitable" : "likely",
+                        story.clock(moment.period().toMs()),
+                        counts(after),
+                        counts(moment.before()),
+                        moment.period().toMs() - moment.period().fromMs());
+    }
+
+    private static String counts(Rate rate) {
+        return rate.failures() + " of " + rate.attempts();
+    }
+}

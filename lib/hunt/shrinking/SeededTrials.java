@@ -1,0 +1,206 @@
+package hunt.shrinking;
+
+import hunt.finding.Edits;
+import hunt.finding.Rate;
+import hunt.finding.Signature;
+import hunt.finding.StoryEvent;
+import hunt.runs.Order;
+import hunt.runs.Run;
+import hunt.runs.RunLog;
+import hunt.runs.Runs;
+import hunt.steps.Script;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import org.apache.commons.lang3.exception.ExceptionUtils;
+
+/** Simulates orders on all cores in search of one finding. Results are taken in order, so a seed decides them. */
+public final class SeededTrials {
+    private static final int DETAILS_BEFORE_MS = 300;
+    private static final int DETAILS_AFTER_MS = 100;
+    private static final int MAX_DETAILS_OF_A_KIND = 400;
+    private static final int MAX_HOLDS_SHOWN = 12;
+
+    /** Waiting orders keep the cores busy while the oldest run goes on. */
+    private static final int ORDERS_PER_CORE = 2;
+
+    private final Runs runs;
+    private final Signature sought;
+    private final Host host;
+    private final SplittableRandom seeds;
+    private long endMs = Long.MAX_VALUE;
+
+    /** The hunt that the trials belong to. */
+    public interface Host {
+        long elapsedMs();
+
+        /** Whether the run has a finding that the hunt lacks. Any thread may ask. */
+        boolean isNews(Run run);
+
+        /** Takes such a run, with its files. */
+        void add(Run run);
+
+        void progress(String text);
+    }
+
+    /**
+     * The result of a search.
+     *
+     * @param failed has its files kept
+     * @param passes the runs that passed before it
+     */
+    record Outcome(Optional<FailedRun> failed, int passes) {}
+
+    public SeededTrials(Runs runs, Signature sought, Host host, long seed) {
+        this.runs = runs;
+        this.sought = sought;
+        this.host = host;
+        seeds = new SplittableRandom(seed);
+    }
+
+    Host host() {
+        return host;
+    }
+
+    /** Runs are broken off at this time of the host. */
+    void endAt(long atMs) {
+        endMs = atMs;
+    }
+
+    boolean isOver() {
+        return host.elapsedMs() >= endMs;
+    }
+
+    /** The scripts take turns, each under so many seeds. */
+    List<Order> seeded(List<Script> scripts, int seedsOfEach) {
+        List<Order> orders = scripts.stream().map(script -> Order.of(script, 0)).toList();
+        return IntStream.range(0, seedsOfEach * scripts.size())
+                .mapToObj(turn -> orders.get(turn % orders.size()).withSeed(seeds.nextLong()))
+                .toList();
+    }
+
+    List<Order> branched(Order order, long atMs, int count) {
+        return seeds.longs(count)
+                .mapToObj(seed -> order.with(order.edits().branching(atMs, seed)))
+                .toList();
+    }
+
+    /** Stops at the first failure. */
+    Outcome search(List<Order> orders) {
+        List<Run> ended = simulate(orders, this::shows);
+        return new Outcome(
+                ended.stream().flatMap(run -> failureOf(run).stream()).findFirst(),
+                (int) ended.stream().filter(Run::hasPassed).count());
+    }
+
+    /** Runs that are undecided, or ended by another finding, do not count. */
+    Rate measure(List<Order> orders) {
+        Rate rate = Rate.UNKNOWN;
+        for (Run run : simulate(orders, _ -> false))
+            if (shows(run) || run.hasPassed()) rate = rate.plus(shows(run) ? 1 : 0, 1);
+        return rate;
+    }
+
+    /** Every branch that ends counts, since any other end shows that this failure was avoidable. */
+    Branches branchesOf(FailedRun failed) {
+        RunLog log = failed.run().log();
+        Branches.Sampler sampler = (atMs, count) -> {
+            List<Run> ended = simulate(branched(failed.run().order(), atMs, count), _ -> false);
+            return new Rate((int) ended.stream().filter(this::shows).count(), ended.size());
+        };
+        return new Branches(
+                sampler,
+                new Edits.Period(log.beganMs(), failed.occurrence().story().endMs()),
+                log.steps().stream().map(RunLog.Step::atMs).toList());
+    }
+
+    /** Repeats the run to record them. Those of a run with another trace would tell another story. */
+    List<StoryEvent> detailsAround(FailedRun failed, long atMs) {
+        var period = new Edits.Period(atMs - DETAILS_BEFORE_MS, atMs + DETAILS_AFTER_MS);
+        List<StoryEvent> all = simulate(List.of(failed.edited(failed.edits().recording(period))), _ -> false).stream()
+                .filter(run -> run.trace().equals(failed.run().trace()))
+                .flatMap(run -> run.log().details().stream())
+                .toList();
+        Set<StoryEvent> nearest = new HashSet<>();
+        for (StoryEvent.Kind kind : StoryEvent.Kind.values())
+            all.stream()
+                    .filter(event -> event.kind() == kind)
+                    .sorted(Comparator.comparingLong(event -> Math.max(event.atMs() - atMs, atMs - event.untilMs())))
+                    .limit(kind == StoryEvent.Kind.HELD ? MAX_HOLDS_SHOWN : MAX_DETAILS_OF_A_KIND)
+                    .forEach(nearest::add);
+        return all.stream().filter(nearest::contains).toList();
+    }
+
+    void discard(FailedRun failed) {
+        runs.discard(failed.run());
+    }
+
+    private Optional<FailedRun> failureOf(Run run) {
+        return run.occurrences().stream()
+                .filter(it -> sought.recursAs(Signature.of(it.finding())))
+                .findFirst()
+                .map(it -> new FailedRun(run, it));
+    }
+
+    private boolean shows(Run run) {
+        return failureOf(run).isPresent();
+    }
+
+    private boolean isNews(Run run) {
+        return !shows(run) && host.isNews(run);
+    }
+
+    /** Returns the runs up to the first wanted one, whose files stay. */
+    private List<Run> simulate(List<Order> orders, Predicate<Run> isWanted) {
+        Iterator<Order> waiting = orders.iterator();
+        Deque<CompletableFuture<Run>> open = new ArrayDeque<>();
+        List<Run> ended = new ArrayList<>();
+        try {
+            while (ended.size() < orders.size() && !isOver()) {
+                while (waiting.hasNext() && open.size() < ORDERS_PER_CORE * runs.size() - 1)
+                    open.add(runs.submit(waiting.next(), isWanted.or(this::isNews)));
+                if (!endsInTime(open.getFirst())) break;
+                ended.add(open.pop().join());
+                if (isWanted.test(ended.getLast())) break;
+                release(ended.getLast());
+            }
+            return ended;
+        } finally {
+            for (CompletableFuture<Run> surplus : open.reversed())
+                if (!surplus.cancel(true) && !surplus.isCompletedExceptionally()) release(surplus.join());
+        }
+    }
+
+    private void release(Run run) {
+        if (isNews(run)) host.add(run);
+        else if (shows(run) || !run.hasPassed()) runs.discard(run);
+    }
+
+    private boolean endsInTime(CompletableFuture<Run> run) {
+        try {
+            run.get(endMs - host.elapsedMs(), TimeUnit.MILLISECONDS);
+            return true;
+        } catch (TimeoutException _) {
+            return false;
+        } catch (ExecutionException e) {
+            throw ExceptionUtils.asRuntimeException(e.getCause());
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            throw new CancellationException();
+        }
+    }
+}

@@ -1,0 +1,46 @@
+package hunt.shrinking;
+
+import hunt.coverage.Coverage;
+import hunt.runs.Run;
+import java.util.function.BiConsumer;
+import java.util.function.Predicate;
+
+/** The smallest failing run so far. It is saved before its predecessor is deleted, so Ctrl-C always leaves one. */
+final class SmallestRun {
+    private final SeededTrials trials;
+    private final BiConsumer<Run, Reproduction> saver;
+    private final FailedRun first;
+    private FailedRun current;
+
+    SmallestRun(FailedRun first, SeededTrials trials, BiConsumer<Run, Reproduction> saver) {
+        this.first = first;
+        this.trials = trials;
+        this.saver = saver;
+        current = first;
+    }
+
+    FailedRun get() {
+        return current;
+    }
+
+    /** Takes the failure of a search, unless it has more steps or the test rejects it. */
+    boolean takes(SeededTrials.Outcome outcome, Predicate<FailedRun> isBetter) {
+        if (outcome.failed().isEmpty()) return false;
+        FailedRun next = outcome.failed().get();
+        boolean hasGrown = next.faults() >= current.faults()
+                && next.script().body().size() > current.script().body().size();
+        if (hasGrown || !isBetter.test(next)) {
+            trials.discard(next);
+            return false;
+        }
+        saver.accept(next.run(), Reproduction.of(next.occurrence()));
+        if (!current.equals(first)) trials.discard(current); // the case's failed check names the first run's files
+        current = next;
+        trials.host().progress(next.run().name() + " fails with " + Coverage.counted((int) next.faults(), "fault"));
+        return true;
+    }
+
+    boolean takes(SeededTrials.Outcome outcome) {
+        return takes(outcome, _ -> true);
+    }
+}

@@ -1,0 +1,122 @@
+package hunt.shrinking;
+
+import hunt.clusters.Occurrence;
+import hunt.finding.Edits;
+import hunt.finding.Story;
+import hunt.finding.StoryEvent;
+import hunt.runs.Order;
+import hunt.runs.Run;
+import hunt.runs.RunLog;
+import hunt.runs.RunReport;
+import hunt.runs.Runs;
+import hunt.steps.Script;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
+import kit.CaseTally;
+import kit.Finding;
+import kit.Result;
+import kit.Symptom;
+import search.ScheduleStep;
+
+/** A model of simulated runs: a pause right after a cut loses data under some seeds. A run takes one millisecond. */
+final class RacyRuns implements Runs, SeededTrials.Host {
+    static final Finding LOSS =
+            new Finding("999/data.is-kept", Symptom.NONE, new Result.Failure("", List.of(), "", ""), false);
+
+    private static final List<ScheduleStep> RACE = List.of(ScheduleStep.of("cut", 1), ScheduleStep.of("pause", 2));
+    private static final int STEP_MS = 100;
+    private static final int RACE_AFTER_MS = 37;
+
+    final Set<String> kept = new HashSet<>();
+    int interruptedAt = Integer.MAX_VALUE;
+
+    private final int seedsPerFailure;
+    private int count;
+
+    RacyRuns(int seedsPerFailure) {
+        this.seedsPerFailure = seedsPerFailure;
+    }
+
+    Run simulate(Order order) {
+        List<ScheduleStep> planned = order.script().body();
+        List<ScheduleStep> taken = new ArrayList<>();
+        List<RunLog.Step> log = new ArrayList<>();
+        boolean hasLost = false;
+        for (int number = 0; number < planned.size(); number++) {
+            if (order.edits().skips(number)) continue;
+            taken.add(planned.get(number));
+            long atMs = (long) STEP_MS * taken.size();
+            log.add(new RunLog.Step(number, atMs));
+            var random = new SplittableRandom(seedAt(order, atMs + RACE_AFTER_MS) + atMs);
+            List<ScheduleStep> latest = taken.subList(Math.max(0, taken.size() - RACE.size()), taken.size());
+            hasLost |= latest.equals(RACE) && random.nextInt(seedsPerFailure) == 0;
+        }
+        List<Occurrence> found = hasLost ? List.of(occurrence(order.script().withOnly(taken))) : List.of();
+        List<StoryEvent> details = order.edits().recorded().stream()
+                .map(period -> StoryEvent.at(period.fromMs(), List.of(1), StoryEvent.Kind.MESSAGE, "vote"))
+                .toList();
+        return new Run("run" + count, order, "trace", 0, 0, report(found), new RunLog(0, log, List.of(), details));
+    }
+
+    private static long seedAt(Order order, long atMs) {
+        return order.edits().branches().stream()
+                .filter(branch -> branch.atMs() <= atMs)
+                .map(Edits.Branch::seed)
+                .reduce(order.seed(), (_, later) -> later);
+    }
+
+    private static Occurrence occurrence(Script script) {
+        int steps = script.body().size();
+        var end = StoryEvent.at(STEP_MS * (steps + 1L), List.of(), StoryEvent.Kind.FINDING, "found");
+        var story = new Story(List.of(1, 2, 3), "UTC", 0, List.of(end));
+        return new Occurrence(LOSS, "c1", script, story, steps - 1, steps - 1, Map.of(), Map.of());
+    }
+
+    private static RunReport report(List<Occurrence> found) {
+        RunReport empty = RunReport.of(CaseTally.EMPTY, Optional.empty());
+        return new RunReport(
+                empty.tally(), empty.coverage(), empty.learnt(), empty.functions(), found, List.of(), empty.hits(), false, List.of());
+    }
+
+    @Override
+    public int size() {
+        return 2;
+    }
+
+    @Override
+    public CompletableFuture<Run> submit(Order order, Predicate<Run> keepsFiles) {
+        if (++count > interruptedAt) return CompletableFuture.failedFuture(new CancellationException());
+        Run run = simulate(order);
+        if (keepsFiles.test(run)) kept.add(run.name());
+        return CompletableFuture.completedFuture(run);
+    }
+
+    @Override
+    public void discard(Run run) {
+        kept.remove(run.name());
+    }
+
+    @Override
+    public long elapsedMs() {
+        return count;
+    }
+
+    @Override
+    public boolean isNews(Run run) {
+        return false;
+    }
+
+    @Override
+    public void add(Run run) {}
+
+    @Override
+    public void progress(String text) {}
+}

@@ -1,0 +1,110 @@
+package hunt.shrinking;
+
+import static org.hamcrest.MatcherAssert.assertThat;
+import static org.hamcrest.Matchers.contains;
+import static org.hamcrest.Matchers.containsString;
+import static org.hamcrest.Matchers.hasItem;
+import static org.hamcrest.Matchers.hasSize;
+import static org.hamcrest.Matchers.is;
+import static org.hamcrest.Matchers.lessThanOrEqualTo;
+import static org.hamcrest.Matchers.not;
+import static org.hamcrest.Matchers.startsWith;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import hunt.finding.Rate;
+import hunt.finding.Signature;
+import hunt.finding.StoryEvent;
+import hunt.runs.Order;
+import hunt.runs.Run;
+import hunt.steps.Script;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CancellationException;
+import java.util.function.BiConsumer;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import search.ScheduleStep;
+
+class RunShrinkerTest {
+    private static final String NOISE = "kill 3; recover; await write; ".repeat(40);
+    private static final Script LONG = script(NOISE + "cut 1; pause 2; recover; " + NOISE);
+    private static final int AMPLE_RUNS = 5000;
+
+    private Run saved;
+    private Reproduction result;
+
+    private static Script script(String steps) {
+        return Script.parse(Stream.of(steps.split("; ")).map(ScheduleStep::parse).toList());
+    }
+
+    private void shrink(RacyRuns runs, int budgetInRuns) {
+        saved = Stream.iterate(0, seed -> seed + 1)
+                .map(seed -> runs.simulate(Order.of(LONG, seed)))
+                .filter(run -> !run.occurrences().isEmpty())
+                .findFirst()
+                .orElseThrow();
+        var first = new FailedRun(saved, saved.occurrences().getFirst());
+        var trials = new SeededTrials(runs, Signature.of(RacyRuns.LOSS), runs, 1);
+        BiConsumer<Run, Reproduction> saver = (run, reproduction) -> {
+            saved = run;
+            result = reproduction;
+        };
+        new RunShrinker(first, trials, Set.of(), Duration.ofMillis(budgetInRuns), saver).run();
+    }
+
+    private void assertOneFailingRunIsKept(RacyRuns runs) {
+        assertThat(runs.kept, contains(saved.name()));
+        assertThat(runs.simulate(saved.order()).occurrences(), hasSize(1));
+    }
+
+    @Test
+    void aRareRaceAmongEightyFaultsShrinksToItsOwnAndIsLocated() {
+        var runs = new RacyRuns(100);
+        shrink(runs, AMPLE_RUNS);
+        assertOneFailingRunIsKept(runs);
+        assertThat(result.script(), is(script("cut 1; pause 2")));
+        assertThat(
+                result.remarks(),
+                hasItem("inevitable by 00:00:00.238: 8 of 8 branches from there failed, and 0 of 8 from 1 ms earlier"));
+        assertThat(result.occurrence().story().of(StoryEvent.Kind.MESSAGE), hasSize(1));
+    }
+
+    @Test
+    void aFailureUnderEverySeedHasNoDecisiveMoment() {
+        shrink(new RacyRuns(1), AMPLE_RUNS);
+        assertThat(result.rate(), is(new Rate(10, 10)));
+        assertThat(result.remarks(), hasItem("from the start of the run, 8 of 8 branches failed"));
+        assertThat(result.occurrence().story().of(StoryEvent.Kind.DECISIVE), hasSize(0));
+    }
+
+    @Test
+    void aRaceThatNoOtherSeedShowsLosesItsTailWithinTheBudget() {
+        var runs = new RacyRuns(1000);
+        shrink(runs, 120);
+        assertOneFailingRunIsKept(runs);
+        assertThat(runs.elapsedMs(), lessThanOrEqualTo(123L));
+        assertThat(result.remarks(), hasItem(startsWith("faults in the saved run: 42, at first 82")));
+        assertThat(result.remarks(), hasItem(containsString("--shrink-minutes")));
+        assertThat(result.remarks(), not(hasItem(startsWith("inevitable"))));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {5, 18, 40})
+    void anInterruptLeavesOneFailingRun(int afterRuns) {
+        var runs = new RacyRuns(3);
+        runs.interruptedAt = afterRuns;
+        assertThrows(CancellationException.class, () -> shrink(runs, AMPLE_RUNS));
+        assertOneFailingRunIsKept(runs);
+    }
+
+    @Test
+    void anExcerptKeepsItsTriggerAndThePreemptionsInForce() {
+        Script whole = script("preempt all 64@1 90; kill 1; recover; when sync 2 any 1 50; kill same; wait 5; cut 3");
+        assertThat(
+                Excerpts.around(Excerpts.preemptingAt(whole, List.of("a", "b")), 5).getFirst(),
+                is(script("preempt all a|b 90; when sync 2 any 1 50; kill same; wait 5")));
+    }
+}
