@@ -13,12 +13,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
 /** The store is in {@code hashicorp-raft/}. Go builds it on demand, unless {@code --binary} names a build. */
 public class HashicorpRaft implements KeyValueServer {
     /** A row of a reply has a key, its value and its version. */
     private static final int ROW_WORDS = 3;
+
+    /** Hunts ask for the status often, and a new connection costs more than the request. The key is the address. */
+    private final Map<String, Connection> idleStatusConnections = new ConcurrentHashMap<>();
 
     @Override
     public Set<Feature> features() {
@@ -44,11 +48,27 @@ public class HashicorpRaft implements KeyValueServer {
 
     @Override
     public Told tell(Place node) throws Exception {
-        List<String> status = askOnce(node, "status");
+        List<String> status = status(node);
         String leader = status.get(0);
         String term = status.get(1);
         Told told = leader.isEmpty() ? Told.noLeader() : Told.leader(Integer.parseInt(leader));
         return (term.isEmpty() ? told : told.inTerm(Integer.parseInt(term))).applied(Long.parseLong(status.get(2)));
+    }
+
+    private List<String> status(Place node) throws Exception {
+        Connection idle = idleStatusConnections.remove(node.at("client"));
+        Connection connection = idle == null ? Connection.to(node) : idle;
+        boolean kept = false;
+        try {
+            List<String> status = connection.ask("status");
+            kept = idleStatusConnections.putIfAbsent(node.at("client"), connection) == null;
+            return status;
+        } catch (IOException e) {
+            if (idle == null) throw e;
+            return status(node); // the node may have restarted
+        } finally {
+            if (!kept) connection.close();
+        }
     }
 
     @Override
