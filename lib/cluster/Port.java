@@ -117,6 +117,8 @@ public final class Port implements AutoCloseable {
     /** Whether somebody else listens on it, though it is to be held. */
     synchronized boolean isTaken() { return host.isLoopbackAddress() && holder == null && answers(address(), LOOK_LIMIT); }
 
+    boolean isOnOwnHost() { return !host.isLoopbackAddress(); }
+
     public int number() { return number; }
 
     public String address() { return host.getHostAddress() + ":" + number; }

@@ -15,6 +15,8 @@ import kit.Unchecked;
 import kit.cleanup.Lifeline;
 import kit.os.ProcessTable;
 import kit.os.Sockets;
+import kit.simulated.SimulatedProcesses;
+import kit.simulated.Simulator;
 import probe.NodeProbe;
 import trace.TraceListener;
 import trace.TracedProcess;
@@ -36,6 +38,9 @@ final class ServerProcess {
 
     private final String mark;
     private final List<Port> ports;
+    /** The simulator's name of its node; empty in real time. */
+    private final Optional<String> simulatedNode;
+
     private ProcessHandle listening;
     /** Whom the last signal could have been for. */
     private volatile List<ProcessHandle> known = List.of();
@@ -46,7 +51,8 @@ final class ServerProcess {
     private volatile boolean over;
     private volatile boolean killed;
 
-    private ServerProcess(Process first, String mark, List<Port> ports) {
+    private ServerProcess(Process first, String mark, List<Port> ports, Optional<String> simulatedNode) {
+        this.simulatedNode = simulatedNode;
         this.first = first;
         this.mark = mark;
         this.ports = ports;
@@ -60,7 +66,13 @@ final class ServerProcess {
         builder.environment().put(Lifeline.TAG_VARIABLE, mark);
         Process started =
                 probe.isPresent() ? probe.get().start(builder, listeners) : TracedProcess.start(builder, listeners);
-        return new ServerProcess(started, Lifeline.TAG_VARIABLE + "=" + mark + "\0", ports);
+        Optional<String> node = Optional.ofNullable(builder.environment().get(Simulator.NODE_VARIABLE)).filter(_ -> Simulator.isInside());
+        return new ServerProcess(started, Lifeline.TAG_VARIABLE + "=" + mark + "\0", ports, node);
+    }
+
+    /** Whether a search for further processes is known to find none. */
+    private boolean isAlone() {
+        return simulatedNode.filter(node -> SimulatedProcesses.isAlone(first.pid(), node)).isPresent();
     }
 
     boolean isAlive() {
@@ -71,6 +83,7 @@ final class ServerProcess {
 
     /** What goes on after the first process has ended. Asked twice: one that is just handing over may hide from a single look. */
     private List<ProcessHandle> background() {
+        if (isAlone()) return List.of();
         List<ProcessHandle> found = marked();
         return found.isEmpty() ? marked() : found;
     }
@@ -88,6 +101,7 @@ final class ServerProcess {
 
     /** With what it started, also what it left in the background. */
     List<ProcessHandle> family() {
+        if (isAlone()) return first.isAlive() ? List.of(first.toHandle()) : List.of();
         return Stream.concat(tree().stream(), marked().stream()).distinct().toList();
     }
 
@@ -166,6 +180,7 @@ final class ServerProcess {
     boolean isServedByForeignProcess() {
         if (ports.isEmpty()) return false;
         Port port = ports.getFirst();
+        if (port.isOnOwnHost() && isAlone()) return false;
         BooleanSupplier ours = () -> Stream.concat(family().stream(), Stream.of(ProcessHandle.current()))
                 .anyMatch(p -> Unchecked.orElse(
                         true, Skipped.class, () -> Sockets.listening(p.pid()).contains(port.number())));
@@ -175,9 +190,14 @@ final class ServerProcess {
 
     /** As {@link #signal}, to all: a pause stops whatever works. */
     void signalAll(String name) {
+        if (signalIfAlone(name)) return;
         List<ProcessHandle> listed = all();
         send(name, listed);
         if (name.equals("STOP")) stopLateChildren(listed);
+    }
+
+    private boolean signalIfAlone(String name) {
+        return first.isAlive() && simulatedNode.filter(node -> SimulatedProcesses.signalIfAlone(first.pid(), node, name)).isPresent();
     }
 
     /** A process can fork until the signal takes effect. */
@@ -214,6 +234,11 @@ final class ServerProcess {
 
     /** SIGKILL to all, the first one first, so that none is started again. It does not wait for their end. */
     void kill() {
+        if (signalIfAlone("KILL")) {
+            known = List.of();
+            killed = true;
+            return;
+        }
         List<ProcessHandle> marked = marked();
         List<ProcessHandle> all = Stream.concat(stoppedTree().stream(), marked.stream())
                 .distinct()

@@ -27,6 +27,7 @@ public class BreakableNode {
     private final List<Injected> down = new CopyOnWriteArrayList<>();
 
     private volatile Optional<String> missOfLastEnd = Optional.empty();
+    private volatile boolean hasJustAnswered;
     private Injected pause;
     private Optional<Duration> longestStop = Optional.empty();
     /** Command lines of the release that is judged, and of the one before; null where there is one only. */
@@ -62,7 +63,7 @@ public class BreakableNode {
 
     /** SIGKILL; returns when the process is gone. An error if it is not there. */
     public void kill() {
-        endBy(new Kill(process, answers));
+        endBy(new Kill(process, this::answersAgain));
     }
 
     /** Holds the next thread that calls this function, and kills the node after that time (docs/failpoints.md). */
@@ -82,7 +83,7 @@ public class BreakableNode {
 
     /** Its machine loses power: the process is gone at once, and with it what it did not fsync. Of a cluster on {@link LossyDisks}. */
     public void losePower() {
-        endBy(new PowerLoss(process, lossyDisk(), answers));
+        endBy(new PowerLoss(process, lossyDisk(), this::answersAgain));
     }
 
     /** From its first start on, it runs the release before the one that is judged. */
@@ -149,7 +150,7 @@ public class BreakableNode {
     private void stopAndBecome(List<String> line, Duration limit, Supplier<String> runs) {
         if (line == null)
             throw new SetupError(process.id() + " has only one release; call upgradable() in the case to get two");
-        endBy(new ReleaseChange(process, line, limit, runs, answers));
+        endBy(new ReleaseChange(process, line, limit, runs, this::answersAgain));
     }
 
     /** Nothing more fits on its disk, until that is undone, at the end of the block or the case. */
@@ -188,7 +189,7 @@ public class BreakableNode {
 
     /** SIGTERM, and time to end in good order. @param limit after which it is killed */
     public void stopWithin(Duration limit) {
-        endBy(new Stop(process, capped(limit), answers));
+        endBy(new Stop(process, capped(limit), this::answersAgain));
     }
 
     /** Stops it in good order, within {@link #stopLimit}. */
@@ -224,7 +225,7 @@ public class BreakableNode {
 
     /** SIGINT, as Ctrl-C gives it, and time to end in good order. */
     public void interruptWithin(Duration limit) {
-        endBy(new Interrupt(process, capped(limit), answers));
+        endBy(new Interrupt(process, capped(limit), this::answersAgain));
     }
 
     /** SIGSTOP, until {@link #resume}, or the end of the block or the case. */
@@ -291,6 +292,18 @@ public class BreakableNode {
         process.pendingStarts().forEach(NodeStart::end);
         List<Injected> ended = List.copyOf(down);
         down.removeAll(ended);
-        ended.forEach(Injected::undo);
+        try {
+            for (Injected end : ended) {
+                end.undo();
+                hasJustAnswered = true;
+            }
+        } finally {
+            hasJustAnswered = false;
+        }
+    }
+
+    /** One answer is the witness for all ends that came before it. */
+    private boolean answersAgain() {
+        return hasJustAnswered || answers.getAsBoolean();
     }
 }

@@ -5,6 +5,8 @@ import simulation.failpoint.Failpoints;
 import simulation.io.IoCalls;
 import simulation.kernel.Kernel;
 import simulation.machine.MachineCalls;
+import simulation.observe.LogService;
+import simulation.observe.ProcessService;
 import simulation.process.ProcessCalls;
 import simulation.signal.SignalCalls;
 import simulation.socket.SocketCalls;
@@ -24,6 +26,8 @@ final class Families {
         IoCalls.install(kernel);
         MachineCalls.install(kernel);
         SocketCalls.install(kernel);
+        ProcessService.install(kernel);
+        LogService.install(kernel);
         StorageCalls.install(kernel);
         SparseAllocation.install(kernel);
         Failpoints.install(kernel);

@@ -30,6 +30,7 @@ import kit.Processors;
 import kit.TextFile;
 import kit.Unchecked;
 import kit.cleanup.Lifeline;
+import kit.simulated.Simulator;
 import kit.text.ExactNumbers;
 import kit.text.Json;
 import kit.text.Secrets;
@@ -182,7 +183,7 @@ final class ClientProgram implements AutoCloseable {
                                     ? "end each reply with a newline and flush it; if the program is still compiling,"
                                             + " build it first"
                                     : role.hangHint()));
-            LockSupport.parkNanos(POLL.toNanos());
+            LockSupport.parkNanos((Simulator.isInside() ? timeout : POLL).toNanos());
         }
     }
 

@@ -10,6 +10,7 @@ import kit.Inconclusive;
 import kit.Patience;
 import kit.WaitObserver;
 import kit.simulated.SkippedTime;
+import kit.simulated.Simulator;
 import kit.verdict.Ending;
 
 /**
@@ -21,7 +22,7 @@ public final class Watchdog extends WaitObserver {
     /** Above the limits of the waits in a phase, whose messages say more. */
     private static final Duration DEADLINE = Duration.ofMinutes(5);
 
-    private static final int CHECK_MS = 200;
+    private static final int CHECK_MS = Simulator.isInside() ? 2000 : 200;
 
     private final Case c;
     private final Runnable requireAlive;

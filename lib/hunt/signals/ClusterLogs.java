@@ -3,29 +3,38 @@ package hunt.signals;
 import com.google.common.collect.EvictingQueue;
 import deploy.Deployment;
 import hunt.finding.StoryEvent;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Queue;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import kit.simulated.LogTimes;
+import kit.simulated.Simulator;
 import kit.text.Secrets;
 import org.apache.commons.lang3.StringUtils;
 
-/** Follows the logs of a cluster. A line gets the time at which it was read, since servers write times in any form or none. */
+/**
+ * Follows the logs of a cluster. Servers write times in any form or none, so a line gets the time at which it was read.
+ * The simulator knows when it was written, and needs no polls.
+ */
 public final class ClusterLogs implements AutoCloseable {
     private static final int POLL_MS = 25;
     private static final int TEMPLATE_WORDS = 10;
     private static final int MAX_LINE_CHARS = 400;
-    private static final int MAX_LINES_PER_POLL = 500;
     private static final int MAX_LINES = 20_000;
+    private static final int MAX_LINES_PER_POLL = Simulator.isInside() ? MAX_LINES : 500;
 
     private final Deployment deployment;
     private final NewLines newLines = new NewLines();
@@ -39,17 +48,27 @@ public final class ClusterLogs implements AutoCloseable {
     public ClusterLogs(Deployment deployment) {
         this.deployment = deployment;
         poll();
+        if (Simulator.isInside()) return;
         var _ = timer.scheduleWithFixedDelay(this::poll, POLL_MS, POLL_MS, TimeUnit.MILLISECONDS);
     }
 
     private synchronized void poll() {
-        for (int node : deployment.ids()) {
-            var read = new AtomicInteger();
-            newLines.forEach(deployment.node(node).process().log(), line -> {
-                if (!isPrivateKey(node, line) && !line.isBlank() && read.incrementAndGet() <= MAX_LINES_PER_POLL)
-                    add(node, line);
-            });
-        }
+        deployment.ids().stream()
+                .flatMap(node -> newEvents(node).stream())
+                .sorted(Comparator.comparingLong(StoryEvent::atMs))
+                .forEach(this::add);
+    }
+
+    private List<StoryEvent> newEvents(int node) {
+        Path log = deployment.node(node).process().log();
+        NavigableMap<Long, Long> times = Simulator.isInside() ? LogTimes.take(log) : new TreeMap<>();
+        times.putIfAbsent(0L, System.currentTimeMillis());
+        List<StoryEvent> events = new ArrayList<>();
+        newLines.forEach(log, (line, offset) -> {
+            if (isPrivateKey(node, line) || line.isBlank() || events.size() >= MAX_LINES_PER_POLL) return;
+            events.add(StoryEvent.at(times.floorEntry(offset).getValue(), List.of(node), StoryEvent.Kind.LOG, cut(line)));
+        });
+        return events;
     }
 
     private boolean isPrivateKey(int node, String line) {
@@ -58,10 +77,12 @@ public final class ClusterLogs implements AutoCloseable {
     }
 
     /** A line is masked before it is cut, since half a secret would not be recognised later. */
-    private void add(int node, String whole) {
-        String line =
-                whole.length() <= MAX_LINE_CHARS ? whole : StringUtils.abbreviate(Secrets.mask(whole), MAX_LINE_CHARS);
-        var event = StoryEvent.at(System.currentTimeMillis(), List.of(node), StoryEvent.Kind.LOG, line);
+    private static String cut(String line) {
+        return line.length() <= MAX_LINE_CHARS ? line : StringUtils.abbreviate(Secrets.mask(line), MAX_LINE_CHARS);
+    }
+
+    private void add(StoryEvent event) {
+        String line = event.text();
         latest.add(event);
         String template = template(line);
         if (firstByTemplate.size() < MAX_LINES) firstByTemplate.putIfAbsent(template, event);
@@ -91,11 +112,13 @@ public final class ClusterLogs implements AutoCloseable {
     }
 
     public synchronized List<StoryEvent> latest() {
+        poll();
         return List.copyOf(latest);
     }
 
     @Override
     public void close() {
         timer.close();
+        if (Simulator.isInside()) deployment.nodes().forEach(node -> LogTimes.forget(node.process().log()));
     }
 }

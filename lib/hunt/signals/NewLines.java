@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.ObjLongConsumer;
 import kit.Unchecked;
 import org.apache.commons.lang3.ArrayUtils;
 
@@ -29,13 +30,17 @@ final class NewLines {
         }
     }
 
-    /** A last line without its end is left for the next call. */
-    void forEach(Path file, Consumer<String> action) {
-        read(file, false, action);
+    /** Each line comes with its offset. A last line without its end is left for the next call. */
+    void forEach(Path file, ObjLongConsumer<String> action) {
+        readWithOffsets(file, false, action);
     }
 
     /** If it is the last call, it also takes a line without its end. */
     void read(Path file, boolean last, Consumer<String> action) {
+        readWithOffsets(file, last, (line, _) -> action.accept(line));
+    }
+
+    private void readWithOffsets(Path file, boolean last, ObjLongConsumer<String> action) {
         if (file.toFile().length() == 0) return;
         Unchecked.run(() -> {
             try (var in = new RandomAccessFile(file.toFile(), "r")) {
@@ -47,7 +52,7 @@ final class NewLines {
     }
 
     /** Returns the offset of the first byte that is left. */
-    private static long readFrom(RandomAccessFile in, long start, boolean last, Consumer<String> action)
+    private static long readFrom(RandomAccessFile in, long start, boolean last, ObjLongConsumer<String> action)
             throws IOException {
         byte[] chunk = new byte[Math.clamp(in.length() - start, 0, CHUNK_BYTES)];
         long offset = start;
@@ -56,9 +61,19 @@ final class NewLines {
             read = Math.max(0, in.read(chunk));
             int end = ArrayUtils.lastIndexOf(chunk, (byte) '\n', read - 1) + 1;
             if (read == CHUNK_BYTES ? end == 0 : last) end = read;
+            split(chunk, end, offset, action);
             offset += end;
-            new String(chunk, 0, end, UTF_8).lines().forEach(action);
         }
         return offset;
+    }
+
+    private static void split(byte[] chunk, int length, long offset, ObjLongConsumer<String> action) {
+        int from = 0;
+        for (int to = 1; to <= length; to++) {
+            if (chunk[to - 1] != '\n' && to < length) continue;
+            long start = offset + from;
+            new String(chunk, from, to - from, UTF_8).lines().forEach(line -> action.accept(line, start));
+            from = to;
+        }
     }
 }

@@ -19,6 +19,8 @@ import java.util.stream.Stream;
 import kit.Leftovers;
 import kit.TextFile;
 import kit.Unchecked;
+import kit.simulated.SimulatedProcesses;
+import kit.simulated.Simulator;
 
 /** Linux, also in a container, which keeps all in files. */
 final class Linux extends OperatingSystem {
@@ -38,6 +40,7 @@ final class Linux extends OperatingSystem {
 
     @Override
     String state(long pid) throws IOException {
+        if (Simulator.isInside()) return SimulatedProcesses.state(pid);
         if (ProcessHandle.of(pid).isEmpty()) return GONE;
         try {
             String state = statFields(pid)[0];
@@ -136,6 +139,7 @@ final class Linux extends OperatingSystem {
     /** The link of a descriptor has the permissions with which the file was opened. */
     @Override
     public List<Path> filesOpenForWriting(long pid) {
+        if (Simulator.isInside()) return SimulatedProcesses.filesOpenForWriting(pid);
         List<Path> files = new ArrayList<>();
         for (Path descriptor : Leftovers.entries(proc.resolve(pid + "/fd")))
             Unchecked.quietly(() -> {
@@ -243,6 +247,7 @@ final class Linux extends OperatingSystem {
 
     @Override
     public List<String> heedingInterrupts() {
+        if (Simulator.isInside()) return List.of(); // a simulation begins with default actions
         String status = Unchecked.orElse("", () -> TextFile.of(proc.resolve("self/status")));
         return INTERRUPTS_IGNORED.matcher(status).find() ? List.of("env", "--default-signal=INT") : List.of();
     }

@@ -17,6 +17,8 @@ final class DescriptorCalls implements Lifecycle {
     private static final int O_ASYNC = 020000;
     private static final int FIONBIO = 0x5421;
     private static final int FIOASYNC = 0x5452;
+    /** The descriptors below it are the standard streams, and the pipe that reports a failed exec. */
+    private static final int FIRST_OF_SPAWNER = 4;
 
     private final KernelFiles files;
 
@@ -27,6 +29,7 @@ final class DescriptorCalls implements Lifecycle {
     void install(Kernel kernel) {
         kernel.add(this);
         kernel.handle(Sys.CLOSE, this::close);
+        kernel.handleFirst(Sys.OPENAT, this::closeForSpawnHelper);
         kernel.handle(Sys.CLOSE_RANGE, this::closeRange);
         kernel.handleIf(Sys.UNSHARE, 0, CLONE_FILES, DescriptorCalls::unshare);
         kernel.handle(Sys.DUP, DescriptorCalls::duplicate);
@@ -88,6 +91,15 @@ final class DescriptorCalls implements Lifecycle {
             files.changed();
         });
         if ((flags & CLOSE_RANGE_UNSHARE) != 0) unshare(call); // its action on the result runs first
+    }
+
+    /** The JDK's helper lists the descriptors that it has inherited, to close them one by one. That would take long. */
+    private void closeForSpawnHelper(Call call) {
+        if (!call.process().name().equals("jspawnhelper")
+                || !call.memory().readString(call.argument(1)).equals("/proc/self/fd")
+                || call.inject(Sys.CLOSE_RANGE, FIRST_OF_SPAWNER, Integer.MAX_VALUE, 0) < 0) return;
+        Descriptors.of(call.process()).clear(FIRST_OF_SPAWNER, Integer.MAX_VALUE);
+        files.changed();
     }
 
     private static void unshare(Call call) {

@@ -30,6 +30,9 @@ final class InnerJvm {
             "--sun-misc-unsafe-memory-access=allow",
             "-XX:-UseContainerSupport",
             "-Xmx1g",
+            // each timer and each switch of threads costs system calls
+            "-Djdk.pollerMode=1",
+            "-XX:AsyncDeflationInterval=0",
             "-Xlog:disable");
     /** JBang builds a script into a folder named after it. */
     private static final Pattern SCRIPT_JAR = Pattern.compile(".*\\.java\\.\\p{XDigit}+/[^/]+\\.jar");
