@@ -16,6 +16,7 @@ import search.ScheduleStep;
 /** The steps that wait for an event. None fails when its time is over. They also measure the failover time. */
 final class Awaits {
     private static final Duration POLL = Duration.ofMillis(4);
+    private static final Duration LEAN_POLL = Duration.ofMillis(10);
     private static final Duration EMBEDDED_POLL = Duration.ofMillis(1);
     /** The time that a crash point needs to be reached and to end its process. */
     private static final int CRASH_POINT_MS = 70;
@@ -179,8 +180,8 @@ final class Awaits {
 
     /** Returns the nanoseconds until the next look. Armed faults and actions do not signal their end. */
     private long advance(Demand demand) {
-        long pollNanos = (cluster.target.isEmbedded() ? EMBEDDED_POLL : POLL).toNanos();
-        long dueNanos = cluster.placement.map(it -> it.advance(demand)).orElse(pollNanos);
-        return demand == Demand.WRITES_MEANWHILE || !cluster.actions.areDone() ? pollNanos : dueNanos;
+        if (cluster.placement.isEmpty()) return (cluster.target.isEmbedded() ? EMBEDDED_POLL : POLL).toNanos();
+        long dueNanos = cluster.placement.orElseThrow().advance(demand);
+        return demand == Demand.WRITES_MEANWHILE || !cluster.actions.areDone() ? LEAN_POLL.toNanos() : dueNanos;
     }
 }

@@ -15,5 +15,9 @@ enum Demand {
     /** As {@link #WRITES_MEANWHILE}, for a wait whose end is signalled. */
     EVENT,
     /** Writes without a rest. */
-    MANY_WRITES
+    MANY_WRITES;
+
+    boolean needsWrites() {
+        return this != TRICKLE && this != LEADER && this != CATCH_UP;
+    }
 }

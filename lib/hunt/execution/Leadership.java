@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
+import kit.simulated.Simulator;
 
 /** The last known leader and progress of each node. Without a leader, the nodes' order stands in for it. */
 final class Leadership implements AutoCloseable {
@@ -51,10 +52,12 @@ final class Leadership implements AutoCloseable {
 
     /** Polls each node in a thread of its own, since a paused one does not answer. */
     void follow(Target target, BooleanSupplier silent, Runnable onPolled) {
+        // a switch between virtual threads needs no system call
+        Thread.Builder threads = Simulator.isInside() ? Thread.ofVirtual() : Thread.ofPlatform().daemon();
         ids.forEach(id -> requests.put(id, new Wakeup()));
         for (int id : ids) {
             ask(target, id);
-            Thread.ofPlatform().daemon().name("status-" + id).start(() -> {
+            threads.name("status-" + id).start(() -> {
                 while (!closed) {
                     long from = System.nanoTime();
                     if (!silent.getAsBoolean()) ask(target, id);

@@ -19,6 +19,10 @@ import workload.LoadShape;
 final class Placement {
     private static final int TICKS_PER_FAILOVER = 8;
     private static final int TICKS_PER_TRICKLE = 6;
+    private static final int TICKS_PER_READ = 4;
+    private static final long MAX_TICK_NANOS = Duration.ofMillis(150).toNanos();
+    /** The ticks of a long wait are this fraction of its age apart. */
+    private static final int BACKOFF_DIVISOR = 8;
     /** Writes go on without a known leader, since a status may be wrong. */
     private static final int TICKS_PER_BLIND_WRITE = 4;
 
@@ -39,7 +43,9 @@ final class Placement {
     private Writes last = new Writes(0, 0);
     private long latencyNanos = Duration.ofMillis(2).toNanos();
     private long nextTickNanos = System.nanoTime();
+    private long waitBeganNanos = System.nanoTime();
     private int ticks;
+    private int ticksOfWait;
     private int blindWrites;
     private int knownLeader;
     private Set<Integer> starting = Set.of();
@@ -102,7 +108,7 @@ final class Placement {
             case LEADER, FOLLOWER, FOLLOWERS, MINORITY -> List.of(leadership.leader());
             case LAGGING, WEAKEST_MAJORITY, ALL -> cluster.deployment.ids();
         };
-        long since = System.nanoTime() - tickNanos();
+        long since = System.nanoTime() - tickNanos() * (nodes.size() == 1 ? TICKS_PER_FAILOVER / 2 : 1);
         List<Integer> stale = healthy(nodes).stream()
                 .filter(node -> !leadership.wasPolledSince(node, since))
                 .toList();
@@ -140,7 +146,9 @@ final class Placement {
     }
 
     void waitBegins(Demand demand) {
-        if (demand != Demand.TRICKLE) nextTickNanos = System.nanoTime();
+        waitBeganNanos = System.nanoTime();
+        ticksOfWait = 0;
+        nextTickNanos = demand == Demand.TRICKLE ? Math.min(nextTickNanos, waitBeganNanos + tickNanos()) : waitBeganNanos;
     }
 
     /** The reads that follow an acknowledged write must arrive before the next step undoes the fault. */
@@ -151,9 +159,7 @@ final class Placement {
 
     /** Sends the requests that are due in a wait. Returns the nanoseconds until the next ones. */
     long advance(Demand demand) {
-        boolean needsWrites = List.of(Demand.WRITE, Demand.WRITES_MEANWHILE, Demand.EVENT, Demand.MANY_WRITES)
-                .contains(demand);
-        if (needsWrites && clients.nodes().isEmpty()) clients.enter(Mode.LIGHT);
+        if (demand.needsWrites() && clients.nodes().isEmpty()) clients.enter(Mode.LIGHT);
         boolean hasNewLeader = knownLeader != leadership.leader();
         if (demand == Demand.MANY_WRITES && last.served && last.haveEnded()) {
             write(servingNode(), MAX_WRITES_AT_ONCE);
@@ -161,24 +167,28 @@ final class Placement {
         }
         var _ = followUp();
         boolean wasMisdirected = last.haveEnded() && !last.served && last.node != knownLeader;
-        if (System.nanoTime() - nextTickNanos >= 0) tick(demand, needsWrites);
+        if (System.nanoTime() - nextTickNanos >= 0) tick(demand);
         else if (hasNewLeader || (wasMisdirected && cluster.target.hasLeader() && hasLeader())) write(knownLeader, 1);
         return nextTickNanos - System.nanoTime();
     }
 
-    private void tick(Demand demand, boolean needsWrites) {
-        nextTickNanos = System.nanoTime() + tickNanos();
+    private void tick(Demand demand) {
+        long backoffNanos = (System.nanoTime() - waitBeganNanos) / BACKOFF_DIVISOR;
+        int maxTicks = demand.needsWrites() ? TICKS_PER_FAILOVER / 2 : 2 * TICKS_PER_FAILOVER;
+        nextTickNanos = System.nanoTime() + Math.clamp(backoffNanos, tickNanos(), maxTicks * tickNanos());
         boolean trickles = ++ticks % TICKS_PER_TRICKLE == 0;
+        boolean isFirst = ++ticksOfWait == 1;
         List<Integer> healthy = healthy(cluster.deployment.ids());
         if (cluster.silent || healthy.isEmpty()) return;
-        boolean isUrgent = needsWrites || demand == Demand.LEADER;
-        if ((!hasLeader() || !last.served) && (isUrgent || trickles)) leadership.requestNextOf(healthy);
-        if (demand == Demand.CATCH_UP || trickles)
+        boolean isServed = hasLeader() && last.served;
+        boolean seeksLeader = demand == Demand.LEADER || (demand.needsWrites() && ticks % 2 == 0) || trickles;
+        if (!isServed && seeksLeader && !isFirst) leadership.requestNextOf(healthy);
+        if ((demand == Demand.CATCH_UP && ticksOfWait % 2 == 1) || trickles)
             healthy(cluster.recoveries.behind()).forEach(leadership::request);
-        if (needsWrites && (!hasLeader() || !last.served) && ticks % TICKS_PER_BLIND_WRITE == 0)
+        if (demand.needsWrites() && !isServed && ticksOfWait % TICKS_PER_BLIND_WRITE == 0)
             write(healthy.get(blindWrites++ % healthy.size()), 1);
-        else if (hasLeader() && (needsWrites || trickles)) write(servingNode(), 1);
-        if ((demand == Demand.WRITES_MEANWHILE || demand == Demand.EVENT || cluster.idle) && ticks % 2 == 0) read(dice.oneOf(healthy));
+        else if (hasLeader() && (trickles || (demand.needsWrites() && ticksOfWait % 2 == 1))) write(servingNode(), 1);
+        if (((demand.needsWrites() && isServed) || cluster.idle) && ticks % TICKS_PER_READ == 0) read(dice.oneOf(healthy));
     }
 
     /** Reads the latest write at the nodes that may lack it. Returns whether there were any. */
@@ -267,7 +277,8 @@ final class Placement {
     }
 
     private long tickNanos() {
-        return Duration.ofMillis(cluster.coverage.pace.failoverMs()).toNanos() / TICKS_PER_FAILOVER;
+        long failoverNanos = Duration.ofMillis(cluster.coverage.pace.failoverMs()).toNanos();
+        return Math.min(MAX_TICK_NANOS, failoverNanos / TICKS_PER_FAILOVER);
     }
 
     private void pause(long limitNanos, BooleanSupplier isOver) {
