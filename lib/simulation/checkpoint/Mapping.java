@@ -7,12 +7,13 @@ import kit.TextFile;
 import kit.os.OperatingSystem;
 import org.apache.commons.lang3.ArrayUtils;
 import org.apache.commons.lang3.StringUtils;
+import simulation.io.NamedFile;
 import simulation.kernel.DrivenThread;
 import simulation.kernel.SimProcess;
 import simulation.kernel.Sys;
 
-/** A line of /proc/PID/maps. */
-record Mapping(long start, long end, int protection, boolean isShared, long offset, String name) {
+/** A line of /proc/PID/maps. The inode includes the device. */
+record Mapping(long start, long end, int protection, boolean isShared, long offset, String inode, String name) {
     static final int PAGE_BYTES = 4096;
     static final int MAP_PRIVATE = 0x2;
     static final int MAP_ANONYMOUS = 0x20;
@@ -42,6 +43,7 @@ record Mapping(long start, long end, int protection, boolean isShared, long offs
                 protection,
                 columns[1].endsWith("s"),
                 Long.parseUnsignedLong(columns[2], HEX),
+                columns[3] + " " + columns[4],
                 ArrayUtils.get(columns, NAME_COLUMN, ""));
     }
 
@@ -62,6 +64,11 @@ record Mapping(long start, long end, int protection, boolean isShared, long offs
         return name.startsWith("[v") || name.equals(CLOCK_PAGE);
     }
 
+    /** Shared memory, or a shared mapping of a deleted file. */
+    boolean isSharedWithoutPath() {
+        return isShared && !NamedFile.isPath(name) && !comesWithExec();
+    }
+
     boolean overlaps(long from, long to) {
         return from < end && to > start;
     }
@@ -69,7 +76,7 @@ record Mapping(long start, long end, int protection, boolean isShared, long offs
     /** Its part in a range that overlaps it. */
     Mapping within(long from, long to) {
         long first = Math.max(start, from);
-        return new Mapping(first, Math.min(end, to), protection, isShared, offset + first - start, name);
+        return new Mapping(first, Math.min(end, to), protection, isShared, offset + first - start, inode, name);
     }
 
     /** Replaces the memory at its addresses. */

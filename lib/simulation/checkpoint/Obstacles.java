@@ -2,6 +2,7 @@ package simulation.checkpoint;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -41,12 +42,22 @@ final class Obstacles {
 
     static void requireNone(Kernel kernel, SimThread caller) throws IOException {
         for (SimProcess process : kernel.processes()) check(kernel, process);
+        requireNoSharing(kernel);
         for (SimThread thread : CheckpointCall.busyThreads(kernel))
             require(thread == caller, thread + " " + ThreadReport.state(thread));
         for (String name : kernel.get(Sandbox.class).outerPath(Path.of("/proc")).toFile().list()) {
             int id = NumberUtils.toInt(name);
             require(id <= kernel.init().pid() || kernel.process(id) != null, "process " + id + " is a zombie");
         }
+    }
+
+    /** Each mapping without a path is restored on its own. */
+    private static void requireNoSharing(Kernel kernel) throws IOException {
+        Set<String> inodes = new HashSet<>();
+        for (SimProcess process : kernel.processes())
+            for (Mapping mapping : Mapping.of(process))
+                if (mapping.isSharedWithoutPath())
+                    require(inodes.add(mapping.inode()), process + " has the shared memory " + mapping.name());
     }
 
     private static void check(Kernel kernel, SimProcess process) throws IOException {

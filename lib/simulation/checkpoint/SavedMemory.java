@@ -21,7 +21,7 @@ final class SavedMemory {
     private static final int O_RDWR = 2;
 
     private final PageFile pageFile;
-    private final List<Mapping> fromExec = new ArrayList<>();
+    private final List<Long> fromExec = new ArrayList<>();
     private final List<Mapping> anonymous = new ArrayList<>();
     private final Map<NamedFile, List<Mapping>> ofFiles = new LinkedHashMap<>();
     private final Map<Mapping, Long> positionsInPageFile = new LinkedHashMap<>();
@@ -30,18 +30,17 @@ final class SavedMemory {
     SavedMemory(SimProcess process, PageFile pageFile) throws IOException {
         this.pageFile = pageFile;
         for (Mapping mapping : Mapping.of(process)) {
-            if (mapping.comesWithExec()) fromExec.add(mapping);
+            if (mapping.comesWithExec()) fromExec.add(mapping.start());
             else save(mapping, new PageReader(process));
         }
     }
 
     private void save(Mapping mapping, PageReader reader) throws IOException {
         boolean hasFile = NamedFile.isPath(mapping.name());
-        if (mapping.isShared() && !hasFile) throw new NotRestorable(reader.process() + " has shared memory");
         if (mapping.overlaps(DrivenThread.SCRATCH_START, DrivenThread.SCRATCH_START + DrivenThread.SCRATCH_BYTES))
             throw new NotRestorable(reader.process() + " uses addresses that the simulator needs");
-        long[] changed = mapping.isShared() ? new long[0] : reader.changedPages(mapping);
-        if (changed.length > MAX_WRITTEN_PAGES && !mapping.isStack()) {
+        long[] changed = mapping.isShared() && hasFile ? new long[0] : reader.changedPages(mapping);
+        if (changed.length > MAX_WRITTEN_PAGES && !mapping.isStack() && !mapping.isShared()) {
             long position = pageFile.reserve(mapping.length());
             positionsInPageFile.put(mapping, position);
             for (long page : hasFile ? PageReader.allPages(mapping).toArray() : changed)
@@ -55,20 +54,25 @@ final class SavedMemory {
 
     /** The thread has just loaded the same program. */
     void restore(DrivenThread thread) throws IOException {
-        if (!Mapping.of(thread.process()).containsAll(fromExec))
+        List<Long> loaded = Mapping.of(thread.process()).stream().filter(Mapping::comesWithExec).map(Mapping::start).toList();
+        if (!loaded.equals(fromExec))
             throw new IOException("the program of " + thread.process() + " is loaded at other addresses");
         for (Mapping mapping : anonymous)
-            mapping.map(thread, Mapping.MAP_PRIVATE | Mapping.MAP_ANONYMOUS | (mapping.isStack() ? MAP_GROWSDOWN : 0), -1, 0);
+            mapping.map(thread, flagsOf(mapping) | Mapping.MAP_ANONYMOUS, -1, 0);
         for (var file : ofFiles.entrySet()) mapFile(thread, file.getKey(), file.getValue());
         if (!positionsInPageFile.isEmpty()) mapPageFile(thread);
         writtenPages.forEach(thread.process().memory()::patch);
+    }
+
+    private static int flagsOf(Mapping mapping) {
+        return (mapping.isShared() ? MAP_SHARED : Mapping.MAP_PRIVATE) | (mapping.isStack() ? MAP_GROWSDOWN : 0);
     }
 
     private static void mapFile(DrivenThread thread, NamedFile file, List<Mapping> mappings) throws IOException {
         boolean writes = mappings.stream().anyMatch(it -> it.isShared() && (it.protection() & PROT_WRITE) != 0);
         int descriptor = file.open(thread, writes ? O_RDWR : O_RDONLY);
         for (Mapping mapping : mappings)
-            mapping.map(thread, mapping.isShared() ? MAP_SHARED : Mapping.MAP_PRIVATE, descriptor, mapping.offset());
+            mapping.map(thread, flagsOf(mapping), descriptor, mapping.offset());
         thread.run(Sys.CLOSE, descriptor);
     }
 

@@ -2,6 +2,7 @@ package simulation.time;
 
 import cluster.ClockCode;
 import java.io.IOException;
+import java.lang.foreign.Arena;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.channels.FileChannel;
@@ -33,10 +34,15 @@ final class ClockPage {
     /** The padding of an ELF header serves as an empty string. */
     private static final int ELF_PADDING = 15;
 
-    private final ByteBuffer fields;
+    /** The garbage collector would unmap it too late: a hunt starts more programs than a JVM may have mappings. */
+    private final Arena arena = Arena.ofConfined();
 
-    private ClockPage(ByteBuffer fields) {
-        this.fields = fields.order(ByteOrder.LITTLE_ENDIAN).putLong(MONOTONIC_STEP, READ_NANOS);
+    private final ByteBuffer fields;
+    private int processes;
+
+    private ClockPage(FileChannel file) throws IOException {
+        fields = file.map(FileChannel.MapMode.READ_WRITE, 0, PAGE_BYTES, arena).asByteBuffer();
+        fields.order(ByteOrder.LITTLE_ENDIAN).putLong(MONOTONIC_STEP, READ_NANOS);
     }
 
     /** Maps a new page into a program that has not begun, and patches its vDSO. */
@@ -52,7 +58,7 @@ final class ClockPage {
                             code.patchedImage()
                                     .putLong(code.at("page"), address)
                                     .array());
-            return new ClockPage(channel.map(FileChannel.MapMode.READ_WRITE, 0, PAGE_BYTES));
+            return new ClockPage(channel);
         }
     }
 
@@ -79,5 +85,13 @@ final class ClockPage {
     /** The number of the last read that asked for the time of day, or 0. */
     long lastWallRead() {
         return fields.getLong(LAST_WALL_READ);
+    }
+
+    void retain() {
+        processes++;
+    }
+
+    void release() {
+        if (--processes == 0) arena.close();
     }
 }

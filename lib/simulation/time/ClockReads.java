@@ -48,7 +48,23 @@ final class ClockReads implements SwitchListener, Lifecycle {
 
     @Override
     public void processStarted(SimProcess child, SimThread creator) {
-        child.set(PAGE, creator.process().get(PAGE));
+        setPage(child, creator.process().get(PAGE));
+    }
+
+    @Override
+    public void processEnded(SimProcess process) {
+        setPage(process, null);
+    }
+
+    @Override
+    public void runEnding() {
+        kernel.processes().forEach(this::processEnded);
+    }
+
+    private static void setPage(SimProcess process, ClockPage page) {
+        if (process.get(PAGE) != null) process.get(PAGE).release();
+        if (page != null) page.retain();
+        process.set(PAGE, page);
     }
 
     @Override
@@ -63,7 +79,7 @@ final class ClockReads implements SwitchListener, Lifecycle {
         if (vdso == 0) return;
         try {
             if (code == null) code = new ClockCode(TextFile.beside(ClockPage.class, "vdso.txt"));
-            thread.process().set(PAGE, ClockPage.install(thread, vdso, code));
+            setPage(thread.process(), ClockPage.install(thread, vdso, code));
         } catch (IOException | Skipped e) {
             kernel.refuse("the simulator cannot replace the clocks of " + thread.process() + ": " + e.getMessage());
         }

@@ -28,7 +28,7 @@ enum { CONTROL_CALL = 1000, THREADS = 4, LARGE = 1 << 21, PAGE = 4096, SECOND_LO
 static __thread long own_value;
 static pthread_t threads[THREADS];
 static pthread_barrier_t barrier;
-static char *large, *guarded, home_file[PAGE];
+static char *large, *guarded, *shared, home_file[PAGE];
 static int log_file, device, event, timer, epoll, listener, orphaned, unread[2], to_helper[2];
 static pid_t helper;
 static struct sockaddr_in address = {.sin_family = AF_INET};
@@ -121,6 +121,7 @@ static void prepare_process(void) {
     large = memset(mmap(NULL, LARGE, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0), 1, LARGE);
     guarded = large + LARGE - PAGE;
     mprotect(guarded, PAGE, PROT_NONE);
+    shared = memset(mmap(NULL, PAGE, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0), 2, PAGE);
     signal(SIGUSR1, count_signal);
     setrlimit(RLIMIT_NOFILE, &(struct rlimit){100, 200});
     system("true");
@@ -137,6 +138,7 @@ static void prepare_process(void) {
 static void use_process(void) {
     void *result;
     SHOW(large[0]++);
+    SHOW(shared[0]++);
     SHOW((madvise(large + PAGE, PAGE, MADV_DONTNEED), large[PAGE]));
     SHOW((mprotect(guarded, PAGE, PROT_READ), guarded[0]));
     SHOW(syscall(SYS_brk, 0));
@@ -154,7 +156,7 @@ static void use_process(void) {
 static void add_obstacle(const char *name) {
     if (!strcmp(name, "alarm")) alarm(1000);
     if (!strcmp(name, "lock")) flock(log_file, LOCK_EX);
-    if (!strcmp(name, "shared")) mmap(NULL, PAGE, PROT_READ, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
+    if (!strcmp(name, "shared") && fork() == 0) pause();
     if (!strcmp(name, "connection")) connect(socket(AF_INET, SOCK_STREAM, 0), (void *) &address, sizeof address);
     if (!strcmp(name, "zombie") && fork() == 0) _exit(0);
 }
