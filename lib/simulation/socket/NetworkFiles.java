@@ -2,6 +2,7 @@ package simulation.socket;
 
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
@@ -43,8 +44,8 @@ final class NetworkFiles {
         files.add("/etc/nsswitch.conf", _ -> "passwd: files\ngroup: files\nhosts: files dns\n");
         // The lookup of any other name fails at once, at the closed local port.
         files.add("/etc/resolv.conf", _ -> "nameserver 127.0.0.1\n");
-        files.add("/proc/net/tcp", process -> table(tcpSockets(process), false));
-        files.add("/proc/net/tcp6", process -> table(tcpSockets(process), true));
+        files.add("/proc/net/tcp", process -> table(tcpSockets(hostOf(process)), false));
+        files.add("/proc/net/tcp6", process -> table(tcpSockets(hostOf(process)), true));
         files.add("/proc/net/udp", process -> table(hostOf(process).udpSockets(), false));
         files.add("/proc/net/udp6", process -> table(hostOf(process).udpSockets(), true));
         files.add("/proc/net/if_inet6", process -> v6Addresses(hostOf(process)));
@@ -62,9 +63,11 @@ final class NetworkFiles {
                 .collect(Collectors.joining("", "127.0.0.1 localhost\n::1 ip6-localhost ip6-loopback\n", ""));
     }
 
-    private List<TcpSocket> tcpSockets(SimProcess process) {
-        return hostOf(process).tcpSockets().stream()
+    /** Listeners come first, as on Linux. Readers rely on that to stop early. */
+    static List<TcpSocket> tcpSockets(Host host) {
+        return host.tcpSockets().stream()
                 .filter(socket -> socket.state() != TcpState.CLOSED)
+.sorted(Comparator.comparing(socket -> socket.state() != TcpState.LISTEN))
                 .toList();
     }
 

@@ -1,6 +1,7 @@
 package simulation.socket;
 
 import static org.junit.jupiter.api.Assertions.*;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -55,6 +56,18 @@ class NetworkServiceTest {
         assertEquals(afterRelease, arrivals.size());
         assertEquals(affected, ask("affected", id));
         assertEquals("", ask("rules", ""));
+    }
+
+    @Test
+    void theTableOfSocketsBeginsWithAllListeners() {
+        for (int port : List.of(80, 81)) {
+            var listener = new TcpSocket(network.owner("n", 2), false);
+            listener.bind(new Endpoint(IpAddress.LOOPBACK_V4, port));
+            listener.listen(1);
+            new TcpSocket(network.owner(Network.CLIENTS, 3), false).connect(listener.local());
+            settle();
+        }
+        assertEquals(81, NetworkFiles.tcpSockets(network.hostOf("n")).get(1).local().port());
     }
 
     @Test
