@@ -6,7 +6,7 @@ import java.util.stream.Collectors;
 
 /** Reduces messages, paths and log lines to the parts that are equal on all nodes and in all runs. */
 final class Details {
-    private static final int MAX_WORDS = 12;
+    private static final int MAX_WORDS = 20;
     /** Above it, the size of a message depends more on its data than on its type. */
     private static final long LARGE_MESSAGE_BYTES = 512;
     /** It leaves out numbers, times and ids, also hexadecimal ones that happen to have no digit. */

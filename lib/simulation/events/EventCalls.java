@@ -3,6 +3,7 @@ package simulation.events;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import kit.simulated.NodeEvent;
+import org.apache.commons.lang3.StringUtils;
 import simulation.kernel.Call;
 import simulation.kernel.CallHandler;
 import simulation.kernel.Kernel;
@@ -82,8 +83,9 @@ final class EventCalls {
         call.onResult(bytes -> {
             if (bytes <= 0) return;
             int length = call.sys() == Sys.WRITE ? (int) Math.min(bytes, MAX_LINE_BYTES) : 0;
-            String line = new String(call.memory().readBytes(call.argument(1), length), StandardCharsets.UTF_8);
-            report(call, Details.announcesRole(line) ? NodeEvent.ROLE : NodeEvent.LOG, "", Details.wordsOf(line));
+            String text = new String(call.memory().readBytes(call.argument(1), length), StandardCharsets.UTF_8);
+            String line = StringUtils.substringBefore(text, "\n");
+report(call, Details.announcesRole(line) ? NodeEvent.ROLE : NodeEvent.LOG, "", Details.wordsOf(line));
         });
     }
 

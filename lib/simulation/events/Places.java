@@ -28,7 +28,7 @@ final class Places {
         @Override
         public String toString() {
             String name = label.substring(label.lastIndexOf('/') + 1).replaceAll("[^\\w.:+-]", "");
-            return StringUtils.left(name, MAX_LABEL_LENGTH) + "#" + hash;
+            return StringUtils.right(name, MAX_LABEL_LENGTH) + "#" + hash;
         }
     }
 
