@@ -99,9 +99,10 @@ public final class NativeStacks {
         Optional<ElfImage.Entry> entry = image.get().entryAt(frame.get().function());
         ProcessMemory memory = thread.program().memory();
         // the file may have been replaced, or the library unloaded
-        if (entry.isPresent() && !entry.get().matches(memory.readLong(bias + entry.get().offset())))
-            return Optional.empty();
-        boolean isOwn = entry.isPresent() && image.get().ownFunctions().containsKey(entry.get().function());
+        if (entry.isPresent()
+                && !entry.get().matches(memory.readLong(bias + entry.get().offset()))) return Optional.empty();
+        boolean isOwn = entry.isPresent()
+                && image.get().ownFunctions().containsKey(entry.get().function());
         return Optional.of(new Caller(entry, isOwn, frame.get().rule()));
     }
 

@@ -15,7 +15,10 @@ import org.junit.jupiter.api.Test;
 /** A fault model is in a layer below the kinds, and can only spell their names. */
 class FaultModelKindsTest {
     private static Set<String> names(Predicate<FaultKind> selected) {
-        return FaultKinds.IN_REAL_TIME.stream().filter(selected).map(FaultKind::name).collect(Collectors.toSet());
+        return FaultKinds.IN_REAL_TIME.stream()
+                .filter(selected)
+                .map(FaultKind::name)
+                .collect(Collectors.toSet());
     }
 
     @Test

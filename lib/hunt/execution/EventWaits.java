@@ -24,8 +24,8 @@ final class EventWaits implements AutoCloseable {
     private final ClusterControl cluster;
     private final Awaits awaits;
     /** Its thread waits in the simulator, while that of the steps keeps the clients going. */
-    private final ExecutorService waiter =
-            Executors.newSingleThreadExecutor(Thread.ofPlatform().daemon().name("events").factory());
+    private final ExecutorService waiter = Executors.newSingleThreadExecutor(
+            Thread.ofPlatform().daemon().name("events").factory());
 
     private Optional<Integer> peer = Optional.empty();
 
@@ -52,7 +52,8 @@ final class EventWaits implements AutoCloseable {
         String machines = nodes.stream().map(this::machine).collect(Collectors.joining(" "));
         long nanos = Duration.ofMillis(trigger.limitMs()).toNanos();
         cluster.atEvent = false;
-        Simulator.ask(StringUtils.joinWith(" ", "events arm", trigger.event(), trigger.place(), trigger.count(), nanos, machines));
+        Simulator.ask(StringUtils.joinWith(
+                " ", "events arm", trigger.event(), trigger.place(), trigger.count(), nanos, machines));
         var over = CompletableFuture.runAsync(() -> Simulator.ask("events await"), waiter);
         var _ = over.thenRun(cluster.wakeup::signal);
         String reply;
@@ -99,7 +100,9 @@ final class EventWaits implements AutoCloseable {
     }
 
     private Optional<Integer> idOf(String machine) {
-        return cluster.deployment.ids().stream().filter(id -> machine(id).equals(machine)).findFirst();
+        return cluster.deployment.ids().stream()
+                .filter(id -> machine(id).equals(machine))
+                .findFirst();
     }
 
     /** The node at the other end of the last event's message. */

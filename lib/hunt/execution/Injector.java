@@ -259,7 +259,9 @@ public final class Injector implements AutoCloseable {
     /** The only kind of fault that is active, if there is just one. */
     Optional<FaultKind> soleKind() {
         List<FaultKind> kinds = active.stream().map(Active::kind).distinct().toList();
-        return kinds.stream().filter(_ -> kinds.size() == 1 && background.isEmpty()).findFirst();
+        return kinds.stream()
+                .filter(_ -> kinds.size() == 1 && background.isEmpty())
+                .findFirst();
     }
 
     /** To be called often, so that an armed fault knows the state in which it has struck. */

@@ -53,7 +53,8 @@ final class Leadership implements AutoCloseable {
     /** Polls each node in a thread of its own, since a paused one does not answer. */
     void follow(Target target, BooleanSupplier silent, Runnable onPolled) {
         // a switch between virtual threads needs no system call
-        Thread.Builder threads = Simulator.isInside() ? Thread.ofVirtual() : Thread.ofPlatform().daemon();
+        Thread.Builder threads =
+                Simulator.isInside() ? Thread.ofVirtual() : Thread.ofPlatform().daemon();
         ids.forEach(id -> requests.put(id, new Wakeup()));
         for (int id : ids) {
             ask(target, id);

@@ -148,7 +148,8 @@ final class Placement {
     void waitBegins(Demand demand) {
         waitBeganNanos = System.nanoTime();
         ticksOfWait = 0;
-        nextTickNanos = demand == Demand.TRICKLE ? Math.min(nextTickNanos, waitBeganNanos + tickNanos()) : waitBeganNanos;
+        nextTickNanos =
+                demand == Demand.TRICKLE ? Math.min(nextTickNanos, waitBeganNanos + tickNanos()) : waitBeganNanos;
     }
 
     /** The reads that follow an acknowledged write must arrive before the next step undoes the fault. */
@@ -188,7 +189,8 @@ final class Placement {
         if (demand.needsWrites() && !isServed && ticksOfWait % TICKS_PER_BLIND_WRITE == 0)
             write(healthy.get(blindWrites++ % healthy.size()), 1);
         else if (hasLeader() && (trickles || (demand.needsWrites() && ticksOfWait % 2 == 1))) write(servingNode(), 1);
-        if (((demand.needsWrites() && isServed) || cluster.idle) && ticks % TICKS_PER_READ == 0) read(dice.oneOf(healthy));
+        if (((demand.needsWrites() && isServed) || cluster.idle) && ticks % TICKS_PER_READ == 0)
+            read(dice.oneOf(healthy));
     }
 
     /** Reads the latest write at the nodes that may lack it. Returns whether there were any. */
@@ -277,7 +279,8 @@ final class Placement {
     }
 
     private long tickNanos() {
-        long failoverNanos = Duration.ofMillis(cluster.coverage.pace.failoverMs()).toNanos();
+        long failoverNanos =
+                Duration.ofMillis(cluster.coverage.pace.failoverMs()).toNanos();
         return Math.min(MAX_TICK_NANOS, failoverNanos / TICKS_PER_FAILOVER);
     }
 

@@ -9,8 +9,8 @@ import kit.Case;
 import kit.Inconclusive;
 import kit.Patience;
 import kit.WaitObserver;
-import kit.simulated.SkippedTime;
 import kit.simulated.Simulator;
+import kit.simulated.SkippedTime;
 import kit.verdict.Ending;
 
 /**

@@ -20,7 +20,8 @@ import search.ScheduleStep;
 public record StepSyntax(Target target) {
     /** Whether it is a fault, an action or an expectation, and so can hit or miss. */
     public static boolean isFault(ScheduleStep step) {
-        return !Set.of("wait", "await", "idle", "silence", "recover", Trigger.STEP).contains(step.name());
+        return !Set.of("wait", "await", "idle", "silence", "recover", Trigger.STEP)
+                .contains(step.name());
     }
 
     /** The step without {@code optional}; for an expectation, the fault or the action that it names. */
@@ -62,7 +63,8 @@ public record StepSyntax(Target target) {
         requireForm(written);
         FaultKinds.find(fault(written).name())
                 .flatMap(new FaultDraws(target.deployment())::unavailable)
-                .or(() -> Optional.of(SimulatedKind.NEEDS_SIMULATION).filter(_ -> Trigger.is(written) && !Simulator.isInside()))
+                .or(() -> Optional.of(SimulatedKind.NEEDS_SIMULATION)
+                        .filter(_ -> Trigger.is(written) && !Simulator.isInside()))
                 .ifPresent(reason -> {
                     throw new Skipped("'" + OptionalSteps.unwrap(written) + "' cannot be applied: " + reason);
                 });
@@ -78,7 +80,8 @@ public record StepSyntax(Target target) {
                         step,
                         rest.matches("write|leader|actions|crash|failpoint|catch-up|\\d{1,8} writes"),
                         "await write|leader|actions|crash|failpoint|catch-up|N writes");
-            case Trigger.STEP -> requireWithNodes(step, namesNodes(Trigger.parse(step).node()), "when EVENT NODE ...");
+            case Trigger.STEP ->
+                requireWithNodes(step, namesNodes(Trigger.parse(step).node()), "when EVENT NODE ...");
             case "idle", "silence" -> require(step, rest.isEmpty(), step.name());
             case "recover" ->
                 requireWithNodes(

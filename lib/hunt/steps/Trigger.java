@@ -11,7 +11,7 @@ import search.Dice;
 import search.ScheduleStep;
 
 /**
- * The step {@code when EVENT NODE PLACE COUNT MS}. It waits for an event, and keeps its node there during the next step.
+ * The step {@code when EVENT NODE PLACE COUNT MS}. It keeps a node at its event during the next step.
  *
  * @param place {@link NodeEvent#ANY}, {@link NodeEvent#RARE}, or the {@code LABEL#HASH} of an earlier run
  * @param count the number of the matching event, from 1
@@ -23,7 +23,12 @@ public record Trigger(NodeEvent event, String node, String place, int count, int
             + " (?<place>any|rare|\\S*#[0-9a-f]{8}) (?<count>[1-9]\\d{0,7}) (?<ms>[1-9]\\d{0,7})");
     /** A wait for one of the other events would mostly be in vain. They are found among all calls. */
     private static final List<NodeEvent> FREQUENT = List.of(
-            NodeEvent.BEFORE_SEND, NodeEvent.SEND, NodeEvent.RECEIVE, NodeEvent.REPLY, NodeEvent.BEFORE_SYNC, NodeEvent.SYNC);
+            NodeEvent.BEFORE_SEND,
+            NodeEvent.SEND,
+            NodeEvent.RECEIVE,
+            NodeEvent.REPLY,
+            NodeEvent.BEFORE_SYNC,
+            NodeEvent.SYNC);
 
     private static final int ANY_CALL_PERCENT = 50;
     private static final int RARE_PERCENT = 60;

@@ -54,7 +54,8 @@ final class ConnectionKind extends SimulatedKind {
     @Override
     public List<ScheduleStep> draw(Dice dice, Deployment deployment, List<Integer> targets) {
         int from = dice.oneOf(targets);
-        List<Integer> others = deployment.ids().stream().filter(id -> id != from).toList();
+        List<Integer> others =
+                deployment.ids().stream().filter(id -> id != from).toList();
         int to = others.isEmpty() ? from : dice.oneOf(others);
         return List.of(new ScheduleStep(name(), List.of("" + from, "" + to, dice.oneOf(PACKETS))));
     }
@@ -63,7 +64,8 @@ final class ConnectionKind extends SimulatedKind {
     public FaultHandle apply(Case c, Deployment deployment, ScheduleStep step) {
         String packet = step.arguments().get(PACKET);
         String action = packet.equals(ALL) ? effect.inSimulator : "connection " + packet + " " + effect.inSimulator;
-        String rule = machine(deployment, step.number(0)) + " " + machine(deployment, step.number(1)) + " all " + action;
+        String rule =
+                machine(deployment, step.number(0)) + " " + machine(deployment, step.number(1)) + " all " + action;
         return FaultHandle.of(new RuleFault(step, rule).in(c));
     }
 

@@ -44,7 +44,8 @@ public final class FaultKinds {
             new QuickRestartKind("quick-reboot", new PowerLossKind()),
             new SkipTimeKind());
 
-    public static final List<FaultKind> IN_REAL_TIME = ALL.stream().filter(Trait.NEEDS_SIMULATOR.negate()).toList();
+    public static final List<FaultKind> IN_REAL_TIME =
+            ALL.stream().filter(Trait.NEEDS_SIMULATOR.negate()).toList();
 
     private FaultKinds() {}
 
@@ -69,7 +70,10 @@ public final class FaultKinds {
     }
 
     public static List<String> labels() {
-        return IN_REAL_TIME.stream().map(kind -> kind.description().label()).distinct().toList();
+        return IN_REAL_TIME.stream()
+                .map(kind -> kind.description().label())
+                .distinct()
+                .toList();
     }
 
     /** The label for a fault of a result. Any other fault, such as one of the user's, is a kind of its own. */

@@ -59,7 +59,9 @@ public record FaultSyntax(String name, Aim aim, List<Parameter> parameters) {
     /** The same step between two given nodes. */
     public static ScheduleStep withPair(ScheduleStep step, int from, int to) {
         Stream<String> parameters = step.arguments().stream().skip(2);
-        return new ScheduleStep(step.name(), Stream.concat(Stream.of("" + from, "" + to), parameters).toList());
+        return new ScheduleStep(
+                step.name(),
+                Stream.concat(Stream.of("" + from, "" + to), parameters).toList());
     }
 
     private Parameter at(int argument) {
@@ -94,7 +96,6 @@ public record FaultSyntax(String name, Aim aim, List<Parameter> parameters) {
 
     /** For messages and the manual, such as {@code latency NODE MS}. */
     public String usage() {
-        return name + aim.usage
-                + parameters.stream().map(it -> " " + it.usage).collect(Collectors.joining());
+        return name + aim.usage + parameters.stream().map(it -> " " + it.usage).collect(Collectors.joining());
     }
 }

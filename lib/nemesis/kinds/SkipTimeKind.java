@@ -40,7 +40,8 @@ final class SkipTimeKind extends SimulatedKind {
 
     @Override
     public FaultHandle apply(Case c, Deployment deployment, ScheduleStep step) {
-        if (step.number(0) > MAX_MINUTES) throw new UsageError("'" + step + "': skip at most " + MAX_MINUTES + " minutes");
+        if (step.number(0) > MAX_MINUTES)
+            throw new UsageError("'" + step + "': skip at most " + MAX_MINUTES + " minutes");
         return FaultHandle.of(new TimeSkip(Duration.ofMinutes(step.number(0))).in(c));
     }
 

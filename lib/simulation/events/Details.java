@@ -27,7 +27,11 @@ final class Details {
     }
 
     static String wordsOf(String text) {
-        return WORD.matcher(text).results().limit(MAX_WORDS).map(MatchResult::group).collect(Collectors.joining("-"));
+        return WORD.matcher(text)
+                .results()
+                .limit(MAX_WORDS)
+                .map(MatchResult::group)
+                .collect(Collectors.joining("-"));
     }
 
     static boolean announcesRole(String line) {

@@ -85,7 +85,7 @@ final class EventCalls {
             int length = call.sys() == Sys.WRITE ? (int) Math.min(bytes, MAX_LINE_BYTES) : 0;
             String text = new String(call.memory().readBytes(call.argument(1), length), StandardCharsets.UTF_8);
             String line = StringUtils.substringBefore(text, "\n");
-report(call, Details.announcesRole(line) ? NodeEvent.ROLE : NodeEvent.LOG, "", Details.wordsOf(line));
+            report(call, Details.announcesRole(line) ? NodeEvent.ROLE : NodeEvent.LOG, "", Details.wordsOf(line));
         });
     }
 

@@ -14,11 +14,17 @@ final class HeldNode {
 
     HeldNode(SimThread atEvent) {
         this.atEvent = atEvent;
-        threads = atEvent.node().processes().stream().flatMap(process -> process.threads().stream()).toList();
+        threads = atEvent.node().processes().stream()
+                .flatMap(process -> process.threads().stream())
+                .toList();
         threads.forEach(SimThread::hold);
         // a continuation that does nothing leaves the call to the later handlers
         if (!atEvent.call().isAnswered())
-            atEvent.call().block(Wait.of("the fault at its event").on(released).uninterruptible().onWake(_ -> {}));
+            atEvent.call()
+                    .block(Wait.of("the fault at its event")
+                            .on(released)
+                            .uninterruptible()
+                            .onWake(_ -> {}));
     }
 
     /** The thread at the event goes first, so that a fault on the next message hits its own. */

@@ -37,7 +37,8 @@ final class Places {
         if (callers.isEmpty()) callers = List.of(nameOf(seen.thread()));
         int hash = Objects.hash(seen.event().name(), callers, seen.detail());
         boolean isLine = seen.event() == NodeEvent.LOG || seen.event() == NodeEvent.ROLE;
-        return new Place(isLine ? seen.detail() : callers.getFirst(), HexFormat.of().toHexDigits(hash));
+        return new Place(
+                isLine ? seen.detail() : callers.getFirst(), HexFormat.of().toHexDigits(hash));
     }
 
     private static String nameOf(SimThread thread) {

@@ -52,8 +52,11 @@ final class Rarity {
     void load(String lines) {
         counts.clear();
         added.clear();
-        lines.lines().forEach(line -> countsOf(StringUtils.substringBefore(line, ":"))
-                .put(StringUtils.substringBetween(line, ":", "="), Integer.valueOf(StringUtils.substringAfter(line, "="))));
+        lines.lines()
+                .forEach(line -> countsOf(StringUtils.substringBefore(line, ":"))
+                        .put(
+                                StringUtils.substringBetween(line, ":", "="),
+                                Integer.valueOf(StringUtils.substringAfter(line, "="))));
     }
 
     /** The increments since the last call, in the form that {@link #load} reads. */

@@ -109,7 +109,13 @@ public final class Triggers implements ControlService {
     void see(Sighting seen) {
         Places.Place place = places.of(seen);
         if (!armed.firesAt(place)) return;
-        fired = StringUtils.joinWith(" ", seen.event(), place, armed.sightingsAt(place), seen.thread().node(), seen.peer());
+        fired = StringUtils.joinWith(
+                " ",
+                seen.event(),
+                place,
+                armed.sightingsAt(place),
+                seen.thread().node(),
+                seen.peer());
         held = Optional.of(new HeldNode(seen.thread()));
         endOfHold = kernel.clock().after(MAX_HOLD_NANOS, this::release);
         disarm();

@@ -67,7 +67,7 @@ final class NetworkFiles {
     static List<TcpSocket> tcpSockets(Host host) {
         return host.tcpSockets().stream()
                 .filter(socket -> socket.state() != TcpState.CLOSED)
-.sorted(Comparator.comparing(socket -> socket.state() != TcpState.LISTEN))
+                .sorted(Comparator.comparing(socket -> socket.state() != TcpState.LISTEN))
                 .toList();
     }
 

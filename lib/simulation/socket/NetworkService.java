@@ -116,6 +116,7 @@ final class NetworkService implements ControlService {
     /** A run from a checkpoint has a new network. */
     void requireUnchanged() {
         if (!idsInForce().isEmpty()) throw new NotRestorable("a network fault is in force");
-        if (network.hosts().size() > 1) throw new NotRestorable("the host " + network.hosts().getLast().name() + " exists");
+        if (network.hosts().size() > 1)
+            throw new NotRestorable("the host " + network.hosts().getLast().name() + " exists");
     }
 }

@@ -46,7 +46,8 @@ final class RuleSyntax {
     private static Effect effect(Effects effects, Words words) {
         String name = words.next("an effect");
         return switch (name) {
-            case "connection" -> new OneConnection(words.next("a packet's number", Integer::parseInt), effect(effects, words));
+            case "connection" ->
+                new OneConnection(words.next("a packet's number", Integer::parseInt), effect(effects, words));
             case "drop" -> effects.drop();
             case "reject" -> effects.reject();
             case "hold" -> effects.hold();

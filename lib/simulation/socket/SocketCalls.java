@@ -56,7 +56,9 @@ public final class SocketCalls {
 
     /** Returns null unless the call's first argument is a TCP or UDP socket. */
     public static InetSocket socketOf(Call call) {
-        return Descriptors.virtual(call.process(), call.intArgument(0)) instanceof InetFile<?> file ? file.socket : null;
+        return Descriptors.virtual(call.process(), call.intArgument(0)) instanceof InetFile<?> file
+                ? file.socket
+                : null;
     }
 
     private void hash(Packet packet) {

@@ -15,22 +15,32 @@ class TriggersTest {
     void aNodeStaysAtItsEventAndAPlaceIsFoundAgainAfterARestart() {
         List<String> command = List.of(
                 Programs.compile("events").toString(),
-                "WRITE any 1", "BEFORE_SYNC any 1", "SYNC any 2", "BEFORE_RENAME any 1", "RENAME any 1",
-                "BEFORE_SEND any 1", "SEND any 1", "CALL again 3", "RECEIVE any 1", "ROLE any 1", "CALL again 1");
-        String output = Programs.assertRepeatable(Simulation.of(command).seed(1)).successfulOutput();
+                "WRITE any 1",
+                "BEFORE_SYNC any 1",
+                "SYNC any 2",
+                "BEFORE_RENAME any 1",
+                "RENAME any 1",
+                "BEFORE_SEND any 1",
+                "SEND any 1",
+                "CALL again 3",
+                "RECEIVE any 1",
+                "ROLE any 1",
+                "CALL again 1");
+        String output =
+                Programs.assertRepeatable(Simulation.of(command).seed(1)).successfulOutput();
         assertEquals("""
-                WRITE store 1 a : calls=0 renamed=0 arrivals=0 ticks=0
-                BEFORE_SYNC store 1 a : calls=1 renamed=0 arrivals=0 ticks=0
-                SYNC store 2 a : calls=6 renamed=1 arrivals=1 ticks=0
-                BEFORE_RENAME store 1 a : calls=2 renamed=0 arrivals=0 ticks=0
-                RENAME store 1 a : calls=2 renamed=1 arrivals=0 ticks=0
-                BEFORE_SEND replicate 1 a b: calls=3 renamed=1 arrivals=0 ticks=0
-                SEND replicate 1 a b: calls=3 renamed=1 arrivals=1 ticks=0
-                SEND replicate 3 a b: calls=13 renamed=1 arrivals=3 ticks=0
-                RECEIVE replicate 1 a b: calls=4 renamed=1 arrivals=1 ticks=0
-                ROLE became-leader 1 a : calls=5 renamed=1 arrivals=1 ticks=0
-                ROLE became-leader 1 a : calls=5 renamed=1 arrivals=1 ticks=0
-                """, output.replaceAll("#[0-9a-f]{8}", ""));
+            WRITE store 1 a : calls=0 renamed=0 arrivals=0 ticks=0
+            BEFORE_SYNC store 1 a : calls=1 renamed=0 arrivals=0 ticks=0
+            SYNC store 2 a : calls=6 renamed=1 arrivals=1 ticks=0
+            BEFORE_RENAME store 1 a : calls=2 renamed=0 arrivals=0 ticks=0
+            RENAME store 1 a : calls=2 renamed=1 arrivals=0 ticks=0
+            BEFORE_SEND replicate 1 a b: calls=3 renamed=1 arrivals=0 ticks=0
+            SEND replicate 1 a b: calls=3 renamed=1 arrivals=1 ticks=0
+            SEND replicate 3 a b: calls=13 renamed=1 arrivals=3 ticks=0
+            RECEIVE replicate 1 a b: calls=4 renamed=1 arrivals=1 ticks=0
+            ROLE became-leader 1 a : calls=5 renamed=1 arrivals=1 ticks=0
+            ROLE became-leader 1 a : calls=5 renamed=1 arrivals=1 ticks=0
+            """, output.replaceAll("#[0-9a-f]{8}", ""));
     }
 
     @Test

@@ -1,4 +1,4 @@
-// Runs only in a simulation. Starts itself as the nodes a and b, of which a stores a file and sends b a byte, in a loop.
+// Runs only in a simulation. Starts itself as two nodes. Node a stores a file and sends b a byte, in a loop.
 // For each argument "EVENT PLACE COUNT" it starts a anew, and prints the trigger's reply and how far both nodes got.
 // The place "again" stands for that of the last event.
 #define _GNU_SOURCE

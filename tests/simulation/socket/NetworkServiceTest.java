@@ -67,7 +67,8 @@ class NetworkServiceTest {
             new TcpSocket(network.owner(Network.CLIENTS, 3), false).connect(listener.local());
             settle();
         }
-        assertEquals(81, NetworkFiles.tcpSockets(network.hostOf("n")).get(1).local().port());
+        assertEquals(
+                81, NetworkFiles.tcpSockets(network.hostOf("n")).get(1).local().port());
     }
 
     @Test
