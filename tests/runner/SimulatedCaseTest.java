@@ -55,7 +55,7 @@ class SimulatedCaseTest {
         }
     }
 
-    private static String[] replayArguments(String... given) {
+    static String[] replayArguments(String... given) {
         var command = new ReplayCommand();
         return command.runArguments(Commands.parser(command, "run_all.java").parseArgs(given))
                 .toArray(String[]::new);

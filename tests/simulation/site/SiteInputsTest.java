@@ -11,11 +11,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import kit.Case;
 import kit.Header;
 import kit.Options;
 import kit.Repository;
 import kit.UsageError;
+import org.apache.commons.lang3.StringUtils;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import simulation.machine.RunInputs;
@@ -66,6 +68,29 @@ class SiteInputsTest {
     void aDeletedInputIsAChange() {
         String gone = folder.resolve("gone").toString();
         assertThat(runThatRead(Map.of()).changesSince(runThatRead(Map.of(gone, "1"))), contains(gone));
+    }
+
+    @Test
+    void aMalformedSavedRunIsExplained() throws IOException {
+        assertThat(defectOf("{\n\"arguments\": ["), is("its JSON is broken in line 2"));
+        assertThat(defectOf(""), is("it has no JSON object"));
+        assertThat(defectOf("null"), is("it has no JSON object"));
+        assertThat(defectOf("{}"), startsWith("the key 'arguments' is missing"));
+        assertThat(defectOf("{\"schedulerSeed\": \"x\"}"), startsWith("the key 'schedulerSeed'"));
+    }
+
+    private String defectOf(String json) throws IOException {
+        Files.writeString(folder.resolve(SavedRun.FILE), json);
+        String message = assertThrows(UsageError.class, () -> SavedRun.read(folder)).getMessage();
+        return StringUtils.substringAfter(message, " is not a saved simulation: ");
+    }
+
+    @Test
+    void theFilesOfAHuntsRunGetItsName() {
+        List<String> names = Stream.of("", "nodes", "case.log", "nodes/n1.log", "data/n1/data/wal")
+                .map(name -> RunFiles.ofRun("run3", Path.of(name)).toString())
+                .toList();
+        assertThat(names, contains("", "nodes", "run3-case.log", "nodes/run3-n1.log", "data/run3-n1/data/wal"));
     }
 
     private static SavedRun runThatRead(Map<String, String> files) {

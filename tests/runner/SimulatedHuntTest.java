@@ -1,0 +1,95 @@
+package runner;
+
+import static org.hamcrest.MatcherAssert.assertThat;
+import static org.hamcrest.Matchers.*;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import hunt.finding.SavedFinding;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.stream.Collectors;
+import kit.Result;
+import kit.text.Json;
+import org.junit.jupiter.api.Test;
+import simulation.site.SavedRun;
+
+/** Simulated hunts of one run each, on an idle process whose workload is faked. */
+class SimulatedHuntTest {
+    private static final String NAME = "001_hunts";
+    private static final String TAGGED = "//TAGS hunt";
+    private static final String[] ONE_RUN =
+            "--simulate --seed 7 --jobs 1 --minutes 0.0001 --shrink-minutes 0 --faults pause --no-probes".split(" ", -1);
+
+    /** Takes the statements for the rounds after the warm-up. */
+    private static String hunt(String inRuns) {
+        return """
+            hunt.Hunt.run(c, setup -> {
+                var idle = systems.service.Service.of(c).onLoopback()
+                        .command(_ -> java.util.List.of("sleep", "900")).ready(_ -> true).start();
+                return new hunt.SimpleTarget(idle.deployment(), java.util.Map.of(), false, round -> {
+                    try (var writer = java.util.concurrent.Executors.newSingleThreadScheduledExecutor()) {
+                        writer.scheduleAtFixedRate(() -> round.count("write", true, System.nanoTime(), true),
+                                0, 50, java.util.concurrent.TimeUnit.MILLISECONDS);
+                        round.applyFaults();
+                    }
+                    c.check("round.is-checked", 1, is(1));
+                    if (!setup.name().equals("c1")) { %s }
+                });
+            });
+            c.check("case.goes-on", 1, is(1));
+            """.formatted(inRuns);
+    }
+
+    @Test
+    void aFindingReplaysExactlyUntilAnInputChanges() throws Exception {
+        String body = hunt("""
+            c.check("server.is-fixed", java.nio.file.Files.readString(java.nio.file.Path.of("server")), is("good"));
+            """);
+        try (var repository = new SyntheticRepository().with(NAME, TAGGED, body)) {
+            Path server = Files.writeString(repository.root.resolve("server"), "evil");
+            var first = repository.run(ONE_RUN);
+            assertThat(first.output(), first.verdicts(), is(Map.of(NAME, "FAIL")));
+            Path saved = repository.caseFolder(NAME).toRealPath();
+            String trace = "trace " + SavedRun.read(SavedRun.fileOf(saved).orElseThrow()).trace();
+            assertThat(first.output(), stringContainsInOrder("server.is-fixed", trace, "had the same trace"));
+
+            Files.writeString(repository.root.resolve("notes.txt"), "no node reads this");
+            var again = repository.run(SimulatedCaseTest.replayArguments(saved.toString(), "--pcap"));
+            assertThat(again.output(), stringContainsInOrder(trace, "has the same inputs and trace"));
+            assertThat(again.exitCode(), is(1));
+            assertThat(Files.exists(repository.caseFolder(NAME).resolve("data/messages.pcap")), is(true));
+
+            Files.writeString(server, "good");
+            var fixed = repository.run(SimulatedCaseTest.replayArguments(saved.toString(), "--runs", "2"));
+            assertThat(fixed.output(), stringContainsInOrder("not exact", server.toString(), "2 of 2 seeds passed"));
+            assertThat(fixed.output(), fixed.exitCode(), is(0));
+        }
+    }
+
+    @Test
+    void aGreenHuntAddsUpItsRunsAndKeepsNoneOfTheirFiles() throws Exception {
+        try (var repository = new SyntheticRepository().with(NAME, "", hunt("c.check(\"run.is-checked\", 1, is(1));"))) {
+            var ended = repository.run(ONE_RUN);
+            assertThat(ended.output(), ended.verdicts(), is(Map.of(NAME, "PASS")));
+            Path folder = repository.caseFolder(NAME);
+            Map<String, Integer> evaluations = Result.read(folder.resolve("result.json")).checks().stream()
+                    .collect(Collectors.toMap(Result.CheckResult::id, Result.CheckResult::evaluations));
+            JsonNode figures = Json.MAPPER.readTree(folder.resolve("hunt.json").toFile());
+            assertThat(evaluations.get("001/round.is-checked"), is(figures.path("rounds").asInt()));
+            assertThat(evaluations.keySet(), hasItems("001/run.is-checked", "001/case.goes-on"));
+            assertThat(figures.at("/simulation/faults").asInt(), greaterThan(0));
+            assertThat(SavedFinding.filesOf("run1", folder), is(empty()));
+        }
+    }
+
+    @Test
+    void anUnfinishedRunIsAnErrorAndIsKept() throws Exception {
+        try (var repository = new SyntheticRepository().with(NAME, TAGGED, hunt("Runtime.getRuntime().halt(0);"))) {
+            var ended = repository.run(ONE_RUN);
+            assertThat(ended.output(), ended.verdicts(), is(Map.of(NAME, "ERROR")));
+            assertThat(ended.output(), stringContainsInOrder("run1 did not finish", "replay", "run1-simulation.json"));
+            assertThat(SavedRun.ordersIn(repository.caseFolder(NAME)), is(not(empty())));
+        }
+    }
+}
