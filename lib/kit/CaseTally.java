@@ -24,7 +24,15 @@ public record CaseTally(
 
     record Passed(String check, int count, boolean recommended) {}
 
-    record Failed(Finding finding, Claim claim) {}
+    record Failed(Finding finding, Claim claim) {
+        /** All runs have the same virtual times, which are not those of the outer case. */
+        Finding at(long atMs) {
+            Result.Failure it = finding.failure();
+            var moved = new Result.Failure(
+                    it.step(), it.asked(), it.expected(), it.got(), it.picture(), atMs, it.log(), it.kind());
+            return new Finding(finding.check(), finding.symptom(), moved, finding.known());
+        }
+    }
 
     /** Has the evaluations since the last call. */
     public static CaseTally take(Case c) {
@@ -70,7 +78,7 @@ public record CaseTally(
         recorder.sampled = true;
         if (c.release().isEmpty() && !release.isEmpty()) c.runsRelease(release);
         passes.forEach(passed -> recorder.addPasses(passed, c.elapsedMs()));
-        failures.forEach(failed -> c.run.recordFailure(failed.finding, failed.claim));
+        failures.forEach(failed -> c.run.recordFailure(failed.at(c.elapsedMs()), failed.claim));
         gaps.forEach(recorder::addGap);
         clientErrors.forEach(error -> recorder.clientError.compareAndSet(null, error));
         conditions.usedOptions().forEach(c.options()::markUsed);

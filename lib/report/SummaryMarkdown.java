@@ -2,7 +2,9 @@ package report;
 
 import static java.util.stream.Collectors.joining;
 
+import hunt.finding.FindingFile;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -19,6 +21,7 @@ import runner.CaseOutcome;
 import runner.Contract;
 import runner.FaultCoverage;
 import runner.RunResult;
+import simulation.site.SavedRun;
 
 /** The run in Markdown: for a CI job, for {@code --why}, and for a bug report. Never longer than its limit. */
 final class SummaryMarkdown {
@@ -109,12 +112,25 @@ final class SummaryMarkdown {
         long atMs = r.firstFailedMs();
         block.append(titled("Faults before it", r.faults().reversed().stream().filter(f -> f.atMs() <= atMs)
             .limit(CHECKS_SHOWN).map(Timeline::told).map(Shown::line).toList().reversed()));
-        var log = LogExcerpt.of(o, Integer.MAX_VALUE).leadingTo(atMs, r.durationMs(), LINES_PER_LOG);
-        block.append(titled("Logs before it",
-            log.stream().map(l -> l.time(r.durationMs()) + " " + l.source() + "  " + l.text()).toList()));
+        boolean hasSimulatedFinding = SavedRun.fileOf(o.folder()).filter(Files::isRegularFile).isPresent();
+        block.append(hasSimulatedFinding ? story(o) : logsBefore(o, atMs));
         if (failed.size() > 1) block.append("\nAfter that:\n").append(fenced(failed.stream().skip(1).limit(CHECKS_SHOWN - 1).map(check -> "FAIL " + Shown.quote(FailureText.folded(check))).collect(joining("\n"))));
         if (failed.size() > CHECKS_SHOWN) block.append("\n… and ").append(failed.size() - CHECKS_SHOWN).append(" more failed checks\n");
-        return block.append("\nRun it again:\n").append(fenced(o.againWithReports())).toString();
+        String again = hasSimulatedFinding ? SavedRun.replayCommand(o.folder()) : o.againWithReports();
+        return block.append("\nRun it again:\n").append(fenced(again)).toString();
+    }
+
+    private static String logsBefore(CaseOutcome o, long atMs) {
+        long endMs = o.result().durationMs();
+        var log = LogExcerpt.of(o, Integer.MAX_VALUE).leadingTo(atMs, endMs, LINES_PER_LOG);
+        return titled("Logs before it",
+            log.stream().map(l -> l.time(endMs) + " " + l.source() + "  " + l.text()).toList());
+    }
+
+    /** The logs of a simulated hunt's runs are not on the clock of its case. */
+    private static String story(CaseOutcome o) {
+        List<String> lines = FindingFile.read(o.folder()).sighting().story().lines();
+        return titled("The saved run, in virtual time", lines.stream().map(Shown::line).toList());
     }
 
     private String firstFailure(CaseOutcome o, CheckResult check) {

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.stream.Collectors;
+import kit.Repository;
 import kit.Result;
 import kit.text.Json;
 import org.junit.jupiter.api.Test;
@@ -30,7 +31,7 @@ class SimulatedHuntTest {
                 return new hunt.SimpleTarget(idle.deployment(), java.util.Map.of(), false, round -> {
                     try (var writer = java.util.concurrent.Executors.newSingleThreadScheduledExecutor()) {
                         writer.scheduleAtFixedRate(() -> round.count("write", true, System.nanoTime(), true),
-                                0, 50, java.util.concurrent.TimeUnit.MILLISECONDS);
+                                0, 200, java.util.concurrent.TimeUnit.MILLISECONDS);
                         round.applyFaults();
                     }
                     c.check("round.is-checked", 1, is(1));
@@ -47,6 +48,8 @@ class SimulatedHuntTest {
             c.check("server.is-fixed", java.nio.file.Files.readString(java.nio.file.Path.of("server")), is("good"));
             """);
         try (var repository = new SyntheticRepository().with(NAME, TAGGED, body)) {
+            Path kit = Files.createDirectories(repository.root.resolve("lib")).resolve("Casebook.java");
+            Files.copy(Repository.find().root().resolve("lib/Casebook.java"), kit); // a found case names its version
             Path server = Files.writeString(repository.root.resolve("server"), "evil");
             var first = repository.run(ONE_RUN);
             assertThat(first.output(), first.verdicts(), is(Map.of(NAME, "FAIL")));

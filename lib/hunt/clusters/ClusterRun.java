@@ -175,6 +175,11 @@ public final class ClusterRun {
         return undecided;
     }
 
+    /** Whether it is undecided by a missed deadline, which may be a rare bug. */
+    public boolean isLate() {
+        return late;
+    }
+
     boolean isWorthRepeating() {
         return undecided && !late && findings.isEmpty();
     }

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import kit.Case;
 import kit.CaseTally;
+import kit.Inconclusive;
 import kit.SplitCase;
 import kit.Unchecked;
 import kit.UsageError;
@@ -111,8 +112,11 @@ public final class InnerRun {
         allowed.add(Repertoire.STANDARD);
         var faults = new ReplayedFaults(script);
         Consumer<Target> guard = target -> Repertoire.of(target, allowed).requireFaultsOf(script);
-        faults.add(clusters.replay(script, coverage, guard, () -> false));
+        ClusterRun run = clusters.replay(script, coverage, guard, () -> false);
+        faults.add(run);
         hits = faults.hits();
+        // the passes of other seeds must not make up for a stall
+        if (run.isLate()) throw new Inconclusive(coverage.ofRun().undecided().getFirst());
     }
 
     private void report(FunctionCoverage functions, List<RunReport.Problem> problems) {

@@ -4,6 +4,7 @@ import hunt.clusters.Occurrence;
 import java.util.List;
 import java.util.Optional;
 import kit.Finding;
+import kit.Verdict;
 
 /**
  * A run that has ended. Its times are virtual.
@@ -30,6 +31,11 @@ public record Run(String name, Order order, String trace, long beganNanos, long 
         return report.problem()
                 .map(RunReport.Problem::reason)
                 .or(() -> report.coverage().undecided().stream().findFirst());
+    }
+
+    /** Whether it was broken off, other than by a script that the cluster cannot have. */
+    public boolean isUnfinished() {
+        return report.problem().filter(it -> it.verdict() != Verdict.SKIP).isPresent();
     }
 
     public boolean hasPassed() {

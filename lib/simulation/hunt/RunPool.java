@@ -35,6 +35,9 @@ final class RunPool implements Runs, AutoCloseable {
     /** A run may take so many times as long as the warm-up. */
     private static final int LIMIT_PER_WARM_UP = 5;
 
+    /** It may also take one part in so many of {@code --timeout}. */
+    private static final int TIMEOUT_SHARE = 10;
+
     private final Case c;
     private final int size;
     private final ExecutorService threads;
@@ -74,7 +77,8 @@ final class RunPool implements Runs, AutoCloseable {
         runLimit = c.options().limit(c.header());
         Run run = await(submit(Order.WARM_UP, keepsFiles, listener));
         Duration scaled = Duration.ofMillis(LIMIT_PER_WARM_UP * (c.elapsedMs() - startMs));
-        if (c.options().timeoutSeconds().isEmpty()) runLimit = Collections.max(List.of(MIN_RUN_LIMIT, scaled));
+        Duration share = Duration.ofSeconds(c.options().timeoutSeconds().orElse(0) / TIMEOUT_SHARE);
+        runLimit = Collections.max(List.of(MIN_RUN_LIMIT, scaled, share));
         return run;
     }
 

@@ -56,12 +56,13 @@ final class RunReplay {
         Run run = isOfWarmUp() ? warmUp : RunPool.await(pool.submit(earlier.order(), _ -> true));
         boolean isExact = compare(run);
         boolean inspects = c.options().simulation().inspects();
-        if (!isOfWarmUp() && (isExact || !run.findings().isEmpty() || inspects)) results.add(run);
+        boolean counts = isExact || inspects || !run.findings().isEmpty() || run.isUnfinished();
+        if (counts && !isOfWarmUp()) results.add(run);
         if (c.options().simulation().stopAt().isPresent()) c.announce("the run ended before the time of --stop-at");
         if (isExact) {
             results.findings.markExact(run);
             run.gap().ifPresent(c::untested);
-        } else if (!run.hasFailed()) {
+        } else if (!run.hasFailed() && !run.isUnfinished()) {
             if (inspects) c.untested("one seed proves no fix; without --pcap, --file-ops and --stop-at, many run");
             else tryOtherSeeds(givenSeeds);
         }

@@ -9,7 +9,6 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import kit.Case;
-import kit.Verdict;
 
 /** Runs the same steps under many seeds, and collects the evidence that their passes need. */
 final class SeedTrials {
@@ -59,8 +58,7 @@ final class SeedTrials {
 
     /** Steps that do not fit the cluster, and a lack of evidence, concern only these trials. */
     private static boolean counts(Run run) {
-        return !run.findings().isEmpty()
-                || run.report().problem().map(it -> it.verdict() != Verdict.SKIP).orElse(run.hasPassed());
+        return !run.findings().isEmpty() || run.isUnfinished() || run.hasPassed();
     }
 
     private void add(Run run) {

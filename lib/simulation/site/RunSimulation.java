@@ -2,7 +2,6 @@ package simulation.site;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.google.common.base.Suppliers;
 import hunt.runs.InnerRun;
 import hunt.runs.Order;
 import hunt.runs.Run;
@@ -15,7 +14,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 import kit.CaseTally;
 import kit.Finding;
 import kit.Inconclusive;
@@ -44,7 +42,6 @@ final class RunSimulation {
     private final OuterWork outerWork;
     private final Optional<RunSimulation> warmUp;
     private final RunFiles files;
-    private final Supplier<RunInputs> inputs = Suppliers.memoize(this::readInputs);
     private Optional<Checkpoint> checkpoint = Optional.empty();
     private Optional<Run> reported = Optional.empty();
     private Kernel kernel;
@@ -157,10 +154,7 @@ final class RunSimulation {
                 && Set.of(Verdict.PASS, Verdict.XFAIL, Verdict.FAIL).contains(result.verdict());
         var problem = new RunReport.Problem(
                 result.verdict(), Objects.requireNonNullElse(result.reason(), "the case ended during its hunt"));
-        // a run that is broken off, as by the deadline in virtual time, shows nothing about the server
-        CaseTally tally = warmUp.isEmpty() || isRegular
-                ? CaseTally.of(result, TimeUnit.NANOSECONDS.toMillis(beganNanos))
-                : CaseTally.EMPTY;
+        CaseTally tally = CaseTally.of(result, TimeUnit.NANOSECONDS.toMillis(beganNanos));
         return RunReport.of(tally, isRegular ? Optional.empty() : Optional.of(problem));
     }
 
@@ -178,14 +172,9 @@ final class RunSimulation {
                 .distinct()
                 .toList();
         var ofHunt = List.of(new SavedRun.HuntRun(run.name(), run.order(), run.report().steps()));
-        new SavedRun(SavedRun.argumentsOf(c), c.seed(), run.trace(), failed, SavedRun.startOf(box), inputs.get(), ofHunt)
+        RunInputs inputs = kernel.get(MachineCalls.class).inputs();
+        new SavedRun(SavedRun.argumentsOf(c), c.seed(), run.trace(), failed, SavedRun.startOf(box), inputs, ofHunt)
                 .write(SavedRun.fileIn(c.folder(), run.name()));
-    }
-
-    private RunInputs readInputs() {
-        RunInputs own = kernel.get(MachineCalls.class).inputs();
-        warmUp.ifPresent(earlier -> own.files().putAll(earlier.inputs.get().files()));
-        return own;
     }
 
     private void hold() {
