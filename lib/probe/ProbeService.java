@@ -1,14 +1,18 @@
 package probe;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.SplittableRandom;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import kit.simulated.Simulator;
 import org.apache.commons.lang3.StringUtils;
+import trace.Program;
 import trace.TraceListener;
 
 /**
@@ -49,6 +53,14 @@ public final class ProbeService {
             catalogs.put(number, new Catalog(images));
             catalogs.get(number).reached.addAll(catalog.reached);
         });
+    }
+
+    /** The entry of a function in any program, with or without a probe. */
+    public OptionalLong addressOf(Program program, String function) throws IOException {
+        List<AddressSpace.Mapping> loaded = new AddressSpace(program, new Catalog(images)).scan();
+        return loaded.stream()
+                .flatMapToLong(it -> it.image().entriesOf(function).stream().mapToLong(it::addressOf))
+                .findFirst();
     }
 
     public boolean hasProbes() {

@@ -30,8 +30,8 @@ final class Families {
         LogService.install(kernel);
         StorageCalls.install(kernel);
         SparseAllocation.install(kernel);
+        ThreadFaults.install(kernel);
         Failpoints.install(kernel);
         Triggers.install(kernel);
-        ThreadFaults.install(kernel);
     }
 }

@@ -1,6 +1,7 @@
 package simulation.kernel;
 
 import java.util.Collection;
+import java.util.List;
 import java.util.stream.Collectors;
 import probe.NativeStacks;
 
@@ -38,9 +39,12 @@ public final class ThreadReport {
         return "waits in " + thread.call().sys() + " for " + thread.waiting().description();
     }
 
-    /** The program's own native functions, each on a new line. Empty without symbols. */
+    /** The program's own native functions, or else its runtime's, each on a new line. Empty without symbols. */
     String stack(SimThread thread) {
-        return stacks.callers(thread.tracee(), MAX_FRAMES).stream()
+        List<String> functions = stacks.callers(thread.tracee(), MAX_FRAMES);
+        if (functions.isEmpty() && thread.call() == null) functions = stacks.allCallers(thread.tracee());
+        return functions.stream()
+                .limit(MAX_FRAMES)
                 .map(function -> "\n      at " + function)
                 .collect(Collectors.joining());
     }

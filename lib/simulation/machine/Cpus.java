@@ -9,7 +9,7 @@ import simulation.kernel.SimNode;
 import simulation.kernel.SimThread;
 
 /** The number of CPUs that each node sees. Runtimes size their pools by it; still only one thread runs at a time. */
-final class Cpus implements Lifecycle {
+public final class Cpus implements Lifecycle {
     private static final Key<Integer> COUNT = new Key<>();
 
     @Override
@@ -19,7 +19,7 @@ final class Cpus implements Lifecycle {
                 .ifPresent(count -> thread.node().set(COUNT, Math.clamp(NumberUtils.toInt(count), 1, Byte.SIZE)));
     }
 
-    static int count(SimNode node) {
+    public static int count(SimNode node) {
         return Objects.requireNonNullElse(node.get(COUNT), 1);
     }
 

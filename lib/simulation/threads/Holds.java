@@ -6,9 +6,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import simulation.kernel.Clock;
 import simulation.kernel.Kernel;
 import simulation.kernel.SimThread;
 import simulation.kernel.Timer;
+import trace.Tracee;
 
 /** Holds threads for a while, and lists these preemptions. The kernel provides it. */
 public final class Holds {
@@ -59,6 +61,12 @@ public final class Holds {
     /** Leaves out the preemptions with these ids. The run is unchanged up to the first of them. */
     public void drop(Predicate<String> ids) {
         dropped = ids;
+    }
+
+    /** Lets a thread that waits actively give way. That is not listed as a preemption. */
+    static void suspend(Tracee thread, Clock clock, long nanos) {
+        long end = clock.after(nanos, () -> {}).time(); // the clock must not jump past it
+        thread.holdUntil(() -> clock.now() >= end);
     }
 
     /** Empty if this preemption is dropped. */

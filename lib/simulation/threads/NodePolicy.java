@@ -2,9 +2,10 @@ package simulation.threads;
 
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
+import java.util.Objects;
 import simulation.kernel.Clock;
 import simulation.kernel.SimThread;
 import simulation.kernel.ThreadPolicy;
@@ -15,7 +16,8 @@ final class NodePolicy implements ThreadPolicy {
 
     private final Clock clock;
     private final List<Interference> active = new ArrayList<>();
-    private final Set<SimThread> spinners = new HashSet<>();
+    /** The number of calls that each thread had made at its latest spin. */
+    private final Map<SimThread, Long> spinners = new HashMap<>();
 
     NodePolicy(Clock clock) {
         this.clock = clock;
@@ -48,10 +50,9 @@ final class NodePolicy implements ThreadPolicy {
     /** A held thread may own a spin lock. If the spinner does not get on after the release, the run ends as usual. */
     @Override
     public boolean relievesSpin(SimThread thread) {
-        if (!spinners.add(thread)) return false;
+        if (Objects.equals(spinners.put(thread, thread.calls()), thread.calls())) return false;
         List.copyOf(active).forEach(this::end);
-        long end = clock.after(GIVE_WAY_NANOS, () -> {}).time();
-        thread.tracee().holdUntil(() -> clock.now() >= end);
+        Holds.suspend(thread.tracee(), clock, GIVE_WAY_NANOS);
         thread.tracee().interrupt();
         return true;
     }

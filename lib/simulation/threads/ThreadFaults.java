@@ -12,9 +12,12 @@ import simulation.events.Triggers;
 import simulation.kernel.Call;
 import simulation.kernel.Errno;
 import simulation.kernel.Kernel;
+import simulation.kernel.Lifecycle;
 import simulation.kernel.SimNode;
+import simulation.kernel.SimThread;
 import simulation.kernel.Sys;
 import simulation.kernel.ThreadPolicy;
+import simulation.machine.Cpus;
 
 /**
  * The simulator's side of {@link ThreadFault}. Each of the first three requests returns the id of its fault. The last
@@ -27,7 +30,7 @@ import simulation.kernel.ThreadPolicy;
  * end NODE ID
  * </pre>
  */
-public final class ThreadFaults {
+public final class ThreadFaults implements Lifecycle {
     private static final int FIRST_FUNCTION = 3;
 
     private final Kernel kernel;
@@ -37,15 +40,27 @@ public final class ThreadFaults {
         this.kernel = kernel;
     }
 
+    /** It must precede the probes, which take any trap at a function for their own. */
     public static void install(Kernel kernel) {
         var service = new ThreadFaults(kernel);
         var log = new ThreadLog(kernel);
+        var sweeper = new GoSweeper(kernel);
+        kernel.add(sweeper);
+        kernel.listen(sweeper);
+        kernel.add(service);
         kernel.provide(ThreadFaults.class, service);
         kernel.provide(Holds.class, new Holds(kernel));
         kernel.provide(ThreadLog.class, log);
         kernel.onSwitch(log);
         kernel.serve(ThreadFault.SERVICE, (_, verb, arguments) -> service.answer(verb, arguments));
         kernel.handleFirst(Sys.MKDIR, ThreadFaults::takeJvmEntry);
+    }
+
+    /** A program that sees several CPUs may spin even without a fault, which the policy relieves. */
+    @Override
+    public void programLoaded(SimThread thread) {
+        if (Cpus.count(thread.node()) == 1) return;
+        var _ = policyOf(thread.node());
     }
 
     private static void takeJvmEntry(Call call) {
