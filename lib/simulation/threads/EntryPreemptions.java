@@ -2,6 +2,7 @@ package simulation.threads;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,8 +21,8 @@ import trace.Tracee;
  * function is preempted as soon as it runs, and a frequent one costs little.
  */
 final class EntryPreemptions implements Interference, EntryListener {
-    /** It bounds the cost of a long wait. */
-    private static final int MAX_PREEMPTIONS = 200;
+    /** A function's rest grows by this factor with each preemption, which bounds the cost of a long wait. */
+    private static final double REST_GROWTH = 1.2;
     /** Calls come in bursts that take no virtual time, and the first of a burst must not be the only one to be hit. */
     private static final int[] SKIPPED_CALLS = {0, 0, 0, 0, 1, 1, 2, 3, 5, 8};
     /** A delay is the longest one, halved up to so many times. */
@@ -38,7 +39,8 @@ final class EntryPreemptions implements Interference, EntryListener {
 
     private final int functionCount;
     private final List<Holds.Hold> holds = new ArrayList<>();
-    private int preemptionsLeft = MAX_PREEMPTIONS;
+    private final Map<String, Double> restFactors = new HashMap<>();
+    private boolean hasEnded;
 
     EntryPreemptions(Kernel kernel, SimNode node, HostedProbe probe, List<String> functions, long longestNanos) {
         this.kernel = kernel;
@@ -56,7 +58,7 @@ final class EntryPreemptions implements Interference, EntryListener {
     }
 
     private void arm(String function) {
-        if (preemptionsLeft == 0) return;
+        if (hasEnded) return;
         awaited.put(function, SKIPPED_CALLS[randomOf(function).nextInt(SKIPPED_CALLS.length)]);
         probe.setTrap(function);
     }
@@ -91,10 +93,10 @@ final class EntryPreemptions implements Interference, EntryListener {
         RandomGenerator random = randomOf(function);
         long limit = longestNanos >> random.nextInt(MAX_HALVINGS);
         long nanos = random.nextLong(limit / 2, limit);
-        long rest = random.nextLong(functionCount * (2 * REST_NANOS + nanos));
+        double factor = restFactors.merge(function, 1.0, (earlier, _) -> earlier * REST_GROWTH);
+        double rest = factor * random.nextLong(functionCount * (2 * REST_NANOS + nanos));
         awaited.remove(function);
-        if (--preemptionsLeft == 0) awaited.clear();
-        kernel.clock().after(2 * nanos + rest, () -> arm(function));
+        kernel.clock().after((long) (2 * nanos + rest), () -> arm(function));
         Optional<Holds.Hold> hold = kernel.get(Holds.class).begin(thread, function, nanos);
         hold.ifPresent(holds::add);
         return hold;
@@ -103,7 +105,7 @@ final class EntryPreemptions implements Interference, EntryListener {
     /** The remaining traps go as they are hit. */
     @Override
     public void end() {
-        preemptionsLeft = 0;
+        hasEnded = true;
         awaited.clear();
         holds.forEach(Holds.Hold::end);
     }

@@ -3,8 +3,10 @@ package simulation.threads;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Set;
 import kit.Unchecked;
 import probe.ProbeService;
 import simulation.kernel.Kernel;
@@ -28,6 +30,8 @@ final class GoSweeper implements Lifecycle, TraceListener {
 
     private final Kernel kernel;
     private final Map<Program, Trap> traps = new HashMap<>();
+    /** A signal came before their first instruction. With another suspension, the next signal would do so, too. */
+    private final Set<Tracee> interrupted = new HashSet<>();
 
     private record Trap(long address, byte original) {}
 
@@ -58,8 +62,11 @@ final class GoSweeper implements Lifecycle, TraceListener {
         ProcessMemory memory = thread.program().memory();
         memory.write(trap.address(), trap.original());
         thread.set(Register.RIP, trap.address());
-        Holds.suspend(thread, kernel.clock(), SUSPENSION_NANOS);
-        thread.step(() -> Unchecked.quietly(() -> memory.write(trap.address(), BREAKPOINT))); // it may have ended
+        if (!interrupted.remove(thread)) Holds.suspend(thread, kernel.clock(), SUSPENSION_NANOS);
+        thread.step(() -> {
+            if (thread.get(Register.RIP) == trap.address()) interrupted.add(thread);
+            Unchecked.quietly(() -> memory.write(trap.address(), BREAKPOINT)); // the process may have ended
+        });
         return true;
     }
 
