@@ -66,13 +66,16 @@ final class ServerProcess {
         builder.environment().put(Lifeline.TAG_VARIABLE, mark);
         Process started =
                 probe.isPresent() ? probe.get().start(builder, listeners) : TracedProcess.start(builder, listeners);
-        Optional<String> node = Optional.ofNullable(builder.environment().get(Simulator.NODE_VARIABLE)).filter(_ -> Simulator.isInside());
+        Optional<String> node = Optional.ofNullable(builder.environment().get(Simulator.NODE_VARIABLE))
+                .filter(_ -> Simulator.isInside());
         return new ServerProcess(started, Lifeline.TAG_VARIABLE + "=" + mark + "\0", ports, node);
     }
 
     /** Whether a search for further processes is known to find none. */
     private boolean isAlone() {
-        return simulatedNode.filter(node -> SimulatedProcesses.isAlone(first.pid(), node)).isPresent();
+        return simulatedNode
+                .filter(node -> SimulatedProcesses.isAlone(first.pid(), node))
+                .isPresent();
     }
 
     boolean isAlive() {
@@ -197,7 +200,10 @@ final class ServerProcess {
     }
 
     private boolean signalIfAlone(String name) {
-        return first.isAlive() && simulatedNode.filter(node -> SimulatedProcesses.signalIfAlone(first.pid(), node, name)).isPresent();
+        return first.isAlive()
+                && simulatedNode
+                        .filter(node -> SimulatedProcesses.signalIfAlone(first.pid(), node, name))
+                        .isPresent();
     }
 
     /** A process can fork until the signal takes effect. */

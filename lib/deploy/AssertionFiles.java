@@ -17,18 +17,27 @@ public final class AssertionFiles {
 
     private final Path folder;
     private final Map<Path, String> nodesByFile = new LinkedHashMap<>();
+    private int starts;
 
     public AssertionFiles(Case c) {
         folder = c.workspace().freshDataFolder("assertions");
     }
 
     synchronized Map<String, String> forNextStart(String node) {
-        Path file = folder.resolve(node + "-" + (nodesByFile.size() + 1) + ".jsonl");
+        Path file = folder.resolve(node + "-" + ++starts + ".jsonl");
         // the server may run as another user; the case's data folder keeps everybody else out
         Unchecked.run(() ->
                 Files.setPosixFilePermissions(Files.createFile(file), PosixFilePermissions.fromString("rw-rw-rw-")));
         nodesByFile.put(file, node);
         return Map.of(VARIABLE, file.toString());
+    }
+
+    /** For a node that has no process. Most servers write nothing, and each file would be looked at again and again. */
+    public synchronized void forgetEmptyFilesOf(String node) {
+        nodesByFile
+                .entrySet()
+                .removeIf(
+                        it -> it.getValue().equals(node) && it.getKey().toFile().length() == 0);
     }
 
     /** The name of the node for each file so far. */

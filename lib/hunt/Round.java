@@ -52,6 +52,10 @@ public final class Round implements LoadControl {
             .skip(2)
             .toList();
 
+    /** An optional workload costs more than all faults of a lean round. */
+    private static final List<String> RARELY_ON = List.of("off", "off", "off", "off", "on");
+
+    private static final Duration LEAN_POLL = Duration.ofMillis(100);
     private static final String LEAN = "lean";
     private static final List<String> PACES = List.of("steady", LEAN);
 
@@ -125,9 +129,10 @@ public final class Round implements LoadControl {
         runner.control().placeTurnsOf(clients, load(), seed());
     }
 
-    /** Whether it has this optional workload, as every second round does. A schedule says {@code NAME=on}. */
+    /** Whether it has this optional workload, as some rounds do. A schedule says {@code NAME=on}. */
     public boolean has(String workload) {
-        return choices.choose(workload, "off", "on").equals("on");
+        return choices.chooseFrom(workload, isLean() ? RARELY_ON : List.of("off", "on"))
+                .equals("on");
     }
 
     /** The same. If {@code --choose} or a schedule turns it on, a PASS needs this evidence {@link #checked}. */
@@ -170,6 +175,7 @@ public final class Round implements LoadControl {
 
     /** Waits for something that a healed cluster owes. A missed deadline or an exit of a node is a finding. */
     public <T> T await(String condition, Callable<Seen<T>> probe) {
+        if (isLean()) return Wait.until(condition, recoveryLimit(), LEAN_POLL, servers(), probe);
         return Wait.until(condition, recoveryLimit(), servers(), probe);
     }
 

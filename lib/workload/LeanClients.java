@@ -29,12 +29,16 @@ public final class LeanClients {
     private volatile Optional<RunningGroup<?>> writers = Optional.empty();
     private volatile Optional<RunningGroup<?>> readers = Optional.empty();
     private volatile Mode mode = Mode.FULL;
+    private volatile boolean isInUse;
+    private volatile int burstNode;
 
     public enum Mode {
         /** Clients run as their load shape says. */
         FULL,
         /** Clients run as under a light load, except for those whose turns are placed. */
         LIGHT,
+        /** The clients of one node run as their load shape says. */
+        BURST,
         ASLEEP
     }
 
@@ -57,12 +61,35 @@ public final class LeanClients {
     public void enter(Mode next) {
         if (next == mode) return;
         mode = next;
-        for (Sleeper sleeper : sleepers)
-            if (next == Mode.FULL || (next == Mode.LIGHT && sleeper.takesPart)) sleeper.alarm.release();
+        isInUse = true;
+        for (Sleeper sleeper : sleepers) if (mayRun(sleeper)) sleeper.alarm.release();
+    }
+
+    public void beginBurstAt(int node) {
+        burstNode = node;
+        enter(Mode.BURST);
+    }
+
+    private boolean mayRun(Sleeper sleeper) {
+        return switch (mode) {
+            case FULL -> true;
+            case LIGHT -> sleeper.takesPart;
+            case BURST -> sleeper.takesPart || isAt(sleeper, burstNode);
+            case ASLEEP -> false;
+        };
+    }
+
+    /** Where no write can be placed, any client may be the one that reaches the node. */
+    private boolean isAt(Sleeper sleeper, int node) {
+        return sleeper.node == node || writers.isEmpty();
+    }
+
+    boolean isInUse() {
+        return isInUse;
     }
 
     boolean limitsLoad() {
-        return mode != Mode.FULL;
+        return mode == Mode.LIGHT || mode == Mode.ASLEEP;
     }
 
     /** The nodes at which a write can be placed. There are none without overlapping writers. */
@@ -83,10 +110,12 @@ public final class LeanClients {
         readers.ifPresent(group -> begin(group, node, _ -> {}));
     }
 
-    /** Gives one turn to the other clients of this node. */
+    /** Gives a turn to the client of this node that has slept longest; to all clients, if no write can be placed. */
     public void wake(int node) {
-        for (Sleeper sleeper : sleepers)
-            if (sleeper.takesPart && (sleeper.node == node || writers.isEmpty())) sleeper.alarm.release();
+        sleepers.stream()
+                .filter(sleeper -> sleeper.takesPart && isAt(sleeper, node))
+                .limit(writers.isPresent() ? 1 : Long.MAX_VALUE)
+                .forEach(sleeper -> sleeper.alarm.release());
     }
 
     private void begin(RunningGroup<?> group, int node, Consumer<Boolean> onEnd) {
@@ -109,7 +138,7 @@ public final class LeanClients {
         var sleeper = new Sleeper(node, !isPlaced && !isExtra, new Semaphore(0));
         sleepers.add(sleeper);
         try {
-            if (runner.isStopped() || mode == Mode.FULL || (mode == Mode.LIGHT && sleeper.takesPart)) return;
+            if (runner.isStopped() || mayRun(sleeper)) return;
             Duration limit = sleeper.takesPart ? Duration.ofMillis(dice.between(1, MAX_SLEEP_MS)) : Connector.NO_LIMIT;
             Unchecked.get(() -> sleeper.alarm.tryAcquire(limit.toNanos(), TimeUnit.NANOSECONDS));
         } finally {

@@ -105,8 +105,9 @@ final class OverlappingTurns<C> {
         return served.get() == turns ? Reply.SERVED : Reply.FAILED;
     }
 
-    /** A cheap refusal is retried soon, so that a new leader's first moments are seen. */
+    /** A cheap refusal is retried soon, so that a new leader's first moments are seen. A lean round places those. */
     private int backoffMs() {
+        if (group.runner.lean.isInUse()) return (int) (2 * waitMs);
         return BACKOFF_MS + (int) Math.min(waitMs, 4 * failureMs);
     }
 }

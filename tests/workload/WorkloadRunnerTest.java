@@ -27,6 +27,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
@@ -127,6 +128,27 @@ class WorkloadRunnerTest {
                 Duration.ofSeconds(30),
                 () -> {},
                 () -> Seen.when(condition.getAsBoolean(), ""));
+    }
+
+    @Test
+    void leanClientsSendOnlyWhatIsPlacedUntilTheHeal() {
+        run(runner -> {
+            var lean = LeanClients.of(runner);
+            lean.enter(LeanClients.Mode.ASLEEP);
+            runner.start(
+                    ClientGroup.writers("w", counting, NODES, sending("done")).overlapping(Rhythm.STEADY));
+            var served = new CompletableFuture<Boolean>();
+            lean.write(2, served::complete);
+            assertThat(served.get(), is(true));
+            assertThat(runner.history().events(), hasSize(1));
+
+            lean.beginBurstAt(2);
+            await(() -> runner.history().events().size() > 5);
+            assertThat(clients(runner), contains("w2"));
+
+            runner.lightenLoad();
+            await(() -> clients(runner).contains("w1"));
+        });
     }
 
     @ParameterizedTest

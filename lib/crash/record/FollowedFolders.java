@@ -53,20 +53,36 @@ public final class FollowedFolders implements AutoCloseable {
     public void follow(Syscall syscall) throws IOException {
         var call = new FileCall(FileSyscall.of(syscall.number()).orElseThrow(), syscall);
         if (removesRoot(call)) throw new Refused(EBUSY);
-        for (FollowedFolder folder : candidates(call)) folder.record(call);
+        boolean isFrequent = call.type().family == FileSyscall.Family.WRITE
+                || call.type() == FileSyscall.FSYNC
+                || call.type() == FileSyscall.FDATASYNC;
+        if (isFrequent) followFrequent(call);
+        else followInEach(call);
         outside.retainLatest(MAX_OUTSIDE_FILES);
     }
 
     /** The frequent calls go to one folder only. Any folder can note a file that is outside all of them. */
-    private List<FollowedFolder> candidates(FileCall call) {
-        boolean isFrequent = call.type().family == FileSyscall.Family.WRITE
-                || call.type() == FileSyscall.FSYNC
-                || call.type() == FileSyscall.FDATASYNC;
-        if (!isFrequent || folders.size() == 1) return folders;
-        Optional<FileStatus> file = call.status(call.target()).filter(it -> it.isRegular() || it.isDirectory());
-        if (file.isEmpty()) return List.of();
-        for (FollowedFolder folder : folders) if (folder.holds(file.get())) return List.of(folder);
-        return List.of(folders.getFirst());
+    private void followFrequent(FileCall call) throws IOException {
+        Optional<FileStatus> target = call.status(call.target());
+        if (target.isEmpty()) return;
+        FileStatus file = target.get();
+        if (call.type().family != FileSyscall.Family.WRITE) new SyncCalls(holderOf(file), call).syncFile(file);
+        else if (file.isRegular()) new WriteCalls(holderOf(file), call).record(file);
+    }
+
+    private FollowedFolder holderOf(FileStatus file) {
+        for (FollowedFolder folder : folders) if (folder.holds(file)) return folder;
+        return folders.getFirst();
+    }
+
+    /** A call with a single operand concerns only the folder that runs it. */
+    private void followInEach(FileCall call) throws IOException {
+        boolean concernsOne = call.type().operands.size() == 1 && call.type() != FileSyscall.SYNCFS;
+        for (FollowedFolder folder : folders) {
+            boolean hadRun = call.syscall().hasRun();
+            folder.record(call);
+            if (!hadRun && call.syscall().hasRun() && concernsOne) return;
+        }
     }
 
     /** Each folder stays in its place, as a mount point does. */

@@ -19,7 +19,7 @@ record SyncCalls(Session session, FileCall call) {
         else if (session.folder.sharesFileSystemWith(file.get())) syncAll();
     }
 
-    private void syncFile(FileStatus file) throws IOException {
+    void syncFile(FileStatus file) throws IOException {
         Optional<Long> inode = session.folder.inodeOf(file);
         if (inode.isPresent() && session.succeeds(call))
             session.log.add(name(), new FileOp.Sync(inode.get(), call.type() == FileSyscall.FDATASYNC));

@@ -32,8 +32,10 @@ record WriteCalls(Session session, FileCall call) {
 
     void record() throws IOException {
         Optional<FileStatus> target = call.status(call.target()).filter(FileStatus::isRegular);
-        if (target.isEmpty()) return;
-        FileStatus file = target.get();
+        if (target.isPresent()) record(target.get());
+    }
+
+    void record(FileStatus file) throws IOException {
         Optional<Long> inode = session.folder.inodeOf(file);
         Optional<String> output = session.asOutput(file);
         if (inode.isPresent()) write(inode.get(), file);

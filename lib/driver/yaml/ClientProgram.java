@@ -31,6 +31,7 @@ import kit.TextFile;
 import kit.Unchecked;
 import kit.cleanup.Lifeline;
 import kit.simulated.Simulator;
+import kit.simulated.SkippedTime;
 import kit.text.ExactNumbers;
 import kit.text.Json;
 import kit.text.Secrets;
@@ -93,7 +94,7 @@ final class ClientProgram implements AutoCloseable {
                 .put("id", id)
                 .<ObjectNode>setAll(fields)
                 .put("timeout_ms", timeout.toMillis()));
-        var request = new Pending(line, System.nanoTime(), new CompletableFuture<>());
+        var request = new Pending(line, SkippedTime.nanoTime(), new CompletableFuture<>());
         pending.put(id, request);
         if (ended.get() != null) throw new IOException(ended.get());
         outgoing.add(line);
@@ -176,7 +177,7 @@ final class ClientProgram implements AutoCloseable {
     private void watch() {
         while (ended.get() == null) {
             Duration limit = Processors.stretched(timeout.multipliedBy(HANG));
-            oldest().filter(it -> System.nanoTime() - it.sentNanos > limit.toNanos())
+            oldest().filter(it -> SkippedTime.nanoTime() - it.sentNanos > limit.toNanos())
                     .ifPresent(late -> fail(
                             "did not answer within " + limit.toSeconds() + " s: " + brief(late.request),
                             ids.get() == 1

@@ -119,6 +119,7 @@ final class Awaits {
     private void writes(int count) {
         cluster.releaseClients();
         long wanted = requests.writes() + count;
+        cluster.placement.ifPresent(it -> it.aimAtWrites(wanted));
         until(Demand.MANY_WRITES, longestMs(), () -> requests.writes() >= wanted);
     }
 

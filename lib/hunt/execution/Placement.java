@@ -28,9 +28,10 @@ final class Placement {
 
     private static final int OTHER_NODE_PERCENT = 20;
     private static final int IN_FLIGHT_PERCENT = 60;
-    private static final int BURST_PERCENT = 25;
-    private static final int BURST_WRITES = 40;
-    private static final int GROWTH_WRITES = 300;
+    private static final int NO_FURTHER_WRITE_PERCENT = 50;
+    private static final int BURST_PERCENT = 15;
+    private static final int BURST_WRITES = 24;
+    private static final int GROWTH_WRITES = 150;
     private static final int MAX_WRITES_AT_ONCE = 8;
     private static final long BURST_POLL_NANOS = Duration.ofMillis(1).toNanos();
     private static final long STATUS_NANOS = Duration.ofMillis(5).toNanos();
@@ -44,6 +45,7 @@ final class Placement {
     private long latencyNanos = Duration.ofMillis(2).toNanos();
     private long nextTickNanos = System.nanoTime();
     private long waitBeganNanos = System.nanoTime();
+    private long wantedWrites;
     private int ticks;
     private int ticksOfWait;
     private int blindWrites;
@@ -123,6 +125,8 @@ final class Placement {
             burst(BURST_WRITES, tickNanos());
             return;
         }
+        // a recent write serves as well
+        if (System.nanoTime() - last.beganNanos < tickNanos() && dice.chance(NO_FURTHER_WRITE_PERCENT)) return;
         write(servingNode(), writesAtOnce());
         clients.wake(last.node);
         pause(dice.chance(IN_FLIGHT_PERCENT) ? dice.random().nextLong(latencyNanos + 1) : tickNanos(), last::haveEnded);
@@ -145,6 +149,11 @@ final class Placement {
         pause(dice.random().nextLong(latencyNanos + 1), () -> false);
     }
 
+    /** Sets the count of acknowledged writes at which {@link Demand#MANY_WRITES} aims. */
+    void aimAtWrites(long count) {
+        wantedWrites = count;
+    }
+
     void waitBegins(Demand demand) {
         waitBeganNanos = System.nanoTime();
         ticksOfWait = 0;
@@ -163,7 +172,7 @@ final class Placement {
         if (demand.needsWrites() && clients.nodes().isEmpty()) clients.enter(Mode.LIGHT);
         boolean hasNewLeader = knownLeader != leadership.leader();
         if (demand == Demand.MANY_WRITES && last.served && last.haveEnded()) {
-            write(servingNode(), MAX_WRITES_AT_ONCE);
+            write(leaderOrAny(), Math.clamp(wantedWrites - cluster.coverage.requests.writes(), 1, MAX_WRITES_AT_ONCE));
             nextTickNanos = System.nanoTime() + tickNanos();
         }
         var _ = followUp();
@@ -223,7 +232,7 @@ final class Placement {
     private void burst(int writes, long limitNanos) {
         long wanted = cluster.coverage.requests.writes() + writes;
         long end = System.nanoTime() + limitNanos;
-        clients.enter(Mode.FULL);
+        clients.beginBurstAt(leaderOrAny());
         while (cluster.coverage.requests.writes() < wanted && System.nanoTime() - end < 0)
             cluster.wakeup.await(BURST_POLL_NANOS);
         clients.enter(Mode.ASLEEP);
@@ -247,6 +256,10 @@ final class Placement {
             case STEADY -> dice.between(1, 2);
             case BURSTS -> dice.between(1, dice.between(1, MAX_WRITES_AT_ONCE));
         };
+    }
+
+    private int leaderOrAny() {
+        return cluster.target.hasLeader() ? leadership.leader() : servingNode();
     }
 
     private int servingNode() {

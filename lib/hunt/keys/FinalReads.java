@@ -169,7 +169,7 @@ final class FinalReads {
                     read(caller, keys.get(i), writesByKey.get(keys.get(i)), compares);
                 }
         };
-        int readers = round.load() == LoadShape.LIGHT ? READERS : store.saturatingClients() / 2;
+        int readers = round.load() == LoadShape.LIGHT || round.isLean() ? READERS : store.saturatingClients() / 2;
         runner.runOnce(ClientGroup.readers("final-reader", store.connector(), nodes, reader)
                 .count(readers));
         if (abilities.scans() && locally && readable.size() > 1)

@@ -38,6 +38,7 @@ final class LeaseWorkload implements Workload {
     private static final Clause GONE = new Clause("lease.keys-stay-gone", "no key after the end of its lease");
 
     private static final int REST_MS = 50;
+    private static final int LEAN_REST_MS = 150;
     private static final int MAX_HELD = 3;
     private static final int LONG_HOLD_TURNS = 60;
 
@@ -138,7 +139,7 @@ final class LeaseWorkload implements Workload {
         return List.of(ClientGroup.background(
                         "holder", store.impatient(), store.nodes(), Generator.perClient(_ -> new Holder()))
                 .count(store.nodes().size())
-                .restingMs(REST_MS)
+                .restingMs(round.isLean() ? LEAN_REST_MS : REST_MS)
                 .roaming());
     }
 

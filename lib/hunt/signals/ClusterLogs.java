@@ -66,7 +66,8 @@ public final class ClusterLogs implements AutoCloseable {
         List<StoryEvent> events = new ArrayList<>();
         newLines.forEach(log, (line, offset) -> {
             if (isPrivateKey(node, line) || line.isBlank() || events.size() >= MAX_LINES_PER_POLL) return;
-            events.add(StoryEvent.at(times.floorEntry(offset).getValue(), List.of(node), StoryEvent.Kind.LOG, cut(line)));
+            events.add(
+                    StoryEvent.at(times.floorEntry(offset).getValue(), List.of(node), StoryEvent.Kind.LOG, cut(line)));
         });
         return events;
     }
@@ -119,6 +120,7 @@ public final class ClusterLogs implements AutoCloseable {
     @Override
     public void close() {
         timer.close();
-        if (Simulator.isInside()) deployment.nodes().forEach(node -> LogTimes.forget(node.process().log()));
+        if (Simulator.isInside())
+            deployment.nodes().forEach(node -> LogTimes.forget(node.process().log()));
     }
 }

@@ -35,6 +35,9 @@ public final class SignalCheck {
         this.reached = reached;
         // a start may truncate the log
         deployment.nodes().forEach(node -> node.process().beforeEachStart(() -> readLog(node.process())));
+        deployment
+                .processes()
+                .forEach(node -> node.beforeEachStart(() -> assertionFiles.forgetEmptyFilesOf(node.id())));
     }
 
     public synchronized void roundBegins() {

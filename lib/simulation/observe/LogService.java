@@ -42,7 +42,8 @@ public final class LogService implements ControlService {
         int descriptor = call.intArgument(0);
         if ((descriptor != STDOUT && descriptor != STDERR) || writes.isEmpty()) return;
         Path link = OperatingSystem.here().folder(call.thread().outerTid()).resolve("fd/" + descriptor);
-        List<Write> ofFile = writes.get(Unchecked.orElse("", () -> Files.readSymbolicLink(link).getFileName().toString()));
+        List<Write> ofFile = writes.get(Unchecked.orElse(
+                "", () -> Files.readSymbolicLink(link).getFileName().toString()));
         if (ofFile != null) ofFile.add(new Write(link.toFile().length(), kernel.now()));
     }
 
