@@ -12,10 +12,10 @@ record EditReduction(SmallestRun smallest, SeededTrials trials) {
     /** Besides the run's own seed. */
     private static final int FURTHER_SEEDS = 1;
 
-    /** Bisects for the step after which a heal and the checks suffice. */
+    /** Bisects for the step after which a heal and the checks suffice. Those of earlier rounds have passed. */
     void cutTail() {
         if (!smallest.get().isEditable()) return;
-        List<RunLog.Step> steps = smallest.get().run().log().steps();
+        List<RunLog.Step> steps = stepsAfter(smallest.get().occurrence().story().roundMs());
         int tooFew = -1;
         int enough = steps.size();
         while (enough - tooFew > 1 && !trials.isOver()) {
@@ -28,11 +28,13 @@ record EditReduction(SmallestRun smallest, SeededTrials trials) {
 
     /** Steps before the given time stay, since the run would not get to its decisive moment without them. */
     void skipStepsAfter(long atMs) {
-        if (!smallest.get().isEditable()) return;
-        List<RunLog.Step> steps = smallest.get().run().log().steps().stream()
+        if (smallest.get().isEditable()) Reduction.run(Reduction.halves(stepsAfter(atMs)), this::skips, trials::isOver);
+    }
+
+    private List<RunLog.Step> stepsAfter(long atMs) {
+        return smallest.get().run().log().steps().stream()
                 .filter(step -> step.atMs() >= atMs)
                 .toList();
-        Reduction.run(Reduction.halves(steps), this::skips, trials::isOver);
     }
 
     private boolean skips(List<RunLog.Step> steps) {

@@ -4,7 +4,10 @@ import hunt.clusters.Occurrence;
 import hunt.finding.Edits;
 import hunt.runs.Order;
 import hunt.runs.Run;
+import hunt.runs.RunLog;
 import hunt.steps.Script;
+import java.util.List;
+import java.util.function.Predicate;
 
 /** A simulated run, with its occurrence of the finding that is being shrunk. */
 public record FailedRun(Run run, Occurrence occurrence) {
@@ -27,6 +30,14 @@ public record FailedRun(Run run, Occurrence occurrence) {
 
     long faults() {
         return Excerpts.faultsOf(script());
+    }
+
+    List<String> preemptedFunctions(Predicate<Edits.Period> when) {
+        return run.log().holds().stream()
+                .filter(hold -> hold.isAtFunction() && when.test(hold.period()))
+                .map(RunLog.Hold::place)
+                .distinct()
+                .toList();
     }
 
     /** The number of the script's steps that had begun by this time. Earlier clusters of the run had steps, too. */

@@ -49,7 +49,8 @@ public final class ProbeControl {
 
     /** The control of a simulated finding. */
     public static WithoutProbes underSeeds(Script script, SeededTrials trials, Duration budget) {
-        trials.endAt(trials.host().elapsedMs() + budget.toMillis());
+        long endMs = trials.host().elapsedMs() + budget.toMillis();
+        trials.endAt(endMs, endMs);
         List<Script> plain = List.of(Simplification.withoutFailpoints(script));
         SeededTrials.Outcome outcome = trials.search(trials.seeded(plain, SEEDS));
         outcome.failed().ifPresent(trials::discard);

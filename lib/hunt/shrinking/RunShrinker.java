@@ -5,7 +5,6 @@ import hunt.finding.Edits;
 import hunt.finding.Rate;
 import hunt.runs.Order;
 import hunt.runs.Run;
-import hunt.runs.RunLog;
 import hunt.steps.Script;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -76,7 +75,7 @@ public final class RunShrinker {
         FailedRun result = smallest.get();
         List<String> remarks = new ArrayList<>();
         remarks.add("faults in the saved run: " + result.faults() + ", at first " + faultsAtFirst
-                + "; held threads: " + result.run().log().holds().size());
+                + "; preemptions:  " + result.run().log().holds().size());
         if (ranOutOfTime) remarks.add("it may shrink further; --shrink-minutes gives more time");
         Occurrence occurrence = result.occurrence();
         if (result.run().order().kind() != Order.Kind.WARM_UP) {
@@ -100,6 +99,7 @@ public final class RunShrinker {
         during(Phase.SIMPLIFYING, () -> {
             if (!scripts.hasReproduced()) scripts.reproduces(List.of(smallest.get().script()), MOST_SEEDS);
             scripts.dropFaults();
+            scripts.dropPreemptedFunctions();
             scripts.simplifyRest();
         });
         during(Phase.DROPPING_PREEMPTIONS, edits::dropPreemptions);
@@ -136,11 +136,7 @@ public final class RunShrinker {
     private List<Script> excerptsAt(Edits.Period moment) {
         FailedRun failed = smallest.get();
         var near = new Edits.Period(moment.fromMs() - NEAR_MS, moment.toMs() + NEAR_MS);
-        List<String> functions = failed.run().log().holds().stream()
-                .filter(hold -> hold.period().overlaps(near) && hold.isAtFunction())
-                .map(RunLog.Hold::place)
-                .distinct()
-                .toList();
+        List<String> functions = failed.preemptedFunctions(near::overlaps);
         Script script = functions.isEmpty() ? failed.script() : Excerpts.preemptingAt(failed.script(), functions);
         return Excerpts.around(script, failed.stepsBefore(moment.toMs()));
     }
@@ -163,7 +159,7 @@ public final class RunShrinker {
     }
 
     private void enter(Phase phase) {
-        trials.endAt(startMs + (long) (phase.share * budgetMs));
+        trials.endAt(startMs + (long) (phase.share * budgetMs), startMs + budgetMs);
         trials.host().progress(Choices.word(phase).replace('-', ' '));
     }
 }

@@ -2,6 +2,7 @@ package hunt.shrinking;
 
 import hunt.clusters.Occurrence;
 import hunt.steps.Script;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -46,6 +47,17 @@ final class ScriptReduction {
     void dropFaults() {
         simplify(Simplification::ofOtherEpisodes);
         simplify(Simplification::ofSteps);
+    }
+
+    void dropPreemptedFunctions() {
+        if (!hasReproduced()) return;
+        Reduction.run(Reduction.halves(smallest.get().preemptedFunctions(_ -> true)), this::failsWithout, trials::isOver);
+    }
+
+    private boolean failsWithout(List<String> functions) {
+        List<String> left = new ArrayList<>(smallest.get().preemptedFunctions(_ -> true));
+        if (!left.removeAll(functions)) return true;
+        return !left.isEmpty() && accepts(Excerpts.preemptingAt(smallest.get().script(), left));
     }
 
     void simplifyRest() {

@@ -42,7 +42,8 @@ public final class SeededTrials {
     private final Signature sought;
     private final Host host;
     private final SplittableRandom seeds;
-    private long endMs = Long.MAX_VALUE;
+    private long endMs;
+    private long breakOffMs;
 
     /** The hunt that the trials belong to. */
     public interface Host {
@@ -76,9 +77,10 @@ public final class SeededTrials {
         return host;
     }
 
-    /** Runs are broken off at this time of the host. */
-    void endAt(long atMs) {
+    /** A run that is under way at the first time may last until the second, or slow runs would never end. */
+    void endAt(long atMs, long latestMs) {
         endMs = atMs;
+        breakOffMs = latestMs;
     }
 
     boolean isOver() {
@@ -192,7 +194,7 @@ public final class SeededTrials {
 
     private boolean endsInTime(CompletableFuture<Run> run) {
         try {
-            run.get(endMs - host.elapsedMs(), TimeUnit.MILLISECONDS);
+            run.get(breakOffMs - host.elapsedMs(), TimeUnit.MILLISECONDS);
             return true;
         } catch (TimeoutException _) {
             return false;
