@@ -11,7 +11,7 @@ import org.apache.commons.lang3.StringUtils;
  * @param steps those that were taken
  * @param details the messages and threads of {@link Edits#recorded}
  */
-public record RunLog(long beganMs, List<Step> steps, List<Hold> holds, List<StoryEvent> details) {
+public record RunLog(List<Step> steps, List<Hold> holds, List<StoryEvent> details) {
     /** A step by its number in {@link Edits}. */
     public record Step(int number, long atMs) {}
 

@@ -29,7 +29,7 @@ final class Branches {
         Rate branch(long atMs, int count);
     }
 
-    /** Two times, with the branches from each. They are equal if even those from the run's start fail. */
+    /** Two times, with the branches from each. They are equal if even the earliest ones fail. */
     record Moment(Edits.Period period, Rate before, Rate after) {
         boolean isAtStart() {
             return period.fromMs() == period.toMs();
@@ -82,6 +82,10 @@ final class Branches {
 
     private Optional<Long> nextTime(Moment moment, int branches) {
         Edits.Period period = moment.period;
+        // where some branches fail and others pass, a few failures are often luck
+        boolean isNoisy = rates.values().stream().anyMatch(it -> it.failures() > 0 && it.failures() < it.attempts());
+        if (isNoisy && moment.after.attempts() > 0 && moment.after.attempts() < branches)
+            return Optional.of(period.toMs());
         if (period.toMs() - period.fromMs() > 1) return Optional.of(middle(period));
         return Stream.of(period.toMs(), period.fromMs())
                 .filter(atMs -> rateAt(atMs).attempts() < branches)

@@ -17,6 +17,7 @@ record Explanation(Story story, List<String> remarks) {
     /** Fewer failing branches may be luck. */
     private static final int LEAST_BRANCHES = 6;
 
+    private static final double CLEAR_RISE = 0.5;
     private static final String DEFINITION =
             "a branch repeats the run up to a time, and goes on with other delays and orders of threads";
 
@@ -24,8 +25,8 @@ record Explanation(Story story, List<String> remarks) {
     static Explanation of(FailedRun failed, SeededTrials trials, Runnable beforeRecording) {
         Story story = failed.occurrence().story();
         Branches branches = trials.branchesOf(failed);
-        Optional<Branches.Moment> likely = branches.likely(BRANCHES);
         Optional<Branches.Moment> inevitable = branches.inevitable(BRANCHES);
+        Optional<Branches.Moment> likely = branches.likely(BRANCHES).filter(Explanation::isClear);
         List<Branches.Moment> moments = Stream.concat(likely.stream(), inevitable.stream())
                 .distinct()
                 .toList();
@@ -37,6 +38,11 @@ record Explanation(Story story, List<String> remarks) {
         Branches.Moment decisive = Collections.max(moments, Comparator.comparingDouble(Branches.Moment::rise));
         beforeRecording.run();
         return new Explanation(story.with(eventsAt(decisive, failed, trials)), remarks);
+    }
+
+    private static boolean isClear(Branches.Moment moment) {
+        return moment.rise() >= CLEAR_RISE
+                && Math.min(moment.before().attempts(), moment.after().attempts()) >= LEAST_BRANCHES;
     }
 
     /** If timing does not matter, the last fault is the best place to look. */
@@ -56,17 +62,21 @@ record Explanation(Story story, List<String> remarks) {
         return events;
     }
 
-    static String describe(Branches.Moment moment, Story story) {
+    private static String describe(Branches.Moment moment, Story story) {
         Rate after = moment.after();
-        if (moment.isAtStart()) return "from the start of the run, " + counts(after) + " branches failed";
-        boolean isInevitable = after.failures() == after.attempts() && after.attempts() >= LEAST_BRANCHES;
+        if (moment.isAtStart()) return "from before the first step, " + counts(after) + " branches failed";
         return "%s by %s: %s branches from there failed, and %s from %d ms earlier"
                 .formatted(
-                        isInevitable ? "inevitable" : "likely",
+                        verdict(after),
                         story.clock(moment.period().toMs()),
                         counts(after),
                         counts(moment.before()),
                         moment.period().toMs() - moment.period().fromMs());
+    }
+
+    private static String verdict(Rate branches) {
+        if (branches.failures() < branches.attempts()) return "likely";
+        return branches.attempts() < LEAST_BRANCHES ? "perhaps inevitable" : "inevitable";
     }
 
     private static String counts(Rate rate) {

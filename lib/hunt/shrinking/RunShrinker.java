@@ -75,7 +75,7 @@ public final class RunShrinker {
         FailedRun result = smallest.get();
         List<String> remarks = new ArrayList<>();
         remarks.add("faults in the saved run: " + result.faults() + ", at first " + faultsAtFirst
-                + "; preemptions:  " + result.run().log().holds().size());
+                + "; preemptions: " + result.run().log().holds().size());
         if (ranOutOfTime) remarks.add("it may shrink further; --shrink-minutes gives more time");
         Occurrence occurrence = result.occurrence();
         if (result.run().order().kind() != Order.Kind.WARM_UP) {

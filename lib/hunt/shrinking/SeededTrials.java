@@ -3,6 +3,7 @@ package hunt.shrinking;
 import hunt.finding.Edits;
 import hunt.finding.Rate;
 import hunt.finding.Signature;
+import hunt.finding.Story;
 import hunt.finding.StoryEvent;
 import hunt.runs.Order;
 import hunt.runs.Run;
@@ -119,15 +120,14 @@ public final class SeededTrials {
 
     /** Every branch that ends counts, since any other end shows that this failure was avoidable. */
     Branches branchesOf(FailedRun failed) {
-        RunLog log = failed.run().log();
+        List<Long> stepTimesMs = failed.run().log().steps().stream().map(RunLog.Step::atMs).toList();
+        Story story = failed.occurrence().story();
         Branches.Sampler sampler = (atMs, count) -> {
             List<Run> ended = simulate(branched(failed.run().order(), atMs, count), _ -> false);
             return new Rate((int) ended.stream().filter(this::shows).count(), ended.size());
         };
-        return new Branches(
-                sampler,
-                new Edits.Period(log.beganMs(), failed.occurrence().story().endMs()),
-                log.steps().stream().map(RunLog.Step::atMs).toList());
+        long firstMs = stepTimesMs.stream().reduce(story.roundMs(), Math::min);
+        return new Branches(sampler, new Edits.Period(firstMs, story.endMs()), stepTimesMs);
     }
 
     /** Repeats the run to record them. Those of a run with another trace would tell another story. */

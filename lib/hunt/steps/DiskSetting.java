@@ -99,8 +99,8 @@ public final class DiskSetting {
             case DEFAULT ->
                 "Any fsync keeps all names, and a truncation needs an fsync of its file. ext4 may keep more.";
         };
-        return "The power loss was simulated on a FUSE disk. It keeps all synced data, and drops unsynced data."
-                + " It does not see sync or syncfs, so it also drops data that only they made durable."
+        return "The power loss was simulated on a lossy disk. It keeps all synced data, and drops unsynced data."
+                + " On FUSE it does not see sync or syncfs, so it also drops data that only they made durable."
                 + " A torn write keeps the first of the unsynced 512-byte sectors. "
                 + names;
     }

@@ -62,6 +62,6 @@ public final class RunEditor {
                 .toList();
         List<StoryEvent> events =
                 edits.recorded().stream().flatMap(details::events).toList();
-        return new RunLog(StoryTime.millis(beganNanos), List.copyOf(steps), holds, events);
+        return new RunLog(List.copyOf(steps), holds, events);
     }
 }

@@ -76,7 +76,7 @@ class RunShrinkerTest {
     void aFailureUnderEverySeedHasNoDecisiveMoment() {
         shrink(new RacyRuns(1), AMPLE_RUNS);
         assertThat(result.rate(), is(new Rate(10, 10)));
-        assertThat(result.remarks(), hasItem("from the start of the run, 8 of 8 branches failed"));
+        assertThat(result.remarks(), hasItem("from before the first step, 8 of 8 branches failed"));
         assertThat(result.occurrence().story().of(StoryEvent.Kind.DECISIVE), hasSize(0));
     }
 
