@@ -49,7 +49,8 @@ public final class BorrowedFiles {
         Path path = belowRoot(request.path);
         parent = path.getParent();
         borrowed.add(Files.createDirectory(path));
-        for (Path sibling : Leftovers.entries(belowRoot(request.folders.getFirst().resolve("..").normalize()))) {
+        for (Path sibling : Leftovers.entries(
+                belowRoot(request.folders.getFirst().resolve("..").normalize()))) {
             Path link = parent.resolve(sibling.getFileName());
             if (!link.equals(path)) borrowed.add(Files.createSymbolicLink(link, asSeen(sibling)));
         }

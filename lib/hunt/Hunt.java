@@ -9,10 +9,10 @@ import hunt.corpus.HuntMemory;
 import hunt.coverage.Coverage;
 import hunt.coverage.HuntTimes;
 import hunt.coverage.Pace;
+import hunt.inner.InnerRun;
 import hunt.planning.ClusterReplayer;
 import hunt.planning.CorpusReplays;
 import hunt.planning.Exploration;
-import hunt.runs.InnerRun;
 import hunt.shrinking.FoundCase;
 import hunt.shrinking.ProbeControl;
 import hunt.shrinking.Reproducer;
@@ -73,7 +73,12 @@ public final class Hunt {
         states = new StatePhase(c, targets, times.searchMs());
         stateReplays = new StateReplays(c, targets);
         summary = new HuntSummary(
-                c, coverage, findings, memory, clusters.probes::coverage, it -> states.addTo(it, coverage.rounds() > 0));
+                c,
+                coverage,
+                findings,
+                memory,
+                clusters.probes::coverage,
+                it -> states.addTo(it, coverage.rounds() > 0));
     }
 
     private long huntedMs() {

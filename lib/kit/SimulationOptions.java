@@ -113,7 +113,8 @@ public final class SimulationOptions {
     public static boolean suit(Case c) {
         return !c.run.sharesJvm()
                 && Files.isRegularFile(c.header().file())
-                && c.options().flagsGiven().stream().allMatch(flag -> conflictOf(flag).isEmpty());
+                && c.options().flagsGiven().stream()
+                        .allMatch(flag -> conflictOf(flag).isEmpty());
     }
 
     void validate(List<String> givenFlags) {

@@ -21,7 +21,9 @@ final class Hunts {
 
     /** The number of rounds that keeps the jobs of {@code --jobs} busy. A simulated hunt does that by itself. */
     static int rounds(RunOptions asked, List<CaseFile> selected) {
-        return asked.jobs != null && areAll(selected) && !asked.options.simulation().isOn()
+        return asked.jobs != null
+                        && areAll(selected)
+                        && !asked.options.simulation().isOn()
                 ? Math.max(asked.rounds(), asked.jobs / selected.size())
                 : asked.rounds();
     }

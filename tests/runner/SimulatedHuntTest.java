@@ -20,7 +20,8 @@ class SimulatedHuntTest {
     private static final String NAME = "001_hunts";
     private static final String TAGGED = "//TAGS hunt";
     private static final String[] ONE_RUN =
-            "--simulate --seed 7 --jobs 1 --minutes 0.0001 --shrink-minutes 0 --faults pause --no-probes".split(" ", -1);
+            "--simulate --seed 7 --jobs 1 --minutes 0.0001 --shrink-minutes 0 --faults pause --no-probes"
+                    .split(" ", -1);
 
     /** Takes the statements for the rounds after the warm-up. */
     private static String hunt(String inRuns) {
@@ -54,7 +55,8 @@ class SimulatedHuntTest {
             var first = repository.run(ONE_RUN);
             assertThat(first.output(), first.verdicts(), is(Map.of(NAME, "FAIL")));
             Path saved = repository.caseFolder(NAME).toRealPath();
-            String trace = "trace " + SavedRun.read(SavedRun.fileOf(saved).orElseThrow()).trace();
+            String trace = "trace "
+                    + SavedRun.read(SavedRun.fileOf(saved).orElseThrow()).trace();
             assertThat(first.output(), stringContainsInOrder("server.is-fixed", trace, "had the same trace"));
 
             Files.writeString(repository.root.resolve("notes.txt"), "no node reads this");
@@ -72,14 +74,17 @@ class SimulatedHuntTest {
 
     @Test
     void aGreenHuntAddsUpItsRunsAndKeepsNoneOfTheirFiles() throws Exception {
-        try (var repository = new SyntheticRepository().with(NAME, "", hunt("c.check(\"run.is-checked\", 1, is(1));"))) {
+        try (var repository =
+                new SyntheticRepository().with(NAME, "", hunt("c.check(\"run.is-checked\", 1, is(1));"))) {
             var ended = repository.run(ONE_RUN);
             assertThat(ended.output(), ended.verdicts(), is(Map.of(NAME, "PASS")));
             Path folder = repository.caseFolder(NAME);
             Map<String, Integer> evaluations = Result.read(folder.resolve("result.json")).checks().stream()
                     .collect(Collectors.toMap(Result.CheckResult::id, Result.CheckResult::evaluations));
             JsonNode figures = Json.MAPPER.readTree(folder.resolve("hunt.json").toFile());
-            assertThat(evaluations.get("001/round.is-checked"), is(figures.path("rounds").asInt()));
+            assertThat(
+                    evaluations.get("001/round.is-checked"),
+                    is(figures.path("rounds").asInt()));
             assertThat(evaluations.keySet(), hasItems("001/run.is-checked", "001/case.goes-on"));
             assertThat(figures.at("/simulation/faults").asInt(), greaterThan(0));
             assertThat(SavedFinding.filesOf("run1", folder), is(empty()));

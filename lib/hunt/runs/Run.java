@@ -11,7 +11,8 @@ import kit.Verdict;
  *
  * @param name begins the names of its files, and is the cluster of its occurrences
  */
-public record Run(String name, Order order, String trace, long beganNanos, long endedNanos, RunReport report, RunLog log) {
+public record Run(
+        String name, Order order, String trace, long beganNanos, long endedNanos, RunReport report, RunLog log) {
     /** Includes those that the ledger excuses. */
     public List<Finding> findings() {
         return report.tally().findings();

@@ -33,7 +33,7 @@ public record RunReport(
         ReplayedFaults.Hits hits,
         boolean probed,
         List<Problem> problems) {
-    static final FunctionCoverage NO_FUNCTIONS = new FunctionCoverage(List.of());
+    public static final FunctionCoverage NO_FUNCTIONS = new FunctionCoverage(List.of());
 
     /** The verdict is SKIP for a script that the cluster cannot have. */
     public record Problem(Verdict verdict, String reason) {

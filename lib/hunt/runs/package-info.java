@@ -1,2 +1,2 @@
-/** The runs of a simulated hunt: their orders and reports, and the loop that carries them out inside a simulation. */
+/** The orders and reports of the runs of a simulated hunt. */
 package hunt.runs;

@@ -64,13 +64,15 @@ public final class HuntSummary {
         ObjectNode json = figures.deepCopy();
         findings.addTo(json);
         memory.addTo(json);
-        ResultFile.keep(c.workspace().file("hunt.json"), Secrets.mask(json.toString()).getBytes(UTF_8));
+        ResultFile.keep(
+                c.workspace().file("hunt.json"), Secrets.mask(json.toString()).getBytes(UTF_8));
     }
 
     private void saveFunctions() {
         FunctionCoverage reached = functions.get();
         coverage.functionsRan(reached);
         if (!reached.packages().isEmpty())
-            ResultFile.keep(c.workspace().file("functions.json"), Json.line(reached).getBytes(UTF_8));
+            ResultFile.keep(
+                    c.workspace().file("functions.json"), Json.line(reached).getBytes(UTF_8));
     }
 }

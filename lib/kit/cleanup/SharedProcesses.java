@@ -25,6 +25,8 @@ public final class SharedProcesses {
 
     static boolean contains(Path folder) { return FOLDERS.contains(folder); }
 
+    public static Set<ProcessHandle> running() { return Set.copyOf(ENDINGS.keySet()); }
+
     /** Ends them all; a second call does nothing. */
     public static void endAll() { ENDINGS.keySet().forEach(SharedProcesses::end); }
 

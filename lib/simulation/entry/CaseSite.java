@@ -52,7 +52,8 @@ public final class CaseSite implements SimulationSite {
         var console = new CaseConsole(header, options, seed, folder, host.isPresent());
         console.begin();
         Case.Host listener = host.orElse(new ConsoleHost(header, console));
-        return runUntilSignal(new SimulatedCase(repository, header, options, seed, folder, listener, SimulationOptions.FLAGS));
+        return runUntilSignal(
+                new SimulatedCase(repository, header, options, seed, folder, listener, SimulationOptions.FLAGS));
     }
 
     private static Result runUntilSignal(SimulatedCase c) {
@@ -89,7 +90,8 @@ public final class CaseSite implements SimulationSite {
     private static boolean seemsToHunt(SimulatedCase c) {
         Optional<SavedRun> replayed = c.options().simulation().replayOf().map(SavedRun::read);
         if (replayed.isPresent()) return replayed.get().huntRun().isPresent();
-        return c.header().tags().contains(HuntOptions.TAG) && c.options().log().schedule().isEmpty();
+        return c.header().tags().contains(HuntOptions.TAG)
+                && c.options().log().schedule().isEmpty();
     }
 
     private static Result resultOf(SimulatedCase c, RealTimeLimit limit) {

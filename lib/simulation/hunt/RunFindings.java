@@ -118,7 +118,8 @@ final class RunFindings {
         Predicate<Run> keepsFiles = _ -> c.options().keepArtifacts();
         Run warmUp = pool.warmUpAgain(keepsFiles);
         for (Run run : runs) {
-            boolean goesOn = run.order().kind() != Order.Kind.WARM_UP && warmUp.report().problem().isEmpty();
+            boolean goesOn = run.order().kind() != Order.Kind.WARM_UP
+                    && warmUp.report().problem().isEmpty();
             Run second = goesOn ? RunPool.await(pool.submit(run.order(), keepsFiles)) : warmUp;
             c.announce(run.name() + ", trace " + run.trace() + ", is " + exactness(run, second));
         }

@@ -50,10 +50,13 @@ final class RunPool implements Runs, AutoCloseable {
     RunPool(Case c, HuntedCase hunted) {
         this.c = c;
         boots.add(hunted);
-        long fitting = OperatingSystem.here().availableMib() / Math.max(1, c.header().memoryMib());
-        int wanted = Math.min(c.options().simulation().simulations(), Runtime.getRuntime().availableProcessors());
+        long fitting =
+                OperatingSystem.here().availableMib() / Math.max(1, c.header().memoryMib());
+        int wanted = Math.min(
+                c.options().simulation().simulations(), Runtime.getRuntime().availableProcessors());
         size = Math.clamp(fitting, 1, wanted);
-        threads = Executors.newFixedThreadPool(size, Thread.ofPlatform().daemon().name("runs-", 1).factory());
+        threads = Executors.newFixedThreadPool(
+                size, Thread.ofPlatform().daemon().name("runs-", 1).factory());
     }
 
     /** Must come before any run. */

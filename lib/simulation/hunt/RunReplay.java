@@ -78,7 +78,8 @@ final class RunReplay {
         if (isSame) c.announce("exact: the saved run has the same inputs and trace");
         else
             c.announce("not exact: the saved run has the same inputs, but trace " + saved.trace()
-                    + Replays.difference(HuntedCase.callLog(folder, earlier.name()), HuntedCase.callLog(own, run.name())));
+                    + Replays.difference(
+                            HuntedCase.callLog(folder, earlier.name()), HuntedCase.callLog(own, run.name())));
         return isSame;
     }
 
@@ -95,8 +96,10 @@ final class RunReplay {
         Rate rate = recipe.map(SavedFinding.Recipe::rate).orElse(Rate.UNKNOWN);
         int seeds = given.orElseGet(() -> seedsFor(c, rate.replaySeeds()));
         c.announce("trying the same steps under " + Coverage.counted(seeds, "seed"));
-        var trials = new SeedTrials(c, pool, results, orderOf(recipe.map(SavedFinding.Recipe::steps).orElse(earlier.steps())));
-        boolean hasFailed = trials.run(seeds, Run::hasFailed, () -> !new HuntTimes(c).left().isPositive());
+        var trials = new SeedTrials(
+                c, pool, results, orderOf(recipe.map(SavedFinding.Recipe::steps).orElse(earlier.steps())));
+        boolean hasFailed =
+                trials.run(seeds, Run::hasFailed, () -> !new HuntTimes(c).left().isPositive());
         results.coverage.attemptsBegun.set(trials.ended());
         results.coverage.attemptsPassed.set(trials.passed());
         if (!hasFailed) trials.gap(seeds).ifPresentOrElse(c::untested, () -> announcePass(seeds, rate));

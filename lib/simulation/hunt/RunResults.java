@@ -31,7 +31,7 @@ final class RunResults {
     private final List<String> unfinished = new ArrayList<>();
     private final Set<String> reachedFunctions = new HashSet<>();
     private final AtomicInteger gaps = new AtomicInteger();
-    private FunctionCoverage functions = new FunctionCoverage(List.of());
+    private FunctionCoverage functions = RunReport.NO_FUNCTIONS;
     private int runs;
     private long virtualNanos;
 
@@ -69,7 +69,9 @@ final class RunResults {
 
     /** Takes its checks and its lack of a verdict, but not its coverage. */
     void addFailuresOf(Run run) {
-        c.trail().note(run.name() + ": trace " + run.trace() + ", " + Coverage.counts(run.report().coverage().faults()));
+        c.trail()
+                .note(run.name() + ": trace " + run.trace() + ", "
+                        + Coverage.counts(run.report().coverage().faults()));
         boolean isNews = findings.add(run);
         run.report().problem().ifPresent(problem -> unfinished.add(run.name() + ": " + problem.reason()));
         if (run.gap().isPresent() && gaps.getAndIncrement() < MAX_KEPT_GAPS)
@@ -81,7 +83,8 @@ final class RunResults {
     /** Ends the case as ERROR if a run did not finish, unless it has failed anyway. */
     void requireFinished() {
         if (!unfinished.isEmpty() && !findings.exist())
-            throw new SetupError(Coverage.counted(unfinished.size(), "run") + " did not finish; " + unfinished.getFirst());
+            throw new SetupError(
+                    Coverage.counted(unfinished.size(), "run") + " did not finish; " + unfinished.getFirst());
     }
 
     String headline() {

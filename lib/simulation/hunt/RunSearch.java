@@ -55,7 +55,10 @@ final class RunSearch {
     private Optional<Order> nextOrder(long endMs) {
         if (results.coverage.cannotHaveFaults()) return Optional.empty();
         if (turn == 0 || c.elapsedMs() < endMs) return Optional.of(draw(List.of()));
-        Optional<String> overdue = results.coverage.untested(Repertoire.named(c.options().hunt().faults())).stream()
+        Optional<String> overdue = results
+                .coverage
+                .untested(Repertoire.named(c.options().hunt().faults()))
+                .stream()
                 .filter(name -> overtime.count(name) < OVERTIME_RUNS)
                 .findFirst();
         overdue.ifPresent(overtime::add);

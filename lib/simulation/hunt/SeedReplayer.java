@@ -22,7 +22,9 @@ record SeedReplayer(Case c, RunPool pool, RunResults results, int nodes) impleme
     public boolean isGone(
             KeptFinding finding, Script script, Predicate<List<Finding>> cameAgain, BooleanSupplier isOver) {
         requireFit(finding, script);
-        int seeds = finding.status() == KeptFinding.Status.NO_LONGER_SEEN ? 1 : RunReplay.seedsFor(c, finding.origin().seeds());
+        int seeds = finding.status() == KeptFinding.Status.NO_LONGER_SEEN
+                ? 1
+                : RunReplay.seedsFor(c, finding.origin().seeds());
         var trials = new SeedTrials(c, pool, results, Order.of(script, 0));
         if (trials.run(seeds, run -> cameAgain.test(run.findings()), isOver)) return false;
         Optional<String> gap = trials.gap(seeds);

@@ -62,14 +62,21 @@ public final class SimulatedHunt {
             }
         };
         Result result = SplitCase.runOuter(
-                given.repository(), given.options(), given.host(), given.seed(), given.folder().getParent(), body);
+                given.repository(),
+                given.options(),
+                given.host(),
+                given.seed(),
+                given.folder().getParent(),
+                body);
         return hunted.hasEndedWithoutHunt() ? Optional.empty() : Optional.of(result);
     }
 
     private void run(HuntedCase hunted) {
         // read at once, so that a hunt that ends early does not report them as ignored
         long searchMs = times.searchMs();
-        Duration shrinkTime = replay.isEmpty() ? times.shrinking() : c.options().log().shrinkTime().orElse(Duration.ZERO);
+        Duration shrinkTime = replay.isEmpty()
+                ? times.shrinking()
+                : c.options().log().shrinkTime().orElse(Duration.ZERO);
         try {
             step("warm up", () -> c.setUp(() -> warmUp(hunted)));
             if (hunted.hasEndedWithoutHunt()) return;
@@ -98,7 +105,8 @@ public final class SimulatedHunt {
     }
 
     private void warmUp(HuntedCase hunted) {
-        boolean isWanted = c.options().keepArtifacts() || replay.filter(RunReplay::isOfWarmUp).isPresent();
+        boolean isWanted = c.options().keepArtifacts()
+                || replay.filter(RunReplay::isOfWarmUp).isPresent();
         warmUp = pool.warmUp(run -> isWanted || results.needsFiles(run));
         if (!hunted.hasEndedWithoutHunt()) results.addWarmUp(warmUp);
     }
@@ -109,7 +117,8 @@ public final class SimulatedHunt {
                 replayEarlierFindings();
                 long timeMs = Math.min(wantedMs, times.left().toMillis());
                 if (!foundEnough()) new RunSearch(c, pool, results, memory).run(timeMs, this::foundEnough);
-                if (!findings.exist()) results.addFailuresOf(RunPool.await(pool.submit(Order.END, results::needsFiles)));
+                if (!findings.exist())
+                    results.addFailuresOf(RunPool.await(pool.submit(Order.END, results::needsFiles)));
             });
         summary.print(foundEnough());
         if (!foundEnough()) gap().ifPresent(c::untested);
@@ -123,7 +132,8 @@ public final class SimulatedHunt {
                     results.add(RunPool.await(pool.submit(order, results::needsFiles)));
         if (foundEnough()) return;
         long endMs = c.elapsedMs() + times.corpusReplaysMs();
-        var replayer = new SeedReplayer(c, pool, results, warmUp.report().coverage().totals().nodes());
+        var replayer = new SeedReplayer(
+                c, pool, results, warmUp.report().coverage().totals().nodes());
         new CorpusReplays(c, memory, replayer).run(() -> foundEnough() || c.elapsedMs() > endMs);
     }
 

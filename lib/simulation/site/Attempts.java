@@ -1,6 +1,6 @@
 package simulation.site;
 
-import hunt.runs.InnerRun;
+import hunt.inner.InnerRun;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package simulation.site;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import hunt.runs.InnerRun;
+import hunt.inner.InnerRun;
 import hunt.runs.Order;
 import hunt.runs.Run;
 import hunt.runs.RunReport;
@@ -67,7 +67,10 @@ final class RunSimulation {
     /** Empty if it has only filled a cache, and must be repeated. */
     Optional<Run> runIn(SandboxSpec spec) {
         try (Sandbox started = Sandbox.start(spec);
-                var events = new CaseEvents(request.listener().orElse(c.host()), files, request.listener().isPresent())) {
+                var events = new CaseEvents(
+                        request.listener().orElse(c.host()),
+                        files,
+                        request.listener().isPresent())) {
             box = started;
             Outcome outcome = await(prepare(events));
             if (outerWork.needsRestart()) return Optional.empty();
@@ -101,7 +104,8 @@ final class RunSimulation {
     private Outcome await(Simulation simulation) {
         request.limit().watch(simulation::cancel);
         try {
-            if (warmUp.isPresent()) return resume(simulation, warmUp.get().checkpoint.orElseThrow());
+            if (warmUp.isPresent())
+                return resume(simulation, warmUp.get().checkpoint.orElseThrow());
             WarmUp ended = simulation.seed(c.seed()).runToCheckpoint();
             checkpoint = ended.checkpoint();
             return ended.outcome();
@@ -136,7 +140,10 @@ final class RunSimulation {
         for (JsonNode occurrence : tree.path("occurrences")) ((ObjectNode) occurrence).put("cluster", request.name());
         for (JsonNode failure : tree.findParents("picture"))
             if (failure.has("got"))
-                ((ObjectNode) failure).put("picture", request.name() + "-" + failure.get("picture").asText());
+                ((ObjectNode) failure)
+                        .put(
+                                "picture",
+                                request.name() + "-" + failure.get("picture").asText());
         return Json.MAPPER.treeToValue(tree, type);
     }
 
@@ -159,7 +166,8 @@ final class RunSimulation {
     }
 
     private Run conclude(RunReport report) {
-        var run = new Run(request.name(), request.order(), kernel.trace().hash(), beganNanos, kernel.now(), report, editor.log());
+        var run = new Run(
+                request.name(), request.order(), kernel.trace().hash(), beganNanos, kernel.now(), report, editor.log());
         if (!isKept && !request.limit().isInterrupted() && request.keepsFiles().test(run)) keep(run);
         return run;
     }
@@ -171,7 +179,8 @@ final class RunSimulation {
                 .map(Finding::check)
                 .distinct()
                 .toList();
-        var ofHunt = List.of(new SavedRun.HuntRun(run.name(), run.order(), run.report().steps()));
+        var ofHunt = List.of(
+                new SavedRun.HuntRun(run.name(), run.order(), run.report().steps()));
         RunInputs inputs = kernel.get(MachineCalls.class).inputs();
         new SavedRun(SavedRun.argumentsOf(c), c.seed(), run.trace(), failed, SavedRun.startOf(box), inputs, ofHunt)
                 .write(SavedRun.fileIn(c.folder(), run.name()));

@@ -48,7 +48,9 @@ public record SavedRun(
         List<String> failedChecks,
         Map<String, String> start,
         RunInputs inputs,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY) List<HuntRun> ofHunt) {
+
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+        List<HuntRun> ofHunt) {
     static final String FILE = "simulation.json";
 
     /** The steps are those that ran, for a replay that cannot be exact. An unfinished run may have none. */
@@ -89,17 +91,17 @@ public record SavedRun(
     /** Takes the file, or the folder of a whole case. */
     public static SavedRun read(Path path) {
         Path file = Files.isDirectory(path) ? path.resolve(FILE) : path;
-        var reader = Json.MAPPER
-                .readerFor(SavedRun.class)
-                .with(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES);
+        var reader = Json.MAPPER.readerFor(SavedRun.class).with(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES);
         return Unchecked.orThrow(
-                () -> Optional.<SavedRun>ofNullable(reader.readValue(file.toFile())).orElseThrow(IOException::new),
+                () -> Optional.<SavedRun>ofNullable(reader.readValue(file.toFile()))
+                        .orElseThrow(IOException::new),
                 e -> new UsageError(CommandText.path(file) + " is not a saved simulation: " + defectOf(e)));
     }
 
     private static String defectOf(Exception e) {
         JsonParseException syntax = ExceptionUtils.throwableOfType(e, JsonParseException.class);
-        if (syntax != null) return "its JSON is broken in line " + syntax.getLocation().getLineNr();
+        if (syntax != null)
+            return "its JSON is broken in line " + syntax.getLocation().getLineNr();
         if (e instanceof FileNotFoundException) return "it cannot be read";
         if (!(e instanceof JsonMappingException mapping) || mapping.getPath().isEmpty()) return "it has no JSON object";
         return "the key '" + mapping.getPath().getFirst().getFieldName() + "' is missing, unknown or has a wrong value";
@@ -113,7 +115,8 @@ public record SavedRun(
     }
 
     public static String replayCommand(Path path) {
-        return CommandText.command("replay " + CommandText.quoted(CommandText.path(path).toString()));
+        return CommandText.command(
+                "replay " + CommandText.quoted(CommandText.path(path).toString()));
     }
 
     public Optional<HuntRun> huntRun() {

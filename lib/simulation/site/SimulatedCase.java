@@ -38,14 +38,15 @@ public record SimulatedCase(
             "--minutes", "--shrink-minutes", "--keep-going", "--corpus", "--no-corpus", "--runs", "--keep-artifacts");
 
     public SimulatedCase asHunt() {
-        List<String> flags = Stream.concat(outerFlags.stream(), COORDINATOR_FLAGS.stream()).toList();
+        List<String> flags =
+                Stream.concat(outerFlags.stream(), COORDINATOR_FLAGS.stream()).toList();
         return new SimulatedCase(repository, header, options, seed, folder, host, flags);
     }
 
     /** The given flags in a fixed order, without the outer ones and these. */
     List<String> flagsWithout(String... others) {
-        return options.sortedFlagsWithout(Stream.concat(outerFlags.stream(), Stream.of(others))
-                .toList());
+        return options.sortedFlagsWithout(
+                Stream.concat(outerFlags.stream(), Stream.of(others)).toList());
     }
 
     void nameHiddenPaths(MachineCalls machine) {

@@ -81,7 +81,8 @@ class SiteInputsTest {
 
     private String defectOf(String json) throws IOException {
         Files.writeString(folder.resolve(SavedRun.FILE), json);
-        String message = assertThrows(UsageError.class, () -> SavedRun.read(folder)).getMessage();
+        String message =
+                assertThrows(UsageError.class, () -> SavedRun.read(folder)).getMessage();
         return StringUtils.substringAfter(message, " is not a saved simulation: ");
     }
 

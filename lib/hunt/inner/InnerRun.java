@@ -1,5 +1,6 @@
-package hunt.runs;
+package hunt.inner;
 
+import com.google.common.collect.Sets;
 import hunt.Target;
 import hunt.clusters.ClusterRun;
 import hunt.clusters.Clusters;
@@ -12,10 +13,13 @@ import hunt.coverage.Pace;
 import hunt.coverage.RunCoverage;
 import hunt.execution.StepGate;
 import hunt.planning.SimulatedRuns;
+import hunt.runs.Order;
+import hunt.runs.RunReport;
 import hunt.steps.Repertoire;
 import hunt.steps.Script;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 import kit.Case;
 import kit.CaseTally;
@@ -24,6 +28,7 @@ import kit.SplitCase;
 import kit.Unchecked;
 import kit.UsageError;
 import kit.Verdict;
+import kit.cleanup.SharedProcesses;
 import kit.simulated.Simulator;
 import kit.text.Json;
 import kit.verdict.Ending;
@@ -84,11 +89,13 @@ public final class InnerRun {
         report(RunReport.NO_FUNCTIONS, problems);
     }
 
-    /** Leaves no file and no garbage, since each run gets a copy of both. */
+    /** Leaves no server, file or garbage, since each run would need a copy of them. */
     private void warmUp() {
+        Set<ProcessHandle> ofCase = SharedProcesses.running();
         ClusterRun run = draws.warmUp(coverage);
         clusters.repeatIfUndecided(run, run.script());
         report(clusters.probes.coverage(), List.of());
+        Sets.difference(SharedProcesses.running(), ofCase).forEach(SharedProcesses::end);
         clusters.deleteFiles();
         occurrences.clear();
         coverage = coverage.forRun();
