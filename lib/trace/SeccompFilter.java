@@ -12,6 +12,7 @@ final class SeccompFilter {
     private static final int LOAD = 0x20;
     private static final int IF_EQUAL = 0x15;
     private static final int IF_GREATER = 0x25;
+    private static final int IF_AT_LEAST = 0x35;
     private static final int IF_ANY_BIT = 0x45;
     private static final int RETURN = 0x06;
     private static final int TRACE = 0x7ff00000;
@@ -58,7 +59,7 @@ final class SeccompFilter {
             ByteBuffer.allocate(MAX_INSTRUCTIONS * Long.BYTES).order(ByteOrder.LITTLE_ENDIAN);
 
     /** A call that is not free always stops. All numbers above {@link #MAX_NUMBER} are treated as that one. */
-    SeccompFilter(List<SyscallRule> rules, IntPredicate isFree) {
+    SeccompFilter(List<SyscallExemption> exemptions, List<SyscallRule> rules, IntPredicate isFree) {
         HARMLESS_I386.forEach(this::allowI386);
         add(LOAD, ARCHITECTURE);
         addJump(IF_EQUAL, X86_64, 1, 0);
@@ -66,6 +67,7 @@ final class SeccompFilter {
         add(LOAD, NUMBER);
         addJump(IF_ANY_BIT, X32_BIT, 0, 1);
         add(RETURN, TRACE);
+        exemptions.forEach(this::allow);
         rules.forEach(this::add);
         for (int number = 0; number <= MAX_NUMBER; number++) {
             if (number < MAX_NUMBER && isFree.test(number) == isFree.test(number + 1)) continue;
@@ -82,6 +84,15 @@ final class SeccompFilter {
         add(LOAD, ARGUMENTS + call.argument() * Long.BYTES);
         addJump(IF_ANY_BIT, call.forbiddenBits(), 1, 0);
         add(RETURN, ALLOW);
+    }
+
+    private void allow(SyscallExemption call) {
+        addJump(IF_EQUAL, call.number(), 0, 5);
+        add(LOAD, ARGUMENTS + call.argument() * Long.BYTES);
+        addJump(IF_AT_LEAST, call.first(), 0, 2);
+        addJump(IF_GREATER, call.last(), 1, 0);
+        add(RETURN, ALLOW);
+        add(LOAD, NUMBER);
     }
 
     private void add(SyscallRule rule) {

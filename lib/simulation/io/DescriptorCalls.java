@@ -13,6 +13,7 @@ final class DescriptorCalls implements Lifecycle {
     private static final int CLOSE_RANGE_UNSHARE = 2;
     private static final int CLOSE_RANGE_CLOEXEC = 4;
     private static final int F_DUPFD = 0;
+    private static final int F_GETFD = 1;
     private static final int F_SETPIPE_SZ = 1031;
     private static final int O_ASYNC = 020000;
     private static final int FIONBIO = 0x5421;
@@ -35,6 +36,7 @@ final class DescriptorCalls implements Lifecycle {
         kernel.handle(Sys.DUP, DescriptorCalls::duplicate);
         kernel.handle(this::replace, Sys.DUP2, Sys.DUP3);
         kernel.handle(Sys.FCNTL, this::fcntl);
+        kernel.exempt(Sys.FCNTL, 1, F_GETFD, Flags.F_GETFL);
         kernel.handle(Sys.IOCTL, DescriptorCalls::ioctl);
     }
 

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import trace.SyscallExemption;
 import trace.TraceListener;
 
 /**
@@ -35,6 +36,7 @@ public final class Kernel {
     final CallTable table = new CallTable();
     final ProcessTree tree = new ProcessTree(this);
     final List<TraceListener> traceListeners = new ArrayList<>();
+    final List<SyscallExemption> exemptions = new ArrayList<>();
     final Deque<AutoCloseable> resources = new ArrayDeque<>();
     final ReadyThreads ready;
     final Scheduler scheduler;
@@ -64,6 +66,11 @@ public final class Kernel {
     /** The handler gets only the calls whose argument has a bit of the mask. The others need not stop the thread. */
     public void handleIf(Sys call, int argument, int mask, CallHandler handler) {
         table.addIf(call, argument, mask, handler);
+    }
+
+    /** Linux alone gets the calls whose argument lies in the inclusive range, which saves their stops. */
+    public void exempt(Sys call, int argument, int first, int last) {
+        exemptions.add(new SyscallExemption(call.number(), argument, first, last));
     }
 
     public boolean hasHandler(Sys call) {

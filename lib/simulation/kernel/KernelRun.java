@@ -10,6 +10,7 @@ import kit.Unchecked;
 import kit.verdict.KitFailure;
 import org.apache.commons.lang3.exception.ExceptionUtils;
 import trace.ScheduledThread;
+import trace.SyscallExemption;
 import trace.SyscallRule;
 import trace.ThreadScheduler;
 import trace.Tracer;
@@ -77,6 +78,11 @@ public final class KernelRun implements ThreadScheduler, AutoCloseable {
     @Override
     public List<SyscallRule> syscalls() {
         return kernel.table.conditionalRules();
+    }
+
+    @Override
+    public List<SyscallExemption> exemptions() {
+        return kernel.exemptions;
     }
 
     @Override

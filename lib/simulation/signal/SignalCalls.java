@@ -19,6 +19,9 @@ public final class SignalCalls {
         var actions = new SignalActions();
         kernel.add(actions);
         kernel.handleIf(Sys.RT_SIGACTION, 1, ANY_BIT, actions);
+        kernel.exempt(Sys.RT_SIGACTION, 0, 0, Signal.SEGV - 1);
+        kernel.exempt(Sys.RT_SIGACTION, 0, Signal.SEGV + 1, Signal.CHLD - 1);
+        kernel.exempt(Sys.RT_SIGACTION, 0, Signal.CHLD + 1, Signal.LAST);
 
         var parentDeath = new ParentDeath(kernel, signals);
         kernel.add(parentDeath);
