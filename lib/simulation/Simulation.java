@@ -138,7 +138,9 @@ public final class Simulation {
 
     /** Some obstacles, such as a missing feature of Linux, show only in an attempt. */
     private void tryToRestore(Checkpoint checkpoint) {
-        Outcome trial = of(spec).resume(checkpoint, "").onResume(kernel -> kernel.stop("restored")).run();
+        Outcome trial = of(spec).resume(checkpoint, "")
+                .onResume(kernel -> kernel.stop("restored"))
+                .run();
         if (trial.ending() != Ending.STOPPED)
             checkpoint.discardImage(trial.reason().lines().findFirst().orElse("the restored command ends at once"));
     }

@@ -84,7 +84,8 @@ public final class Tracer {
         listeners.forEach(it -> it.attached(this));
         if (!hasFilter()) return Optional.empty();
         try {
-            List<SyscallExemption> exemptions = scheduler.map(ThreadScheduler::exemptions).orElse(List.of());
+            List<SyscallExemption> exemptions =
+                    scheduler.map(ThreadScheduler::exemptions).orElse(List.of());
             new SeccompFilter(exemptions, rules, this::isFree).install(new Injection(ptrace, tracees.get(process)));
             ptrace.resume(process, 0);
             return Optional.empty();

@@ -21,7 +21,26 @@ final class CheckpointCall implements CallHandler {
     private static final Duration MAX_DELAY = Duration.ofSeconds(1);
 
     /** The calls that have had no effect while they wait. */
-    private static final Set<Sys> REPEATABLE = Set.of(Sys.FUTEX, Sys.NANOSLEEP, Sys.CLOCK_NANOSLEEP, Sys.POLL, Sys.PPOLL, Sys.SELECT, Sys.PSELECT6, Sys.EPOLL_WAIT, Sys.EPOLL_PWAIT, Sys.EPOLL_PWAIT2, Sys.READ, Sys.READV, Sys.ACCEPT, Sys.ACCEPT4, Sys.WAIT4, Sys.WAITID, Sys.PAUSE, Sys.RT_SIGSUSPEND, Sys.RT_SIGTIMEDWAIT);
+    private static final Set<Sys> REPEATABLE = Set.of(
+            Sys.FUTEX,
+            Sys.NANOSLEEP,
+            Sys.CLOCK_NANOSLEEP,
+            Sys.POLL,
+            Sys.PPOLL,
+            Sys.SELECT,
+            Sys.PSELECT6,
+            Sys.EPOLL_WAIT,
+            Sys.EPOLL_PWAIT,
+            Sys.EPOLL_PWAIT2,
+            Sys.READ,
+            Sys.READV,
+            Sys.ACCEPT,
+            Sys.ACCEPT4,
+            Sys.WAIT4,
+            Sys.WAITID,
+            Sys.PAUSE,
+            Sys.RT_SIGSUSPEND,
+            Sys.RT_SIGTIMEDWAIT);
 
     private final Kernel kernel;
     private final Consumer<SimThread> action;
@@ -46,7 +65,10 @@ final class CheckpointCall implements CallHandler {
     static List<SimThread> busyThreads(Kernel kernel) {
         return kernel.processes().stream()
                 .flatMap(process -> process.threads().stream())
-                .filter(it -> it.isReady() || it.isHeld() || it.waiting() == null || !REPEATABLE.contains(it.call().sys()))
+                .filter(it -> it.isReady()
+                        || it.isHeld()
+                        || it.waiting() == null
+                        || !REPEATABLE.contains(it.call().sys()))
                 .toList();
     }
 

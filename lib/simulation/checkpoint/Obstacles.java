@@ -45,7 +45,8 @@ final class Obstacles {
         requireNoSharing(kernel);
         for (SimThread thread : CheckpointCall.busyThreads(kernel))
             require(thread == caller, thread + " " + ThreadReport.state(thread));
-        for (String name : kernel.get(Sandbox.class).outerPath(Path.of("/proc")).toFile().list()) {
+        for (String name :
+                kernel.get(Sandbox.class).outerPath(Path.of("/proc")).toFile().list()) {
             int id = NumberUtils.toInt(name);
             require(id <= kernel.init().pid() || kernel.process(id) != null, "process " + id + " is a zombie");
         }

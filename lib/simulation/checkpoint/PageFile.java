@@ -34,7 +34,9 @@ final class PageFile implements AutoCloseable {
     /** Returns the position of a new region of zeros. */
     long reserve(long length) throws IOException {
         try (var arena = Arena.ofConfined()) {
-            if (size == 0) descriptor = (int) Native.call(Sys.MEMFD_CREATE, arena.allocateFrom(NAME).address(), MFD_CLOEXEC);
+            if (size == 0)
+                descriptor = (int)
+                        Native.call(Sys.MEMFD_CREATE, arena.allocateFrom(NAME).address(), MFD_CLOEXEC);
         }
         long position = size;
         size += length + GAP_BYTES;
@@ -51,11 +53,13 @@ final class PageFile implements AutoCloseable {
 
     /** Returns a descriptor in the thread's process. The file has no path there, so it goes through a socket. */
     int openIn(DrivenThread thread) throws IOException {
-        ByteBuffer ends = thread.query(Sys.SOCKETPAIR, 2 * Integer.BYTES, into -> new long[] {AF_UNIX, SOCK_DGRAM, 0, into});
+        ByteBuffer ends =
+                thread.query(Sys.SOCKETPAIR, 2 * Integer.BYTES, into -> new long[] {AF_UNIX, SOCK_DGRAM, 0, into});
         int sender = ends.getInt();
         int receiver = ends.getInt();
         sendAndClose(thread.process().borrow(sender));
-        ByteBuffer control = thread.query(Sys.RECVMSG, CONTROL_BYTES, into -> new long[] {receiver, thread.pushLongs(header(into))});
+        ByteBuffer control =
+                thread.query(Sys.RECVMSG, CONTROL_BYTES, into -> new long[] {receiver, thread.pushLongs(header(into))});
         thread.run(Sys.CLOSE, sender);
         thread.run(Sys.CLOSE, receiver);
         return control.getInt(CONTROL_DATA);
@@ -63,8 +67,10 @@ final class PageFile implements AutoCloseable {
 
     private synchronized void sendAndClose(int socket) throws IOException {
         try (var arena = Arena.ofConfined()) {
-            long control = arena.allocateFrom(ValueLayout.JAVA_LONG, CONTROL_BYTES, LEVEL_AND_TYPE, descriptor).address();
-            long message = arena.allocateFrom(ValueLayout.JAVA_LONG, header(control)).address();
+            long control = arena.allocateFrom(ValueLayout.JAVA_LONG, CONTROL_BYTES, LEVEL_AND_TYPE, descriptor)
+                    .address();
+            long message =
+                    arena.allocateFrom(ValueLayout.JAVA_LONG, header(control)).address();
             require(Native.call(Sys.SENDMSG, socket, message) == 0);
         } finally {
             Native.call(Sys.CLOSE, socket);

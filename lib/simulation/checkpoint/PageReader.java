@@ -36,7 +36,8 @@ record PageReader(SimProcess process) {
 
     private LongStream privatePages(Mapping mapping) throws IOException {
         LongStream.Builder found = LongStream.builder();
-        try (var file = FileChannel.open(OperatingSystem.here().folder(process.outerPid()).resolve("pagemap"))) {
+        try (var file = FileChannel.open(
+                OperatingSystem.here().folder(process.outerPid()).resolve("pagemap"))) {
             file.position(mapping.start() / Mapping.PAGE_BYTES * Long.BYTES);
             ByteBuffer entries = Memory.struct(ENTRIES_PER_READ * Long.BYTES).limit(0);
             for (long page = mapping.start(); page < mapping.end(); page += Mapping.PAGE_BYTES) {
@@ -53,6 +54,7 @@ record PageReader(SimProcess process) {
 
     /** Guard pages and those beyond the end of a file cannot be read, and count as zeros. */
     byte[] read(long page) {
-        return Unchecked.orElse(ZEROS, () -> Memory.bytesOf(process.program().memory().read(page, Mapping.PAGE_BYTES)));
+        return Unchecked.orElse(
+                ZEROS, () -> Memory.bytesOf(process.program().memory().read(page, Mapping.PAGE_BYTES)));
     }
 }

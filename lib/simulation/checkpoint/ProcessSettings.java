@@ -40,7 +40,8 @@ final class ProcessSettings {
 
     ProcessSettings(DrivenThread thread, DrivenThread init) throws IOException {
         Path folder = OperatingSystem.here().folder(thread.process().outerPid());
-        directory = NamedFile.of(NativeFiles.linkTarget(folder + "/cwd").orElseThrow()).path();
+        directory = NamedFile.of(NativeFiles.linkTarget(folder + "/cwd").orElseThrow())
+                .path();
         umask = thread.run(Sys.UMASK);
         bounds = bounds(TextFile.of(folder.resolve("stat")), thread.run(Sys.BRK));
         for (int resource = 0; resource < RESOURCES; resource++) {
@@ -67,7 +68,8 @@ final class ProcessSettings {
     }
 
     private static byte[] action(DrivenThread thread, int signal) throws IOException {
-        return Memory.bytesOf(thread.query(Sys.RT_SIGACTION, SIGACTION_BYTES, into -> new long[] {signal, 0, into, Long.BYTES}));
+        return Memory.bytesOf(
+                thread.query(Sys.RT_SIGACTION, SIGACTION_BYTES, into -> new long[] {signal, 0, into, Long.BYTES}));
     }
 
     void restore(DrivenThread thread) throws IOException {
@@ -75,7 +77,8 @@ final class ProcessSettings {
         thread.run(Sys.UMASK, umask);
         thread.run(Sys.PRCTL, PR_SET_MM, PR_SET_MM_MAP, thread.push(bounds), bounds.length);
         thread.thread().inject(Sys.MEMBARRIER, MEMBARRIER_REGISTER_PRIVATE_EXPEDITED); // harmless if it was not
-        for (var limit : changedLimits.entrySet()) thread.run(Sys.SETRLIMIT, limit.getKey(), thread.push(limit.getValue()));
+        for (var limit : changedLimits.entrySet())
+            thread.run(Sys.SETRLIMIT, limit.getKey(), thread.push(limit.getValue()));
         for (var action : actions.entrySet())
             thread.emulate(Sys.RT_SIGACTION, action.getKey(), thread.push(action.getValue()), 0, Long.BYTES);
     }

@@ -47,18 +47,22 @@ final class SavedMemory {
                 pageFile.write(position + page - mapping.start(), reader.read(page));
             return;
         }
-        if (hasFile) ofFiles.computeIfAbsent(NamedFile.of(mapping.name()), _ -> new ArrayList<>()).add(mapping);
+        if (hasFile)
+            ofFiles.computeIfAbsent(NamedFile.of(mapping.name()), _ -> new ArrayList<>())
+                    .add(mapping);
         else anonymous.add(mapping);
         for (long page : changed) writtenPages.put(page, reader.read(page));
     }
 
     /** The thread has just loaded the same program. */
     void restore(DrivenThread thread) throws IOException {
-        List<Long> loaded = Mapping.of(thread.process()).stream().filter(Mapping::comesWithExec).map(Mapping::start).toList();
+        List<Long> loaded = Mapping.of(thread.process()).stream()
+                .filter(Mapping::comesWithExec)
+                .map(Mapping::start)
+                .toList();
         if (!loaded.equals(fromExec))
             throw new IOException("the program of " + thread.process() + " is loaded at other addresses");
-        for (Mapping mapping : anonymous)
-            mapping.map(thread, flagsOf(mapping) | Mapping.MAP_ANONYMOUS, -1, 0);
+        for (Mapping mapping : anonymous) mapping.map(thread, flagsOf(mapping) | Mapping.MAP_ANONYMOUS, -1, 0);
         for (var file : ofFiles.entrySet()) mapFile(thread, file.getKey(), file.getValue());
         if (!positionsInPageFile.isEmpty()) mapPageFile(thread);
         writtenPages.forEach(thread.process().memory()::patch);
@@ -71,8 +75,7 @@ final class SavedMemory {
     private static void mapFile(DrivenThread thread, NamedFile file, List<Mapping> mappings) throws IOException {
         boolean writes = mappings.stream().anyMatch(it -> it.isShared() && (it.protection() & PROT_WRITE) != 0);
         int descriptor = file.open(thread, writes ? O_RDWR : O_RDONLY);
-        for (Mapping mapping : mappings)
-            mapping.map(thread, flagsOf(mapping), descriptor, mapping.offset());
+        for (Mapping mapping : mappings) mapping.map(thread, flagsOf(mapping), descriptor, mapping.offset());
         thread.run(Sys.CLOSE, descriptor);
     }
 
@@ -81,6 +84,10 @@ final class SavedMemory {
         for (var region : positionsInPageFile.entrySet())
             region.getKey().map(thread, Mapping.MAP_PRIVATE, descriptor, region.getValue());
         thread.run(Sys.CLOSE, descriptor);
-        DiscardedPages.watch(thread.process(), positionsInPageFile.keySet().stream().filter(Mapping::isAnonymous).toList());
+        DiscardedPages.watch(
+                thread.process(),
+                positionsInPageFile.keySet().stream()
+                        .filter(Mapping::isAnonymous)
+                        .toList());
     }
 }

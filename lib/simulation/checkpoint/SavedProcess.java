@@ -32,7 +32,8 @@ final class SavedProcess {
         id = process.pid();
         session = process.session();
         group = process.group();
-        program = NativeFiles.linkTarget(OperatingSystem.here().folder(process.outerPid()) + "/exe").orElseThrow();
+        program = NativeFiles.linkTarget(OperatingSystem.here().folder(process.outerPid()) + "/exe")
+                .orElseThrow();
         start = leader.startStack();
         memory = new SavedMemory(process, pages);
         settings = new ProcessSettings(leader, DrivenThread.init(kernel));

@@ -31,8 +31,10 @@ final class SavedThread {
         id = thread.thread().tid();
         registers = thread.saveRegisters();
         signalMask = thread.thread().signalMask();
-        tidAddress = thread.query(Sys.PRCTL, Long.BYTES, into -> new long[] {PR_GET_TID_ADDRESS, into}).getLong();
-        robustList = thread.query(Sys.GET_ROBUST_LIST, 2 * Long.BYTES, into -> new long[] {0, into, into + Long.BYTES}).getLong();
+        tidAddress = thread.query(Sys.PRCTL, Long.BYTES, into -> new long[] {PR_GET_TID_ADDRESS, into})
+                .getLong();
+        robustList = thread.query(Sys.GET_ROBUST_LIST, 2 * Long.BYTES, into -> new long[] {0, into, into + Long.BYTES})
+                .getLong();
         name = thread.query(Sys.PRCTL, NAME_BYTES, into -> new long[] {PR_GET_NAME, into});
         signalStack = thread.query(Sys.SIGALTSTACK, SIGNAL_STACK_BYTES, into -> new long[] {0, into});
     }

@@ -25,7 +25,9 @@ final class ThreadIds implements AutoCloseable {
 
     int next() throws IOException {
         ByteBuffer text = init.query(Sys.PREAD64, TEXT_BYTES, into -> new long[] {descriptor, into, TEXT_BYTES});
-        return Integer.parseInt(StandardCharsets.US_ASCII.decode(text).toString().trim()) + 1;
+        return Integer.parseInt(
+                        StandardCharsets.US_ASCII.decode(text).toString().trim())
+                + 1;
     }
 
     void setNext(int id) throws IOException {

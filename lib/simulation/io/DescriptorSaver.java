@@ -49,7 +49,8 @@ final class DescriptorSaver {
 
         boolean sharesFileWith(Use other) {
             if (!name.equals(other.name)) return false;
-            long order = Native.call(Sys.KCMP, thread.outerTid(), other.thread.outerTid(), KCMP_FILE, descriptor, other.descriptor);
+            long order = Native.call(
+                    Sys.KCMP, thread.outerTid(), other.thread.outerTid(), KCMP_FILE, descriptor, other.descriptor);
             if (order < 0) throw new NotRestorable("this machine does not allow the system call kcmp");
             return order == 0;
         }
@@ -60,7 +61,8 @@ final class DescriptorSaver {
         @Override
         public List<Integer> open(DrivenThread thread) throws IOException {
             List<Integer> ends = openPair(thread, Sys.PIPE);
-            if (content.size() > 0) thread.run(Sys.WRITE, ends.getLast(), thread.push(content.toByteArray()), content.size());
+            if (content.size() > 0)
+                thread.run(Sys.WRITE, ends.getLast(), thread.push(content.toByteArray()), content.size());
             return ends;
         }
     }
@@ -88,9 +90,13 @@ final class DescriptorSaver {
     private SavedDescriptors.Entry entryOf(Use use) throws IOException {
         Path details = OperatingSystem.here().folder(use.thread().outerTid()).resolve("fdinfo/" + use.descriptor());
         if (TextFile.of(details).contains("\nlock:")) throw new NotRestorable(use.name() + " is locked");
-        ThreadFiles.Description description = use.thread().tracee().files().describe(use.descriptor()).orElseThrow();
+        ThreadFiles.Description description =
+                use.thread().tracee().files().describe(use.descriptor()).orElseThrow();
         OpenFile file = Descriptors.find(use.thread(), use.descriptor());
-        Use first = firstUses.keySet().stream().filter(use::sharesFileWith).findFirst().orElse(use);
+        Use first = firstUses.keySet().stream()
+                .filter(use::sharesFileWith)
+                .findFirst()
+                .orElse(use);
         if (!firstUses.containsKey(first)) firstUses.put(first, saveFile(use, file, description));
         int number = firstUses.get(first);
         numbers.put(file, number);
@@ -103,7 +109,8 @@ final class DescriptorSaver {
         return switch (file) {
             case VirtualFile virtual -> add(virtual.save());
             case KernelFile end when end.kind() == KernelFile.Kind.PIPE -> savePipe(use, end);
-            case KernelFile socket when hasLostPeer(use, socket) ->
+            case KernelFile socket
+            when hasLostPeer(use, socket) ->
                 addPair(thread -> openPair(thread, Sys.SOCKETPAIR, AF_UNIX, SOCK_STREAM, 0));
             case PlainFile _ -> add(savePlain(use, description));
             default -> throw new NotRestorable(file.name() + " is open");
@@ -124,7 +131,8 @@ final class DescriptorSaver {
     private static SavedFile savePlain(Use use, ThreadFiles.Description description) {
         NamedFile file = NamedFile.of(use.name());
         Path link = Path.of(use.thread().tracee().files().pathOf(use.descriptor()));
-        if (description.position() != 0 && Files.isDirectory(link)) throw new NotRestorable(use.name() + " is being listed");
+        if (description.position() != 0 && Files.isDirectory(link))
+            throw new NotRestorable(use.name() + " is being listed");
         return thread -> {
             int descriptor = file.open(thread, description.flags() & ~Flags.O_CLOEXEC);
             if (description.position() != 0) thread.run(Sys.LSEEK, descriptor, description.position());

@@ -177,7 +177,8 @@ final class Epoll extends VirtualFile {
     List<SavedInterest> saveInterests(Map<OpenFile, Integer> numbers) {
         return registered.stream()
                 .filter(it -> numbers.containsKey(it.file))
-                .map(it -> new SavedInterest(numbers.get(this), numbers.get(it.file), it.descriptor, it.mask, it.data, it.isCandidate))
+                .map(it -> new SavedInterest(
+                        numbers.get(this), numbers.get(it.file), it.descriptor, it.mask, it.data, it.isCandidate))
                 .toList();
     }
 }

@@ -60,7 +60,9 @@ public final class SavedDescriptors {
         for (Entry entry : tables.get(thread.process().pid()).reversed()) {
             int occupant = places.indexOf(entry.descriptor());
             if (occupant >= 0 && occupant != entry.file()) {
-                places.set(occupant, thread.emulate(Sys.FCNTL, entry.descriptor(), Flags.F_DUPFD_CLOEXEC, entry.descriptor()));
+                places.set(
+                        occupant,
+                        thread.emulate(Sys.FCNTL, entry.descriptor(), Flags.F_DUPFD_CLOEXEC, entry.descriptor()));
                 unwanted.add(places.get(occupant));
             }
             int source = places.set(entry.file(), entry.descriptor());

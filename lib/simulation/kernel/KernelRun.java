@@ -25,7 +25,9 @@ public final class KernelRun implements ThreadScheduler, AutoCloseable {
     private final Command command;
     private final StallCheck stalls;
     private SimProcess process;
-    private boolean isCollecting;
+
+    /** Whether the run has ended between two steps, so that its processes can be collected one by one. */
+    private boolean endsInOrder;
 
     public KernelRun(Kernel kernel, Command command, Duration spinLimit) {
         this.kernel = kernel;
@@ -99,21 +101,21 @@ public final class KernelRun implements ThreadScheduler, AutoCloseable {
             process = new Init(kernel, first, command).startCommand();
             kernel.tree.report(it -> it.commandStarted(process));
             scheduler.runUntilEndOf(process);
+            endsInOrder = scheduler.end() == null || ending() == Ending.STOPPED || ending() == Ending.CANCELLED;
         } catch (RunEnded _) {
             // the scheduler has the reason
         } finally {
             scheduler.output.drain();
         }
         kernel.tree.report(Lifecycle::runEnding);
-        isCollecting = true;
-        if (scheduler.end() == null || ending() == Ending.STOPPED) kernel.tree.killRemaining();
+        if (endsInOrder) kernel.tree.killRemaining();
         scheduler.end(Ending.EXITED, "");
     }
 
     @Override
     public void waitInterrupted() {
         if (scheduler.end() == null) Unchecked.quietly(stalls::check); // the thread may just have ended
-        if (scheduler.end() != null && !(isCollecting && ending() == Ending.STOPPED)) throw new RunEnded();
+        if (scheduler.end() != null && !endsInOrder) throw new RunEnded();
     }
 
     @Override

@@ -73,7 +73,12 @@ final class FileNumbers {
 
     /** No file has higher numbers so far. */
     Shown limit() {
-        return new Shown(lastDevice, firstInode + devices.values().stream().mapToLong(it -> it.inodes().size()).sum());
+        return new Shown(
+                lastDevice,
+                firstInode
+                        + devices.values().stream()
+                                .mapToLong(it -> it.inodes().size())
+                                .sum());
     }
 
     void continueAfter(Shown limit) {

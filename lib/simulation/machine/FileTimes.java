@@ -144,8 +144,8 @@ final class FileTimes {
         buffer.put(0, both);
         try (var arena = Arena.ofConfined()) {
             long path = arena.allocateFrom(file.toString()).address();
-            if (Native.call(Sys.UTIMENSAT, ThreadFiles.WORKING_DIRECTORY, path, bufferAddress, FileArgument.NO_FOLLOW) < 0)
-                throw new IOException("cannot set the time of " + file.getFileName());
+            if (Native.call(Sys.UTIMENSAT, ThreadFiles.WORKING_DIRECTORY, path, bufferAddress, FileArgument.NO_FOLLOW)
+                    < 0) throw new IOException("cannot set the time of " + file.getFileName());
         }
     }
 

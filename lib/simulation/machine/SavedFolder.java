@@ -35,7 +35,8 @@ final class SavedFolder {
     private final Map<FileStatus.Id, Path> firstNames = new HashMap<>();
     private long bytes;
 
-    private record Entry(Path name, FileStatus status, Optional<Instant> time, FileNumbers.Shown shown, Creation creation) {}
+    private record Entry(
+            Path name, FileStatus status, Optional<Instant> time, FileNumbers.Shown shown, Creation creation) {}
 
     private interface Creation {
         void create(Path root, Path file) throws IOException;
@@ -49,12 +50,15 @@ final class SavedFolder {
             if (!numbers.isStore(status.id().device())) continue; // an outer file is mounted here
             Path name = folder.changes().relativize(file);
             Creation creation = save(file, name, status);
-            FileNumbers.Shown shown = numbers.shown(statusOf(folder.shownIn(sandbox).resolve(name)).id());
+            FileNumbers.Shown shown = numbers.shown(
+                    statusOf(folder.shownIn(sandbox).resolve(name)).id());
             entries.add(new Entry(name, status, times.ifVirtual(status.modified()), shown, creation));
             if (!status.isDirectory()) continue;
-            if (folder.overlaid().isPresent()) requireMerged(file, folder.overlaid().get().resolve(name));
+            if (folder.overlaid().isPresent())
+                requireMerged(file, folder.overlaid().get().resolve(name));
             try (Stream<Path> children = Files.list(file)) {
-                children.sorted(Comparator.comparingLong(it -> statusOf(it).id().inode())).forEach(pending::add);
+                children.sorted(Comparator.comparingLong(it -> statusOf(it).id().inode()))
+                        .forEach(pending::add);
             }
         }
     }
@@ -81,7 +85,8 @@ final class SavedFolder {
         if (status.mode() == (SOCKET | status.permissions())) return (_, file) -> createSocket(file);
         if (!status.isRegular()) throw new NotRestorable(name + " is a FIFO or a deleted outer file");
         bytes += status.size();
-        if (bytes > MAX_BYTES) throw new NotRestorable("the files up to " + name + " exceed " + (MAX_BYTES >> 20) + " MiB");
+        if (bytes > MAX_BYTES)
+            throw new NotRestorable("the files up to " + name + " exceed " + (MAX_BYTES >> 20) + " MiB");
         byte[] content = Files.readAllBytes(source);
         return (_, file) -> Files.write(file, content, StandardOpenOption.CREATE_NEW);
     }
@@ -97,13 +102,15 @@ final class SavedFolder {
         for (Entry entry : entries) {
             Path file = root.resolve(entry.name());
             Optional<FileStatus> existing = NativeFiles.linkStatus(file.toString());
-            if (entry.status().isDirectory() && existing.filter(FileStatus::isDirectory).isPresent()) continue;
+            if (entry.status().isDirectory()
+                    && existing.filter(FileStatus::isDirectory).isPresent()) continue;
             if (existing.isPresent()) Files.delete(file);
             entry.creation().create(root, file);
         }
         for (Entry entry : entries.reversed()) {
             Path file = root.resolve(entry.name());
-            if (!entry.status().isSymlink()) NativeFiles.setPermissions(file.toString(), entry.status().permissions());
+            if (!entry.status().isSymlink())
+                NativeFiles.setPermissions(file.toString(), entry.status().permissions());
             if (entry.time().isPresent()) times.restore(file, entry.time().get());
             numbers.assign(statusOf(file).id(), entry.shown());
         }

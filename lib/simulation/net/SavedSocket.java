@@ -25,7 +25,8 @@ public final class SavedSocket {
     private static boolean hasPeer(TcpSocket socket) {
         return socket.owner().host().tcpSockets().stream()
                 .filter(other -> !other.isClosed())
-                .anyMatch(other -> other.local().equals(socket.remote()) && socket.local().equals(other.remote()));
+                .anyMatch(other ->
+                        other.local().equals(socket.remote()) && socket.local().equals(other.remote()));
     }
 
     /** A listener gets the largest backlog. */

@@ -55,7 +55,8 @@ final class CpuUsage implements Lifecycle {
     private void restore(Saved saved) {
         for (SimProcess process : kernel.processes()) {
             process.get(CpuClock.KEY).used = saved.processes().get(process.pid());
-            for (SimThread thread : process.threads()) thread.get(CpuClock.KEY).used = saved.threads().get(thread.tid());
+            for (SimThread thread : process.threads())
+                thread.get(CpuClock.KEY).used = saved.threads().get(thread.tid());
         }
     }
 

@@ -100,7 +100,8 @@ final class TimerFile extends VirtualFile {
     @Override
     protected SavedFile save() {
         if (!(clock instanceof MonotonicClock)) return super.save();
-        TimerSetting setting = timer.hasExpired() ? new TimerSetting(timer.remaining().interval(), 1) : timer.remaining();
+        TimerSetting setting =
+                timer.hasExpired() ? new TimerSetting(timer.remaining().interval(), 1) : timer.remaining();
         return thread -> {
             int descriptor = thread.emulate(Sys.TIMERFD_CREATE, Clocks.MONOTONIC);
             ((TimerFile) Descriptors.virtual(thread.process(), descriptor)).timer.set(setting, false);

@@ -62,7 +62,11 @@ class CheckpointTest {
     }
 
     private static List<String> draws(Simulation simulation) {
-        return simulate(simulation).successfulOutput().lines().filter(it -> it.startsWith(DRAWN)).toList();
+        return simulate(simulation)
+                .successfulOutput()
+                .lines()
+                .filter(it -> it.startsWith(DRAWN))
+                .toList();
     }
 
     @Test
@@ -76,15 +80,21 @@ class CheckpointTest {
 
     @Test
     void aRunDependsOnNoOtherRun() {
-        try (Checkpoint checkpoint = restorable(); Checkpoint second = restorable()) {
+        try (Checkpoint checkpoint = restorable();
+                Checkpoint second = restorable()) {
             Run first = simulate(from(checkpoint, ""));
             assertThat(first.successfulOutput(), containsString(DRAWN));
-            assertThat(from(checkpoint, "").seed(2).run().hash(), not(first.outcome().hash()));
+            assertThat(
+                    from(checkpoint, "").seed(2).run().hash(),
+                    not(first.outcome().hash()));
             assertThat(from(checkpoint, "deadlock").run().ending(), is(Ending.DEADLOCK));
             assertThat(from(checkpoint, "refused").run().ending(), is(Ending.UNSUPPORTED));
             Simulation endless = from(checkpoint, "endless");
             assertThat(endless.onResume(_ -> endless.cancel()).run().ending(), is(Ending.CANCELLED));
-            List<Run> later = Stream.of(checkpoint, checkpoint, second).parallel().map(it -> simulate(from(it, ""))).toList();
+            List<Run> later = Stream.of(checkpoint, checkpoint, second)
+                    .parallel()
+                    .map(it -> simulate(from(it, "")))
+                    .toList();
             assertThat(later, everyItem(is(first)));
         }
     }
@@ -111,9 +121,11 @@ class CheckpointTest {
     @Test
     void withAnObstacleEachRunRepeatsTheWarmUp() {
         try (Checkpoint checkpoint = warmUp("alarm")) {
-            assertThat(state(Programs.assertRepeatable(from(checkpoint, ""))), is(state(simulate(Simulation.of(spec)))));
+            assertThat(
+                    state(Programs.assertRepeatable(from(checkpoint, ""))), is(state(simulate(Simulation.of(spec)))));
             assertThat(draws(from(checkpoint, "").seed(2)), not(draws(from(checkpoint, ""))));
-            Simulation differing = from(checkpoint, "").install(kernel -> kernel.trace().note("other", 0));
+            Simulation differing =
+                    from(checkpoint, "").install(kernel -> kernel.trace().note("other", 0));
             assertThat(differing.run().ending(), is(Ending.FAILED));
         }
     }
