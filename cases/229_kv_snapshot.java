@@ -47,8 +47,8 @@ class KvSnapshot {
         try (var cluster = KeyValue.cluster(c).nodes(3).later(LATE).needing(Capability.SNAPSHOT_SOON).start()) {
             var run = new KvSnapshot(c, cluster);
             c.step("a follower is off while eight thousand writes are acknowledged, and keys deleted", run::fill);
-            c.step("a node with an empty disk joins, and holds them", run::late);
             c.step("the follower returns, and holds them", run::returned);
+            c.step("a node with an empty disk joins, and holds them", run::late);
             c.step("all nodes start again, and hold them", run::restarted);
         }
     }
