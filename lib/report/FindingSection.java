@@ -61,7 +61,8 @@ final class FindingSection {
 
     /** The span around the decisive moment, or else from the first operation, or else from the last fault. */
     private Edits.Period opening() {
-        Optional<StoryEvent> decisive = story.of(StoryEvent.Kind.DECISIVE).stream().findFirst();
+        Optional<StoryEvent> decisive =
+                story.of(StoryEvent.Kind.DECISIVE).stream().findFirst();
         long fromMs = Stream.of(
                         decisive.stream(),
                         story.of(StoryEvent.Kind.OPERATION).stream(),
@@ -92,8 +93,7 @@ final class FindingSection {
         return """
             <div class="body story" data-from="%s" data-to="%s">%s
             <div class="log" style="--source:5ch" tabindex="0" role="region" aria-label="Story and logs">%s</div></div>
-            """.formatted(
-                        opening.fromMs() - midnightMs, opening.toMs() - midnightMs, timeline, log);
+            """.formatted(opening.fromMs() - midnightMs, opening.toMs() - midnightMs, timeline, log);
     }
 
     private void draw(StoryEvent event) {

@@ -118,7 +118,9 @@ public final class HuntMemory {
                 signature.title(),
                 signature,
                 new KeptFinding.Origin(
-                        files, group.occurrence().orElseThrow().story().nodes().size(), isSimulated() ? rate.replaySeeds() : 0),
+                        files,
+                        group.occurrence().orElseThrow().story().nodes().size(),
+                        isSimulated() ? rate.replaySeeds() : 0),
                 Secrets.mask(group.first().failure().counterexample()),
                 script.steps().stream()
                         .map(step -> Secrets.mask(step.toString()))

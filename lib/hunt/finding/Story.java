@@ -23,8 +23,8 @@ public record Story(List<Integer> nodes, String zone, long roundMs, List<StoryEv
 
     private static final DateTimeFormatter CLOCK = DateTimeFormatter.ofPattern("HH:mm:ss.SSS");
     private static final int MAX_CONTEXT_LINES = 24;
-    private static final Set<StoryEvent.Kind> ALWAYS_SHOWN =
-            Set.of(StoryEvent.Kind.OPERATION, StoryEvent.Kind.NEW_LOG, StoryEvent.Kind.FINDING, StoryEvent.Kind.DECISIVE);
+    private static final Set<StoryEvent.Kind> ALWAYS_SHOWN = Set.of(
+            StoryEvent.Kind.OPERATION, StoryEvent.Kind.NEW_LOG, StoryEvent.Kind.FINDING, StoryEvent.Kind.DECISIVE);
     private static final Set<StoryEvent.Kind> ONLY_IN_TIMELINE =
             Set.of(StoryEvent.Kind.LOG, StoryEvent.Kind.MESSAGE, StoryEvent.Kind.THREAD);
 
@@ -37,7 +37,8 @@ public record Story(List<Integer> nodes, String zone, long roundMs, List<StoryEv
     /** Events after the finding are left out. */
     public Story with(List<StoryEvent> others) {
         Stream<StoryEvent> added = others.stream().filter(event -> event.atMs() <= endMs());
-        return new Story(nodes, zone, roundMs, Stream.concat(added, events.stream()).toList());
+        return new Story(
+                nodes, zone, roundMs, Stream.concat(added, events.stream()).toList());
     }
 
     public LocalTime timeOfDay(long atMs) {

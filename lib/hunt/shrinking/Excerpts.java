@@ -30,7 +30,8 @@ final class Excerpts {
     }
 
     private static boolean isHit(ScheduleStep step) {
-        return !OptionalSteps.isOptional(step) && !StepSyntax.faultsOf(List.of(step)).isEmpty();
+        return !OptionalSteps.isOptional(step)
+                && !StepSyntax.faultsOf(List.of(step)).isEmpty();
     }
 
     /** The moment follows so many steps. The shortest excerpts come first. */

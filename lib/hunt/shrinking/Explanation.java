@@ -27,9 +27,8 @@ record Explanation(Story story, List<String> remarks) {
         Branches branches = trials.branchesOf(failed);
         Optional<Branches.Moment> inevitable = branches.inevitable(BRANCHES);
         Optional<Branches.Moment> likely = branches.likely(BRANCHES).filter(Explanation::isClear);
-        List<Branches.Moment> moments = Stream.concat(likely.stream(), inevitable.stream())
-                .distinct()
-                .toList();
+        List<Branches.Moment> moments =
+                Stream.concat(likely.stream(), inevitable.stream()).distinct().toList();
         if (moments.isEmpty())
             return new Explanation(story, List.of("no decisive moment was found; --shrink-minutes gives more time"));
         List<String> remarks = new ArrayList<>();

@@ -58,8 +58,7 @@ public final class ProbeControl {
     }
 
     public WithoutProbes resultOf(Findings.Group group) {
-        boolean isNeeded = clusters.scriptUnderProbes(group.cluster()).isPresent()
-                && isCrashOrError(group.first());
+        boolean isNeeded = clusters.scriptUnderProbes(group.cluster()).isPresent() && isCrashOrError(group.first());
         return isNeeded
                 ? resultsByTitle.getOrDefault(group.title(), WithoutProbes.UNDECIDED)
                 : WithoutProbes.NOT_NEEDED;

@@ -74,8 +74,8 @@ public final class RunShrinker {
         shrink();
         FailedRun result = smallest.get();
         List<String> remarks = new ArrayList<>();
-        remarks.add("faults in the saved run: " + result.faults() + ", at first " + faultsAtFirst
-                + "; preemptions: " + result.run().log().holds().size());
+        remarks.add("faults in the saved run: " + result.faults() + ", at first " + faultsAtFirst + "; preemptions: "
+                + result.run().log().holds().size());
         if (ranOutOfTime) remarks.add("it may shrink further; --shrink-minutes gives more time");
         Occurrence occurrence = result.occurrence();
         if (result.run().order().kind() != Order.Kind.WARM_UP) {
@@ -97,7 +97,8 @@ public final class RunShrinker {
         during(Phase.DROPPING_FAULTS, scripts::dropFaults);
         while (smallest.get().faults() > FEW_FAULTS && movesToFreshCluster()) edits.cutTail();
         during(Phase.SIMPLIFYING, () -> {
-            if (!scripts.hasReproduced()) scripts.reproduces(List.of(smallest.get().script()), MOST_SEEDS);
+            if (!scripts.hasReproduced())
+                scripts.reproduces(List.of(smallest.get().script()), MOST_SEEDS);
             scripts.dropFaults();
             scripts.dropPreemptedFunctions();
             scripts.simplifyRest();
@@ -107,7 +108,8 @@ public final class RunShrinker {
 
     private List<Script> suspects() {
         Script whole = smallest.get().script();
-        Stream<Script> longer = Stream.of(whole.withOnly(whole.rounds().getLast().steps()), whole);
+        Stream<Script> longer =
+                Stream.of(whole.withOnly(whole.rounds().getLast().steps()), whole);
         return Stream.concat(Excerpts.around(whole, whole.body().size()).stream(), longer)
                 .distinct()
                 .toList();

@@ -51,7 +51,8 @@ final class ScriptReduction {
 
     void dropPreemptedFunctions() {
         if (!hasReproduced()) return;
-        Reduction.run(Reduction.halves(smallest.get().preemptedFunctions(_ -> true)), this::failsWithout, trials::isOver);
+        Reduction.run(
+                Reduction.halves(smallest.get().preemptedFunctions(_ -> true)), this::failsWithout, trials::isOver);
     }
 
     private boolean failsWithout(List<String> functions) {

@@ -120,7 +120,8 @@ public final class SeededTrials {
 
     /** Every branch that ends counts, since any other end shows that this failure was avoidable. */
     Branches branchesOf(FailedRun failed) {
-        List<Long> stepTimesMs = failed.run().log().steps().stream().map(RunLog.Step::atMs).toList();
+        List<Long> stepTimesMs =
+                failed.run().log().steps().stream().map(RunLog.Step::atMs).toList();
         Story story = failed.occurrence().story();
         Branches.Sampler sampler = (atMs, count) -> {
             List<Run> ended = simulate(branched(failed.run().order(), atMs, count), _ -> false);

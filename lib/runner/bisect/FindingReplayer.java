@@ -30,7 +30,8 @@ import search.ScheduleStep;
  *
  * @param savedRun the file of a simulated hunt's run. Each replay draws other seeds for its steps
  */
-record FindingReplayer(Repository repository, SavedFinding finding, Optional<Path> savedRun, Path scratch) implements Bisection.Replayer {
+record FindingReplayer(Repository repository, SavedFinding finding, Optional<Path> savedRun, Path scratch)
+        implements Bisection.Replayer {
     private static final Duration LIMIT = Duration.ofSeconds(SavedFinding.REPLAY_SECONDS);
 
     @Override
@@ -39,7 +40,8 @@ record FindingReplayer(Repository repository, SavedFinding finding, Optional<Pat
     }
 
     private List<String> flagsOfSteps() {
-        if (savedRun.isPresent()) return List.of(SimulationOptions.REPLAY_OF, savedRun.get().toString());
+        if (savedRun.isPresent())
+            return List.of(SimulationOptions.REPLAY_OF, savedRun.get().toString());
         Path schedule = scratch.resolve("schedule.json");
         new FaultSchedule(
                         0,

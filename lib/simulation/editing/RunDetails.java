@@ -89,7 +89,8 @@ final class RunDetails {
     }
 
     private static Detail turn(ThreadLog.Turn turn) {
-        String calls = turn.calls() == 0 ? "" : ": " + Coverage.counted(turn.calls(), "call") + ", last " + turn.lastCall();
+        String calls =
+                turn.calls() == 0 ? "" : ": " + Coverage.counted(turn.calls(), "call") + ", last " + turn.lastCall();
         String text = "thread " + turn.thread() + " (" + turn.threadName() + ") runs" + calls;
         return new Detail(turn.fromNanos(), turn.toNanos(), turn.node(), StoryEvent.Kind.THREAD, text);
     }

@@ -23,7 +23,7 @@ public final class RunEditor {
     public RunEditor(Kernel kernel) {
         this.kernel = kernel;
         details = new RunDetails(kernel);
-    
+
         kernel.serve(StepGate.SERVICE, (_, verb, arguments) -> answer(verb, arguments));
     }
 
@@ -57,8 +57,7 @@ public final class RunEditor {
     public RunLog log() {
         List<RunLog.Hold> holds = kernel.get(Holds.class).list().stream()
                 .filter(it -> it.atNanos() >= beganNanos)
-                .map(it -> new RunLog.Hold(
-                        it.id(), StoryTime.periodOf(it), it.place()))
+                .map(it -> new RunLog.Hold(it.id(), StoryTime.periodOf(it), it.place()))
                 .toList();
         List<StoryEvent> events =
                 edits.recorded().stream().flatMap(details::events).toList();

@@ -34,7 +34,8 @@ final class Examination implements SeededTrials.Host {
     }
 
     void run(Runs runs, Duration budget) {
-        var trials = new SeededTrials(runs, Signature.of(group.first()), this, c.random().nextLong());
+        var trials = new SeededTrials(
+                runs, Signature.of(group.first()), this, c.random().nextLong());
         var first = new FailedRun(run, reproduction.occurrence());
         if (budget.isPositive())
             new RunShrinker(first, trials, c.options().hunt().choices().keySet(), budget, this::save).run();
@@ -42,8 +43,11 @@ final class Examination implements SeededTrials.Host {
     }
 
     private void retryWithoutProbes(SeededTrials trials) {
-        Duration budget = new HuntTimes(c).withinLimit(ProbeControl.BUDGET.dividedBy(findings.all.replayable().size()));
-        if (withoutProbes.isUnconfirmed()) withoutProbes = ProbeControl.underSeeds(reproduction.script(), trials, budget);
+        Duration budget = new HuntTimes(c)
+                .withinLimit(
+                        ProbeControl.BUDGET.dividedBy(findings.all.replayable().size()));
+        if (withoutProbes.isUnconfirmed())
+            withoutProbes = ProbeControl.underSeeds(reproduction.script(), trials, budget);
         save(run, reproduction);
         c.announce(withoutProbes.announcement(group.title()));
     }

@@ -83,7 +83,15 @@ final class RacyRuns implements Runs, SeededTrials.Host {
     private static RunReport report(List<Occurrence> found) {
         RunReport empty = RunReport.of(CaseTally.EMPTY, Optional.empty());
         return new RunReport(
-                empty.tally(), empty.coverage(), empty.learnt(), empty.functions(), found, List.of(), empty.hits(), false, List.of());
+                empty.tally(),
+                empty.coverage(),
+                empty.learnt(),
+                empty.functions(),
+                found,
+                List.of(),
+                empty.hits(),
+                false,
+                List.of());
     }
 
     @Override

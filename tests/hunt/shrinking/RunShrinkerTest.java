@@ -37,7 +37,8 @@ class RunShrinkerTest {
     private Reproduction result;
 
     private static Script script(String steps) {
-        return Script.parse(Stream.of(steps.split("; ")).map(ScheduleStep::parse).toList());
+        return Script.parse(
+                Stream.of(steps.split("; ")).map(ScheduleStep::parse).toList());
     }
 
     private void shrink(RacyRuns runs, int budgetInRuns) {
@@ -104,7 +105,8 @@ class RunShrinkerTest {
     void anExcerptKeepsItsTriggerAndThePreemptionsInForce() {
         Script whole = script("preempt all 64@1 90; kill 1; recover; when sync 2 any 1 50; kill same; wait 5; cut 3");
         assertThat(
-                Excerpts.around(Excerpts.preemptingAt(whole, List.of("a", "b")), 5).getFirst(),
+                Excerpts.around(Excerpts.preemptingAt(whole, List.of("a", "b")), 5)
+                        .getFirst(),
                 is(script("preempt all a|b 90; when sync 2 any 1 50; kill same; wait 5")));
     }
 }

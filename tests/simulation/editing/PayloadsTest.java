@@ -15,7 +15,9 @@ import org.junit.jupiter.api.Test;
 class PayloadsTest {
     private static List<String> previews(String... packets) {
         Secrets.keep("hünter-of-payloads");
-        return Payloads.previews(Stream.of(packets).map(it -> it.getBytes(StandardCharsets.UTF_8)).toList());
+        return Payloads.previews(Stream.of(packets)
+                .map(it -> it.getBytes(StandardCharsets.UTF_8))
+                .toList());
     }
 
     @Test

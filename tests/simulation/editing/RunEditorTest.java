@@ -24,7 +24,10 @@ class RunEditorTest {
     private RunEditor editor;
 
     private Programs.Run run(Edits edits) {
-        var spec = new SandboxSpec(List.of("env", Simulator.NODE_VARIABLE + "=first", Programs.compile("edits").toString()));
+        var spec = new SandboxSpec(List.of(
+                "env",
+                Simulator.NODE_VARIABLE + "=first",
+                Programs.compile("edits").toString()));
         return Programs.simulate(Simulation.of(spec).seed(1).install(kernel -> {
             editor = new RunEditor(kernel);
             editor.begin(edits);
@@ -59,6 +62,9 @@ class RunEditorTest {
     }
 
     private List<String> texts(StoryEvent.Kind kind) {
-        return editor.log().details().stream().filter(it -> it.kind() == kind).map(StoryEvent::text).toList();
+        return editor.log().details().stream()
+                .filter(it -> it.kind() == kind)
+                .map(StoryEvent::text)
+                .toList();
     }
 }
