@@ -22,7 +22,7 @@ public final class RunShrinker {
     private static final int MOST_SEEDS = 200;
     private static final int BRANCHES_TO_LOCATE = 4;
     private static final int NEAR_MS = 50;
-    private static final int FAILURES_TO_MEASURE = 5;
+    private static final int FAILURES_TO_MEASURE = 10;
 
     /** Each phase ends by this share of the budget, and leaves its unused time to the next. */
     private enum Phase {
@@ -85,7 +85,8 @@ public final class RunShrinker {
             occurrence = occurrence.with(explanation.story());
         }
         saver.accept(result.run(), new Reproduction(occurrence, result.script(), Rate.UNKNOWN, List.copyOf(remarks)));
-        Rate rate = measure(result.script());
+        enter(Phase.MEASURING);
+        Rate rate = trials.measure(result.script(), FAILURES_TO_MEASURE);
         if (rate.failures() < rate.attempts())
             remarks.add("the rate is that of the steps under other seeds; a replay of the saved run needs no luck");
         saver.accept(result.run(), new Reproduction(occurrence, result.script(), rate, remarks));
@@ -102,6 +103,7 @@ public final class RunShrinker {
             scripts.dropFaults();
             scripts.dropPreemptedFunctions();
             scripts.simplifyRest();
+            scripts.dropFaults();
         });
         during(Phase.DROPPING_PREEMPTIONS, edits::dropPreemptions);
     }
@@ -141,17 +143,6 @@ public final class RunShrinker {
         List<String> functions = failed.preemptedFunctions(near::overlaps);
         Script script = functions.isEmpty() ? failed.script() : Excerpts.preemptingAt(failed.script(), functions);
         return Excerpts.around(script, failed.stepsBefore(moment.toMs()));
-    }
-
-    private Rate measure(Script script) {
-        enter(Phase.MEASURING);
-        Rate rate = Rate.UNKNOWN;
-        for (int seeds = 0; seeds < MOST_SEEDS && rate.failures() < FAILURES_TO_MEASURE; seeds += Trials.ATTEMPTS) {
-            Rate batch = trials.measure(trials.seeded(List.of(script), Trials.ATTEMPTS));
-            if (batch.attempts() == 0) break;
-            rate = rate.plus(batch.failures(), batch.attempts());
-        }
-        return rate;
     }
 
     private void during(Phase phase, Runnable work) {

@@ -1,6 +1,7 @@
 package hunt.shrinking;
 
 import hunt.clusters.Occurrence;
+import hunt.finding.Rate;
 import hunt.steps.Script;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -14,6 +15,7 @@ import search.Reduction;
 /** Shrinks the script of a simulated run. Each candidate runs on a fresh cluster, under several seeds. */
 final class ScriptReduction {
     private static final int MIN_SEEDS = 4;
+    private static final int FAILURES_TO_MEASURE = 2;
 
     /** A candidate that fails as often as the script is missed in one trial of twenty. */
     private static final int SEEDS_PER_FAILURE = 3;
@@ -23,8 +25,10 @@ final class ScriptReduction {
     private final Set<String> pinnedChoices;
     private final Set<Script> tried = new HashSet<>();
 
-    /** For each candidate; 0 until a script has failed under a new seed. */
-    private int seeds;
+    private boolean hasReproduced;
+
+    /** The rate of the script that has last been reproduced. */
+    private Rate rate = Rate.UNKNOWN;
 
     ScriptReduction(SmallestRun smallest, SeededTrials trials, Set<String> pinnedChoices) {
         this.smallest = smallest;
@@ -33,18 +37,27 @@ final class ScriptReduction {
     }
 
     boolean hasReproduced() {
-        return seeds > 0;
+        return hasReproduced;
     }
 
     /** Takes the first of the scripts that fails. */
     boolean reproduces(List<Script> scripts, int seedsOfEach) {
         SeededTrials.Outcome outcome = trials.search(trials.seeded(scripts, seedsOfEach));
         if (!smallest.takes(outcome)) return false;
-        seeds = Math.max(MIN_SEEDS, SEEDS_PER_FAILURE * (1 + outcome.passes() / scripts.size()));
+        hasReproduced = true;
+        rate = Rate.UNKNOWN;
         return true;
     }
 
+    /** The search itself says little about the rate, since it takes the luckiest of several scripts. */
+    private int seeds() {
+        if (rate.attempts() == 0) rate = trials.measure(smallest.get().script(), FAILURES_TO_MEASURE);
+        return Math.max(MIN_SEEDS, SEEDS_PER_FAILURE * rate.attempts() / Math.max(1, rate.failures()));
+    }
+
+    /** Each call gives the candidates that have passed another chance. */
     void dropFaults() {
+        tried.clear();
         simplify(Simplification::ofOtherEpisodes);
         simplify(Simplification::ofSteps);
     }
@@ -85,7 +98,7 @@ final class ScriptReduction {
     private boolean accepts(Script simplified) {
         Script candidate = withoutEmptyRounds(simplified);
         if (!tried.add(candidate)) return false;
-        return smallest.takes(trials.search(trials.seeded(List.of(candidate), seeds)), this::isWorthIt);
+        return smallest.takes(trials.search(trials.seeded(List.of(candidate), seeds())), this::isWorthIt);
     }
 
     private static Script withoutEmptyRounds(Script script) {
@@ -98,7 +111,7 @@ final class ScriptReduction {
     private boolean isWorthIt(FailedRun next) {
         if (next.faults() < smallest.get().faults()) return true;
         Optional<FailedRun> again =
-                trials.search(trials.seeded(List.of(next.script()), seeds)).failed();
+                trials.search(trials.seeded(List.of(next.script()), seeds())).failed();
         again.ifPresent(trials::discard);
         return again.isPresent();
     }

@@ -35,6 +35,7 @@ public final class SeededTrials {
     private static final int DETAILS_AFTER_MS = 100;
     private static final int MAX_DETAILS_OF_A_KIND = 400;
     private static final int MAX_HOLDS_SHOWN = 12;
+    private static final int MAX_SEEDS_MEASURED = 200;
 
     /** Waiting orders keep the cores busy while the oldest run goes on. */
     private static final int ORDERS_PER_CORE = 2;
@@ -110,11 +111,13 @@ public final class SeededTrials {
                 (int) ended.stream().filter(Run::hasPassed).count());
     }
 
-    /** Runs that are undecided, or ended by another finding, do not count. */
-    Rate measure(List<Order> orders) {
+    /** Goes on until so many failures. Runs that are undecided, or ended by another finding, do not count. */
+    Rate measure(Script script, int failures) {
         Rate rate = Rate.UNKNOWN;
-        for (Run run : simulate(orders, _ -> false))
-            if (shows(run) || run.hasPassed()) rate = rate.plus(shows(run) ? 1 : 0, 1);
+        int batch = Math.max(failures, runs.size());
+        for (int tried = 0; tried < MAX_SEEDS_MEASURED && rate.failures() < failures; tried += batch)
+            for (Run run : simulate(seeded(List.of(script), batch), _ -> false))
+                if (shows(run) || run.hasPassed()) rate = rate.plus(shows(run) ? 1 : 0, 1);
         return rate;
     }
 

@@ -29,10 +29,13 @@ final class SmallestRun {
         FailedRun next = outcome.failed().get();
         boolean hasGrown = next.faults() >= current.faults()
                 && next.script().body().size() > current.script().body().size();
-        if (hasGrown || !isBetter.test(next)) {
-            trials.discard(next);
-            return false;
+        boolean isTaken = false;
+        try {
+            isTaken = !hasGrown && isBetter.test(next);
+        } finally {
+            if (!isTaken) trials.discard(next);
         }
+        if (!isTaken) return false;
         saver.accept(next.run(), Reproduction.of(next.occurrence()));
         if (!current.equals(first)) trials.discard(current); // the case's failed check names the first run's files
         current = next;

@@ -31,7 +31,7 @@ import search.ScheduleStep;
 class RunShrinkerTest {
     private static final String NOISE = "kill 3; recover; await write; ".repeat(40);
     private static final Script LONG = script(NOISE + "cut 1; pause 2; recover; " + NOISE);
-    private static final int AMPLE_RUNS = 5000;
+    private static final int AMPLE_RUNS = 20_000;
 
     private Run saved;
     private Reproduction result;
