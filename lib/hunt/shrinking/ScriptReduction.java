@@ -26,8 +26,6 @@ final class ScriptReduction {
     private final Set<Script> tried = new HashSet<>();
 
     private boolean hasReproduced;
-
-    /** The rate of the script that has last been reproduced. */
     private Rate rate = Rate.UNKNOWN;
 
     ScriptReduction(SmallestRun smallest, SeededTrials trials, Set<String> pinnedChoices) {
@@ -45,7 +43,6 @@ final class ScriptReduction {
         SeededTrials.Outcome outcome = trials.search(trials.seeded(scripts, seedsOfEach));
         if (!smallest.takes(outcome)) return false;
         hasReproduced = true;
-        rate = Rate.UNKNOWN;
         return true;
     }
 
@@ -55,9 +52,10 @@ final class ScriptReduction {
         return Math.max(MIN_SEEDS, SEEDS_PER_FAILURE * rate.attempts() / Math.max(1, rate.failures()));
     }
 
-    /** Each call gives the candidates that have passed another chance. */
+    /** Each call measures the rate anew, and gives the candidates that have passed another chance. */
     void dropFaults() {
         tried.clear();
+        rate = Rate.UNKNOWN;
         simplify(Simplification::ofOtherEpisodes);
         simplify(Simplification::ofSteps);
     }

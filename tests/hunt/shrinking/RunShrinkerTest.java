@@ -69,7 +69,7 @@ class RunShrinkerTest {
         assertThat(result.script(), is(script("cut 1; pause 2")));
         assertThat(
                 result.remarks(),
-                hasItem("inevitable by 00:00:00.238: 8 of 8 branches from there failed, and 0 of 8 from 1 ms earlier"));
+                hasItem("inevitable by 00:00:00.238: 8 of 8 branches from there failed, and 1 of 8 from 1 ms earlier"));
         assertThat(result.occurrence().story().of(StoryEvent.Kind.MESSAGE), hasSize(1));
     }
 
