@@ -29,6 +29,10 @@ final class KeyMix {
 
     private static final int BATCH_SIZE = 3;
 
+    private static final List<Integer> LARGE_BYTES = List.of(0, 3000, 100_000);
+    /** Large values stay in each later snapshot, and make it costly. */
+    private static final List<Integer> LEAN_LARGE_BYTES = List.of(0, 0, 0, 0, 0, 3000, 3000, 100_000);
+
     private static final int UNIQUE_PERCENT = 40;
     /** A lean round has too few reads to see a lost write before it is overwritten. */
     private static final int LEAN_UNIQUE_PERCENT = 65;
@@ -104,7 +108,7 @@ final class KeyMix {
         writes = new ArrayList<>(round.choices().subset("operations", abilities.operations()));
         localReads = writes.remove(KeyOperation.LOCAL_GET);
         if (round.load() == LoadShape.GROWTH) writes.retainAll(List.of(KeyOperation.BATCH));
-        largeBytes = round.choices().choose("large-values", 0, 3000, 100_000);
+        largeBytes = round.choices().chooseFrom("large-values", round.isLean() ? LEAN_LARGE_BYTES : LARGE_BYTES);
         lean = round.isLean();
         hot = round.load() == LoadShape.HOT_KEY;
         register = new SharedKey(hot ? Key.Use.HOT : Key.Use.REGISTER);

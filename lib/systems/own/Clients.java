@@ -26,12 +26,16 @@ import kit.SetupError;
 import kit.Together;
 import kit.Trail;
 import kit.Unchecked;
+import kit.simulated.Simulator;
 import kit.text.Causes;
 import kit.verdict.RequestOutcome;
 
 /** Clients of one node that are kept between requests, each for one request at a time: two who ask at once never wait for each other. */
 final class Clients<C extends AnyClient> implements AutoCloseable {
     private static final Duration POLL = Duration.ofMillis(10);
+    /** Virtual time costs only its polls. */
+    private static final int MAX_POLL_FACTOR = Simulator.isInside() ? 10 : 1;
+
     private static final int MAX_CONNECTING = 2;
     private static final Duration CLOSING = Duration.ofSeconds(2);
     private final Trail trail;
@@ -172,9 +176,9 @@ final class Clients<C extends AnyClient> implements AutoCloseable {
             all.add(client);
         }
         try {
-            while (!client.isConnected()) {
+            for (int polls = 1; !client.isConnected(); polls++) {
                 if (!process.isAlive()) throw new IOException("its process is gone");
-                Thread.sleep(POLL);
+                Thread.sleep(POLL.multipliedBy(Math.min(polls, MAX_POLL_FACTOR)));
             }
         } catch (IOException | InterruptedException e) {
             drop(client); // it would go on dialling

@@ -161,6 +161,13 @@ public final class OwnKeyValue extends OwnNodes implements Driver {
                 told.view(), told.state(), voters, Set.of(), false, told.lastLog(), told.applied(), told.snapshot());
     }
 
+    /** Leaves out the request for the members. */
+    @Override
+    public Told glance(int id) {
+        Status status = super.status(id);
+        return new Told(status.view().currentLeader(), status.view().term(), status.applied());
+    }
+
     @Override
     public Answer announce(int id, int via) {
         Unchecked.run(() -> reconfiguration().orElseThrow().add(via, id));
