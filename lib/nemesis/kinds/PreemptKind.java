@@ -15,8 +15,8 @@ import search.ScheduleStep;
 public final class PreemptKind extends ThreadKind {
     public static final String NAME = "preempt";
 
-    private static final List<Integer> FUNCTION_COUNTS = List.of(32, 128, 256);
-    private static final List<Integer> MICROS = List.of(1_000, 10_000, 100_000);
+    private static final List<Integer> FUNCTION_COUNTS = List.of(32, 64, 128, 128);
+    private static final List<Integer> MICROS = List.of(3_000, 30_000, 100_000, 100_000, 300_000);
     private static final int MAX_SEED = 99_999;
 
     PreemptKind() {

@@ -22,13 +22,13 @@ import trace.Tracee;
  */
 final class EntryPreemptions implements Interference, EntryListener {
     /** A function's rest grows by this factor with each preemption, which bounds the cost of a long wait. */
-    private static final double REST_GROWTH = 1.2;
+    private static final double REST_GROWTH = 1.3;
     /** Calls come in bursts that take no virtual time, and the first of a burst must not be the only one to be hit. */
-    private static final int[] SKIPPED_CALLS = {0, 0, 0, 0, 1, 1, 2, 3, 5, 8};
+    private static final int[] SKIPPED_CALLS = {0, 0, 0, 0, 0, 0, 1, 1, 2, 4};
     /** A delay is the longest one, halved up to so many times. */
     private static final int MAX_HALVINGS = 6;
     /** The mean rest grows by this for each function, which bounds the node's rate of preemptions. */
-    private static final long REST_NANOS = Duration.ofMillis(3).toNanos();
+    private static final long REST_NANOS = Duration.ofMillis(10).toNanos();
 
     private final Kernel kernel;
     private final SimNode node;

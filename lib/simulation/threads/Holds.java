@@ -8,12 +8,15 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import simulation.kernel.Clock;
 import simulation.kernel.Kernel;
+import simulation.kernel.Key;
 import simulation.kernel.SimThread;
 import simulation.kernel.Timer;
 import trace.Tracee;
 
 /** Holds threads for a while, and lists these preemptions. The kernel provides it. */
 public final class Holds {
+    private static final Key<String> NAME = new Key<>();
+
     private final Kernel kernel;
     private final List<Hold> all = new ArrayList<>();
     private final Map<String, Integer> counts = new HashMap<>();
@@ -76,7 +79,8 @@ public final class Holds {
         String id = series + "/" + counts.merge(series, 1, Integer::sum);
         if (dropped.test(id)) return Optional.empty();
         kernel.trace().note("preempted thread", thread.tid());
-        var planned = new Preemption(id, kernel.now(), nanos, node, thread.tid(), ThreadLog.nameOf(thread), place);
+        if (thread.get(NAME) == null) thread.set(NAME, ThreadLog.nameOf(thread));
+        var planned = new Preemption(id, kernel.now(), nanos, node, thread.tid(), thread.get(NAME), place);
         all.add(new Hold(thread, planned));
         return Optional.of(all.getLast());
     }

@@ -40,7 +40,7 @@ public final class BankScenario {
         }
     }
 
-    public static void run(Case c, List<String> command) {
+    private static void run(Case c, List<String> command) {
         Probes.enable(c);
         ServiceNode node = Service.of(c)
                 .nodes(1)

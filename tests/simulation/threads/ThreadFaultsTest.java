@@ -93,7 +93,7 @@ class ThreadFaultsTest {
 
     @Test
     void starvationHoldsOneThreadWhileTheOtherRuns() {
-        Simulation simulation = races("ticks", "starve", "40 50000");
+        Simulation simulation = races("ticks", "starve", "70 50000");
         Programs.Run unlogged = Programs.simulate(simulation);
         assertThat(unlogged.successfulOutput(), is("a gap of 50 ms\n"));
         Preemption held = preemptions().getFirst();
@@ -106,7 +106,7 @@ class ThreadFaultsTest {
 
     @Test
     void theEndOfAStarvationReleasesItsThread() {
-        Simulation simulation = races("ticks", "starve", "40 900000000");
+        Simulation simulation = races("ticks", "starve", "70 900000000");
         output(simulation.install(it -> it.clock().at(80 * MILLISECOND, () -> ask("end", fault))));
         Preemption held = preemptions().getFirst();
         assertThat((held.atNanos() + held.nanos()) / MILLISECOND, is(80L));
