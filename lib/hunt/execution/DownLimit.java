@@ -35,7 +35,10 @@ final class DownLimit {
 
     /** A partial partition and a held thread count, too, since a cluster may evict the node. */
     static boolean counts(FaultKind kind) {
-        return kind.has(Trait.DISABLES_NODE) || kind.has(Trait.NEEDS_PROBE) || kind.has(Trait.ON_THREADS) || kind.has(Trait.PARTITIONS);
+        return kind.has(Trait.DISABLES_NODE)
+                || kind.has(Trait.NEEDS_PROBE)
+                || kind.has(Trait.ON_THREADS)
+                || kind.has(Trait.PARTITIONS);
     }
 
     private FaultModel.Redundancy redundancy() {

@@ -75,14 +75,16 @@ record SystemFiles(Kernel kernel, Sandbox sandbox, MachineClock clock, Function<
     private String statistics(SimProcess reader) {
         long ticks = clock.uptime() / MachineClock.TICK;
         String total = idleTimes(" ", ticks * Cpus.count(reader.node()));
-        return total + forEachCpu(reader, cpu -> idleTimes(String.valueOf(cpu), ticks)) + """
-            intr 0
-            ctxt 0
-            btime %s
-            processes 1
-            procs_running 1
-            procs_blocked 0
-            """.formatted(clock.bootTime() / MachineClock.SECOND);
+        return total
+                + forEachCpu(reader, cpu -> idleTimes(String.valueOf(cpu), ticks))
+                + """
+                intr 0
+                ctxt 0
+                btime %s
+                processes 1
+                procs_running 1
+                procs_blocked 0
+                """.formatted(clock.bootTime() / MachineClock.SECOND);
     }
 
     private static String idleTimes(String cpu, long ticks) {

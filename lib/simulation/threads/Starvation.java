@@ -48,7 +48,9 @@ final class Starvation implements Interference {
 
     void strike(SimThread thread) {
         hasStruck = true;
-        String place = thread.call() == null ? "its own code" : "the call " + thread.call().sys();
+        String place = thread.call() == null
+                ? "its own code"
+                : "the call " + thread.call().sys();
         hold = holds.begin(thread, place, nanos);
     }
 
