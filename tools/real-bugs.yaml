@@ -350,7 +350,6 @@ bugs:
     summary: After an interrupted leadership transfer, the node refuses all writes when it leads again.
     affected: 1.7.3
     report: https://github.com/hashicorp/raft/issues/696
-    unconfirmed: The report tested a later commit. The source of this release has a send that can block in that way.
     symptom:
       check: 'cluster\..*-in-time'
       text: 'leadership transfer in progress'
@@ -361,7 +360,6 @@ bugs:
     summary: A follower keeps conflicting entries when it installs a snapshot, and is sent snapshots for ever.
     affected: 1.7.3
     report: https://github.com/hashicorp/raft/issues/697
-    unconfirmed: The report tested a later commit. Where logs are truncated, the next entry has the same symptom.
     symptom:
       check: 'cluster\.catches-up-in-time'
       steps: 'trailing-logs=(2|32)\b'

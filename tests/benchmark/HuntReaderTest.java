@@ -65,17 +65,16 @@ class HuntReaderTest {
         assertEquals(Status.UNDECIDED, result.status());
     }
 
-    @Test
-    void findingsGetTheirStepsAndNoFailedCheckIsLost() throws IOException {
-        Files.writeString(
-                folder.resolve("c2-schedule.json"),
-                Json.line(Map.of("nodes", 3, "steps", List.of("kill all", "recover"))));
+    @ParameterizedTest
+    @CsvSource({"c2,c2-schedule.json", "run3,run3-c2-schedule.json"})
+    void findingsGetTheirStepsAndNoFailedCheckIsLost(String cluster, String file) throws IOException {
+        Files.writeString(folder.resolve(file), Json.line(Map.of("nodes", 3, "steps", List.of("kill all", "recover"))));
         event("check-failed").put("check", "248/durable");
         event("check-failed").put("check", "248/late").putObject("failure").put("got", "two leaders");
         HuntResult result = read("FAIL", """
             {"clusters": 2, "huntedMs": 1000, "cpuMs": 1900, "findings": [
-              {"title": "248/durable (lost)", "firstMs": 7, "cpuMs": 13, "cluster": "c2", "counterexample": "k1"}]}
-            """);
+              {"title": "248/durable (lost)", "firstMs": 7, "cpuMs": 13, "cluster": "%s", "counterexample": "k1"}]}
+            """.formatted(cluster));
         assertEquals(
                 List.of(
                         new Finding("248/durable (lost)", "k1", 7, 13, 3, "kill all\nrecover", false),

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kit.Unchecked;
@@ -48,8 +49,7 @@ final class HuntReader {
     private static List<Finding> findings(List<JsonNode> events, JsonNode hunt, Path folder) {
         List<Finding> findings = new ArrayList<>();
         for (JsonNode found : hunt.path("findings")) {
-            JsonNode schedule =
-                    readIfPresent(folder.resolve(found.path("cluster").asText() + "-schedule.json"));
+            JsonNode schedule = schedule(folder, found.path("cluster").asText());
             findings.add(new Finding(
                     found.path("title").asText(),
                     found.path("counterexample").asText(),
@@ -75,6 +75,17 @@ final class HuntReader {
                 findings.add(late);
         }
         return findings;
+    }
+
+    /** A simulated hunt names the run, whose file has the cluster's name too: {@code run3-c2-schedule.json}. */
+    private static JsonNode schedule(Path folder, String cluster) {
+        String name = Pattern.quote(cluster) + "(-c\\d+)?-schedule\\.json";
+        try (Stream<Path> files = Unchecked.get("cannot list " + folder, () -> Files.list(folder))) {
+            return files.filter(file -> file.getFileName().toString().matches(name))
+                    .min(Path::compareTo)
+                    .map(HuntReader::readIfPresent)
+                    .orElse(Json.MAPPER.missingNode());
+        }
     }
 
     private static Stream<JsonNode> named(List<JsonNode> events, String name) {
