@@ -62,6 +62,8 @@ class AgentTest {
         Result result = TestCase.run(runs, c -> {
             NodeProbe probe = new Probes(c).forNode(folder);
             Files.writeString(folder.resolve("1" + SharedFiles.EVENTS), "func\n");
+            SharedFiles.map(folder.resolve(SharedFiles.CONTROL).toFile(), SharedFiles.CONTROL_BYTES)
+                    .putInt(SharedFiles.HAS_JVM, 1);
             probe.poll();
         });
         assertThat(result.verdict(), is(Verdict.ERROR));
