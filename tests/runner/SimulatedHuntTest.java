@@ -18,25 +18,28 @@ import simulation.site.SavedRun;
 /** Simulated hunts of one run each, on an idle process whose workload is faked. */
 class SimulatedHuntTest {
     private static final String NAME = "001_hunts";
-    private static final String TAGGED = "//TAGS hunt";
+    private static final String UNTAGGED = "//TIMEOUT 900";
+    private static final String TAGGED = UNTAGGED + "\n//TAGS hunt";
     private static final String[] ONE_RUN =
             "--simulate --seed 7 --jobs 1 --minutes 0.0001 --shrink-minutes 0 --faults pause --no-probes"
                     .split(" ", -1);
 
-    /** Takes the statements for the rounds after the warm-up. */
+    /** Takes the statements for the rounds after the warm-up, which skip their steps to save time. */
     private static String hunt(String inRuns) {
         return """
             hunt.Hunt.run(c, setup -> {
                 var idle = systems.service.Service.of(c).onLoopback()
                         .command(_ -> java.util.List.of("sleep", "900")).ready(_ -> true).start();
                 return new hunt.SimpleTarget(idle.deployment(), java.util.Map.of(), false, round -> {
+                    boolean isWarmUp = setup.name().equals("c1");
+                    if (!isWarmUp) round.skipRemainingSteps();
                     try (var writer = java.util.concurrent.Executors.newSingleThreadScheduledExecutor()) {
                         writer.scheduleAtFixedRate(() -> round.count("write", true, System.nanoTime(), true),
                                 0, 200, java.util.concurrent.TimeUnit.MILLISECONDS);
                         round.applyFaults();
                     }
                     c.check("round.is-checked", 1, is(1));
-                    if (!setup.name().equals("c1")) { %s }
+                    if (!isWarmUp) { %s }
                 });
             });
             c.check("case.goes-on", 1, is(1));
@@ -75,7 +78,7 @@ class SimulatedHuntTest {
     @Test
     void aGreenHuntAddsUpItsRunsAndKeepsNoneOfTheirFiles() throws Exception {
         try (var repository =
-                new SyntheticRepository().with(NAME, "", hunt("c.check(\"run.is-checked\", 1, is(1));"))) {
+                new SyntheticRepository().with(NAME, UNTAGGED, hunt("c.check(\"run.is-checked\", 1, is(1));"))) {
             var ended = repository.run(ONE_RUN);
             assertThat(ended.output(), ended.verdicts(), is(Map.of(NAME, "PASS")));
             Path folder = repository.caseFolder(NAME);

@@ -133,7 +133,8 @@ public final class ClusterRun {
                 .findFirst()
                 .ifPresent(it -> sought = Optional.of(Occurrence.of(it, this, stories)));
         if (isNew || sought.isPresent()) keepEvidence();
-        if (isNew && !coverage.isShrinking() && DiskSetting.losesPower(Occurrence.stepsThatRan(this)))
+        boolean wasPrinted = isNew && !coverage.isShrinking() && !allFindings.arePassedOn();
+        if (wasPrinted && DiskSetting.losesPower(Occurrence.stepsThatRan(this)))
             c.announce(DiskSetting.ext4Verdict(Occurrence.stepsThatRan(this)));
         return isNew;
     }
