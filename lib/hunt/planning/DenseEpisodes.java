@@ -15,6 +15,8 @@ record DenseEpisodes(StepWriter out, Dice dice) {
     private static final List<Integer> OVERLAPS = List.of(1, 1, 2, 2, 3);
     private static final int ROLES_PER_STORM = 3;
     private static final int FURTHER_KINDS_PER_STORM = 2;
+    private static final List<NodeEvent> STEPS_OF_A_WRITE =
+            List.of(NodeEvent.WRITE, NodeEvent.BEFORE_SYNC, NodeEvent.BEFORE_SYNC, NodeEvent.SEND);
 
     /** Any faults and actions in any order, for the bugs that no other episode describes. */
     void storm() {
@@ -112,6 +114,22 @@ record DenseEpisodes(StepWriter out, Dice dice) {
     private void restart(Role role) {
         out.faultNow(out.mainFault(), role);
         out.add("recover " + Role.SAME);
+    }
+
+    /** A follower of the smallest quorum crashes in the middle of a write, and is then the only one that should have it. */
+    void bareQuorum() {
+        String silencer = dice.oneOf(out.scene.faults(Trait.SILENCES_NODE));
+        out.times(1, 2, () -> {
+            for (int away = 0; away < (out.scene.size() - 1) / 2; away++) out.faultNow(silencer, Role.FOLLOWER);
+            out.add("await write");
+            out.aims().awaitEvent(dice.oneOf(STEPS_OF_A_WRITE), Role.FOLLOWER, 3);
+            out.faultNow(out.mainFault(), Role.SAME);
+            out.add("wait " + out.failoverMs / 10); // the leader may still answer its client
+            out.faultNow(silencer, Role.LEADER);
+            out.add("recover " + Role.FOLLOWERS, "await write");
+            out.recover("");
+            out.add("await write");
+        });
     }
 
     /** Requests or replies arrive some terms late, when their sender or their receiver may lead again. */

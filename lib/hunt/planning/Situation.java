@@ -252,6 +252,15 @@ public enum Situation {
             episodes -> episodes.dense().rivalCandidates(),
             trace -> trace.count(hit -> FaultTraits.cutsOneLink(hit.kind()) && hit.changedLeader()) >= 2
                     && trace.count(Hit::restarts) >= 2),
+    CRASH_IN_BARE_QUORUM(
+            2,
+            scene -> scene.failsOver() && scene.allowsManyFaults(),
+            Trait.ENDS_PROCESS_AT_ONCE,
+            episodes -> episodes.dense().bareQuorum(),
+            some(hit -> hit.restarts()
+                    && hit.before().atEvent()
+                    && !hit.before().disabled().isEmpty()
+                    && hit.after().isLeaderless())),
     LATE_MESSAGES(
             3,
             scene -> scene.failsOver() && scene.names().contains(Scene.HOLD),
@@ -343,7 +352,7 @@ public enum Situation {
             case ACTION_RETRIED, MEMBER_REPLACED, QUORUM_RESIZED, MEMBER_CHANGE_MISSED -> Family.SLOW;
             case SILENT_CLIENTS, REPEATED_FAULT, REPEATED_RESTART -> Family.SLOW;
             case FAULT_STORM, LEADERS_IN_TURN, SHORT_TERMS, RIVAL_CANDIDATES, LATE_MESSAGES -> Family.DENSE;
-            case FAULT_AT_EVENT, LEADER_LOST_IN_MEMBER_CHANGE, TIME_SKIPPED -> Family.DENSE;
+            case FAULT_AT_EVENT, CRASH_IN_BARE_QUORUM, LEADER_LOST_IN_MEMBER_CHANGE, TIME_SKIPPED -> Family.DENSE;
             default -> Family.BASIC;
         };
     }

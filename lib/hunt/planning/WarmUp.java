@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import nemesis.kinds.Trait;
+import probe.NodeProbe;
 import search.ScheduleStep;
 
 /** The rounds before the checkpoint of a simulated hunt. Their faults do not overlap, since bugs are for the runs. */
@@ -41,6 +42,7 @@ record WarmUp(Planner planner, HuntedCluster cluster, Scene scene, StartCost sta
         for (String name : scene.names())
             if (isWorthTrying(name))
                 episodes.add(episode(name, out -> {
+                    if (scene.actions().contains(name)) learnFunctions(out, name);
                     out.faultNow(name, Role.FOLLOWER);
                     out.add("await write", "await actions", "recover", "await catch-up");
                 }));
@@ -49,6 +51,12 @@ record WarmUp(Planner planner, HuntedCluster cluster, Scene scene, StartCost sta
         if (Situation.CATCH_UP_BY_SNAPSHOT.isPossibleIn(scene))
             episodes.add(episode(scene.names().getFirst(), out -> new Episodes(out).snapshot()));
         return roundOf(episodes);
+    }
+
+    /** The first failpoint of an activity only learns which functions it runs. */
+    private void learnFunctions(StepWriter out, String activity) {
+        for (String delay : scene.faults(Trait.NEEDS_PROBE.and(Trait.RESTARTS.negate())))
+            out.add(delay + " " + Role.ALL + " " + NodeProbe.anyDuring(activity) + " 1 1");
     }
 
     private boolean isWorthTrying(String name) {
