@@ -25,8 +25,10 @@ record DenseEpisodes(StepWriter out, Dice dice) {
                 .limit(ROLES_PER_STORM)
                 .toList();
         int overlap = dice.oneOf(OVERLAPS);
+        // faults that end before any timeout test retries and reconnects, and cost no election
+        boolean hasty = dice.chance(50);
         int active = 0;
-        for (int i = dice.between(5, 12); i > 0; i--) {
+        for (int i = dice.between(5, hasty ? 20 : 10); i > 0; i--) {
             String name = dice.oneOf(names);
             out.fault(name, dice.oneOf(roles));
             if (FaultTraits.named(Trait.MOMENTARY.negate()).test(name)) active++;
@@ -34,7 +36,8 @@ record DenseEpisodes(StepWriter out, Dice dice) {
                 out.recover("oldest");
                 active--;
             }
-            nextMoment();
+            if (hasty) out.briefPause();
+            else nextMoment();
             if (active == overlap && dice.chance(60)) {
                 out.recover(dice.chance(75) ? "oldest" : "newest");
                 active--;
@@ -137,7 +140,7 @@ record DenseEpisodes(StepWriter out, Dice dice) {
         int held = dice.between(1, 3);
         for (int i = 0; i < held; i++) {
             out.fault(Scene.HOLD, dice.chance(50) ? Role.LEADER : Role.FOLLOWER);
-            out.add("await write");
+            out.add("wait " + out.failoverMs / 8);
         }
         out.times(1, 3, () -> {
             out.fault(out.mainFault(), Role.LEADER);

@@ -8,7 +8,6 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 import nemesis.kinds.FaultKinds;
 import nemesis.kinds.Trait;
@@ -17,10 +16,10 @@ import search.Dice;
 /** The mix of one simulated run. Each round has its own subset of the faults and aims, and its own tempo. */
 final class SimulatedMix implements Mix {
     /** The faults of a round. A later fault may repair what an earlier one broke, so some rounds are checked soon. */
-    private static final List<Integer> ROUND_FAULTS = List.of(12, 25, 40);
+    private static final List<Integer> ROUND_FAULTS = List.of(10, 18, 30);
 
     private static final Map<Family, Integer> CARDS =
-            Map.of(Family.DENSE, 9, Family.BASIC, 8, Family.SWEEP, 2, Family.SLOW, 2);
+            Map.of(Family.DENSE, 11, Family.BASIC, 8, Family.SWEEP, 2, Family.SLOW, 1);
     private static final List<Integer> WAIT_PERCENTS = List.of(20, 50, 50, 100);
     private static final List<Integer> WRITE_PERCENTS = List.of(15, 15, 30, 30, 60);
     private static final List<Integer> EVENT_PERCENTS = List.of(0, 30, 60, 90);
@@ -40,7 +39,7 @@ final class SimulatedMix implements Mix {
 
     /** The CPU time that a node needs to start, which sets the length of a run and the share of rounds with restarts. */
     enum StartCost {
-        LOW(70, 70),
+        LOW(50, 60),
         HIGH(200, 15);
 
         private final int runFaults;
@@ -72,24 +71,28 @@ final class SimulatedMix implements Mix {
 
     @Override
     public List<Episode> nextRound(Scene all) {
-        Scene scene = subset(all).in(style(all));
+        Scene scene = allowed(all).in(style(all));
+        Scene subset = subset(scene);
         boolean dear = startCost == StartCost.HIGH && scene.has(Trait.RESTARTS);
         long end = faults + (dear ? ROUND_FAULTS.getFirst() : dice.oneOf(ROUND_FAULTS));
         List<Episode> episodes = new ArrayList<>();
         while (faults < end) {
-            episodes.add(draw(scene));
+            episodes.add(draw(scene, subset));
             faults += episodes.getLast().faults();
         }
         return episodes;
     }
 
     /** A restart clears what is wrong in memory, and a failing disk excuses crashes, so some rounds do without. */
-    private Scene subset(Scene all) {
+    private Scene allowed(Scene all) {
         Scene scene = all.without(FaultTraits.named(Trait.ON_THREADS));
         if (!dice.chance(FAILING_DISK_PERCENT)) scene = scene.without(FaultTraits.named(Trait.EXCUSES_CRASH));
         Scene withoutRestarts = scene.without(FaultTraits.named(Trait.RESTARTS).or(all::takesNodeOver));
-        if (!dice.chance(startCost.restartPercent) && withoutRestarts.hasPeers() && withoutRestarts.canSilenceNode())
-            scene = withoutRestarts;
+        boolean needsRestarts = !withoutRestarts.hasPeers() || !withoutRestarts.canSilenceNode();
+        return needsRestarts || dice.chance(startCost.restartPercent) ? scene : withoutRestarts;
+    }
+
+    private Scene subset(Scene scene) {
         String certain = dice.oneOf(scene.canSilenceNode() ? scene.faults(Trait.SILENCES_NODE) : scene.names());
         return scene.without(name -> !name.equals(certain) && !dice.chance(KEEP_PERCENT));
     }
@@ -106,19 +109,23 @@ final class SimulatedMix implements Mix {
                         .toList());
     }
 
-    private Episode draw(Scene scene) {
-        Scene plain = scene.without(FaultKinds::needsProbe);
-        Predicate<Family> possible =
-                family -> !family.possibleIn(family == Family.SWEEP ? scene : plain).isEmpty();
-        Family family = families.draw(Stream.of(Family.values()).filter(possible).toList())
-                .orElseThrow();
-        Scene used = family == Family.SWEEP ? scene : plain;
-        Situation situation = choose(family.possibleIn(used));
+    /** An episode goes beyond the subset only if its situation needs that. */
+    private Episode draw(Scene scene, Scene subset) {
+        List<Family> possible = Stream.of(Family.values())
+                .filter(it -> !it.possibleIn(forFamily(it, scene)).isEmpty())
+                .toList();
+        Family family = families.draw(possible).orElseThrow();
+        Situation situation = choose(family.possibleIn(forFamily(family, scene)));
         turns.merge(situation.toString(), 1, Integer::sum);
+        Scene used = forFamily(family, situation.isPossibleIn(forFamily(family, subset)) ? subset : scene);
         return situation.episode(dice, used, swarm.forEpisode(used, situation));
     }
 
-    /** Few subsets have all that some situations need, so those that lag behind their share are preferred. */
+    private static Scene forFamily(Family family, Scene scene) {
+        return family == Family.SWEEP ? scene : scene.without(FaultKinds::needsProbe);
+    }
+
+    /** Few clusters and rounds have all that some situations need, so those that lag behind their share are preferred. */
     private Situation choose(List<Situation> possible) {
         if (!dice.chance(LAGGING_PERCENT)) return situations.draw(possible).orElseThrow();
         List<Situation> order = new ArrayList<>(possible);

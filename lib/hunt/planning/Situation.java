@@ -228,15 +228,15 @@ public enum Situation {
             Episodes::repeatedFault,
             trace -> trace.expectations.contains(Expectation.NO_LEAK) && trace.count(Hit::restarts) > 0),
     FAULT_STORM(
-            5,
+            6,
             Scene::allowsManyFaults,
             Trait.SILENCES_NODE,
             episodes -> episodes.dense().storm(),
             trace -> trace.count(hit -> !hit.before().disabled().isEmpty()) >= 4),
     LEADERS_IN_TURN(
-            3,
+            4,
             Scene::failsOver,
-            Trait.DISABLES_NODE.and(Trait.RESTARTS.negate()),
+            Trait.SILENCES_NODE.and(Trait.RESTARTS.negate()),
             episodes -> episodes.dense().leadersInTurn(),
             trace -> trace.count(hit -> hit.deposedLeader() && !hit.restarts()) >= 3),
     SHORT_TERMS(
@@ -246,7 +246,7 @@ public enum Situation {
             episodes -> episodes.dense().shortTerms(),
             trace -> trace.count(hit -> hit.deposedLeader() && hit.writes() == 0) >= 2),
     RIVAL_CANDIDATES(
-            3,
+            2,
             scene -> scene.failsOver() && scene.size() == 3 && scene.allowsManyFaults() && scene.names().contains(Scene.BRIDGE),
             Trait.ENDS_PROCESS_AT_ONCE,
             episodes -> episodes.dense().rivalCandidates(),
