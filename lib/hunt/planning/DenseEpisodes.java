@@ -101,22 +101,19 @@ record DenseEpisodes(StepWriter out, Dice dice) {
         out.times(1, 3, () -> {
             out.add("await write", "idle"); // with equal logs, any node may get any vote
             out.pause(10, 30);
-            out.add(Scene.BRIDGE + " " + Role.FOLLOWER + " " + Role.LAGGING);
-            restart(Role.LEADER);
-            out.add("wait " + out.failoverMs / 5); // a start has syncs of its own
+            out.add(Scene.BRIDGE + " " + Role.LAGGING + " " + Role.FOLLOWER);
+            out.faultNow(out.mainFault(), Role.LEADER);
+            // the others time out first, so that it comes back as a voter
+            out.add("wait " + out.failoverMs * dice.between(20, 70) / 100, "recover " + Role.SAME);
+            out.add("wait " + out.failoverMs / 8); // a start has syncs of its own
             out.aims().awaitEvent(NodeEvent.SYNC, Role.SAME, 1);
             out.aims().awaitEvent(NodeEvent.SEND, Role.SAME, 1);
             out.add(Scene.BRIDGE + " " + Role.SAME + " " + Role.PEER);
-            restart(Role.SAME);
-            out.add("await write");
+            out.faultNow(out.mainFault(), Role.SAME);
+            out.add("recover " + Role.SAME, "await write");
             if (dice.chance(50)) out.add("recover newest", "await write");
             out.recover("");
         });
-    }
-
-    private void restart(Role role) {
-        out.faultNow(out.mainFault(), role);
-        out.add("recover " + Role.SAME);
     }
 
     /** A follower of the smallest quorum crashes in the middle of a write, and is then the only one that should have it. */

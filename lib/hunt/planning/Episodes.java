@@ -10,6 +10,7 @@ import nemesis.kinds.FaultKind;
 import nemesis.kinds.Trait;
 import org.apache.commons.lang3.StringUtils;
 import search.Dice;
+import search.ScheduleStep;
 
 /** The episodes of {@link Situation}. Each overlaps some faults in a way that is hard on servers. */
 record Episodes(StepWriter out, Dice dice) {
@@ -49,7 +50,7 @@ record Episodes(StepWriter out, Dice dice) {
     /** Follows each episode. Some leave the next one a cluster that is still recovering. */
     void end() {
         if (out.steps().getLast().arguments().contains("catch-up")) return;
-        out.recover("");
+        if (!out.steps().getLast().equals(ScheduleStep.of("recover"))) out.recover("");
         if (dice.chance(15)) out.add("await catch-up");
         else if (dice.chance(75)) out.add("await write");
     }

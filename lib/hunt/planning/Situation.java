@@ -79,7 +79,7 @@ public enum Situation {
             1,
             Scene::hasFiveNodes,
             FaultTraits::splits,
-            episodes -> episodes.split(Role.FOLLOWER, Role.LAGGING),
+            episodes -> episodes.split(Role.LAGGING, Role.FOLLOWER),
             some(hit -> hit.before().size() >= 5 && hit.splitOff(2) && !hit.isOnLeader() && hit.writes() > 0)),
     PARTIAL_PARTITION(
             1,
