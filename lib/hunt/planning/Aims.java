@@ -20,12 +20,14 @@ record Aims(StepWriter out, Dice dice, Style style) {
 
     /** Returns the role by which the fault finds the node of its event. */
     Role beforeFault(String name, Role role) {
-        boolean sudden = FaultTraits.named(Trait.DISABLES_NODE.or(Trait.PARTITIONS).and(Trait.STRIKES_LATER.negate()))
+        boolean sudden = FaultTraits.named(
+                        Trait.DISABLES_NODE.or(Trait.PARTITIONS).and(Trait.STRIKES_LATER.negate()))
                 .test(name);
         if (!style.simulated() || !sudden) return role;
         boolean oneNode = role != Role.ALL && role != Role.FOLLOWERS && role != Role.MINORITY;
         boolean atEvent = dice.chance(style.eventPercent()) && (oneNode || role == Role.ALL);
-        if (atEvent) out.add(Trigger.draw(dice, out.aim(role), out.failoverMs / 2).step());
+        if (atEvent)
+            out.add(Trigger.draw(dice, out.aim(role), out.failoverMs / 2).step());
         Role victim = atEvent && oneNode ? Role.SAME : role;
         if (oneNode && starve(victim)) out.briefPause();
         return victim;

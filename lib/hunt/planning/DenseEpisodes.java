@@ -116,7 +116,7 @@ record DenseEpisodes(StepWriter out, Dice dice) {
         });
     }
 
-    /** A follower of the smallest quorum crashes in the middle of a write, and is then the only one that should have it. */
+    /** A follower of the smallest quorum crashes in the middle of a write, and comes back without the leader. */
     void bareQuorum() {
         String silencer = dice.oneOf(out.scene.faults(Trait.SILENCES_NODE));
         out.times(1, 2, () -> {

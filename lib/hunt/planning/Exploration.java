@@ -141,17 +141,19 @@ public final class Exploration {
     }
 
     private RoundPlan nextPlan(HuntedCluster cluster, Scene scene) {
-        Optional<List<ScheduleStep>> calibration = coverage.rounds() == 0 ? planner.calibration(scene) : Optional.empty();
+        Optional<List<ScheduleStep>> calibration =
+                coverage.rounds() == 0 ? planner.calibration(scene) : Optional.empty();
         if (calibration.isPresent()) return RoundPlan.of(calibration.get());
         Optional<String> overdue = overdueFaults().stream().findFirst();
         overdue.ifPresent(name -> overtime.merge(name, 1, Integer::sum));
         return planner.plan(
-                cluster, overdue.filter(scene.names()::contains).map(scene::only).orElse(scene));
+                cluster,
+                overdue.filter(scene.names()::contains).map(scene::only).orElse(scene));
     }
 
     /**
-     * A young hunt has short rounds, so that each workload and load shape gets a turn. But a slow cluster must not spend
-     * most of its time on heals and checks.
+     * A young hunt has short rounds, so that each workload and load shape gets a turn. But a slow cluster must not
+     * spend most of its time on heals and checks.
      */
     private long roundMs() {
         long overheadMs = coverage.time.overheadMs() / Math.max(1, coverage.rounds());

@@ -137,8 +137,8 @@ final class RealTimeMix implements Mix {
         List<String> crashes = scene.faults(Trait.NEEDS_PROBE.and(Trait.RESTARTS));
         if (crashes.isEmpty() || !spentMs.containsKey(Family.SWEEP) || !dice.chance(FAILPOINT_IN_BASIC_PERCENT))
             return provoke(deck.draw(Family.SWEEP.possibleIn(scene)).orElseThrow(), scene, Family.SWEEP);
-        Situation situation = dice.oneOf(
-                Stream.of(Situation.RECOVERY_INTERRUPTED, Situation.CATCH_UP_INTERRUPTED, Situation.FAILOVER)
+        Situation situation =
+                dice.oneOf(Stream.of(Situation.RECOVERY_INTERRUPTED, Situation.CATCH_UP_INTERRUPTED, Situation.FAILOVER)
                         .filter(it -> it.isPossibleIn(scene))
                         .toList());
         Episode episode = situation.episode(dice, scene, Swarm.Kinds.only(dice.oneOf(crashes)));
@@ -155,6 +155,7 @@ final class RealTimeMix implements Mix {
     }
 
     private Planned provoke(Situation situation, Scene scene, Family family) {
-        return new Planned(situation.episode(dice, scene, swarm.forEpisode(scene, situation)), family, Optional.empty());
+        return new Planned(
+                situation.episode(dice, scene, swarm.forEpisode(scene, situation)), family, Optional.empty());
     }
 }

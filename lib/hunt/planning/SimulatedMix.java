@@ -37,7 +37,7 @@ final class SimulatedMix implements Mix {
     private final Map<String, Integer> turns = new HashMap<>();
     private long faults;
 
-    /** The CPU time that a node needs to start, which sets the length of a run and the share of rounds with restarts. */
+    /** The CPU time of a node's start. It sets the length of a run, and the share of rounds with restarts. */
     enum StartCost {
         LOW(50, 60),
         HIGH(200, 15);

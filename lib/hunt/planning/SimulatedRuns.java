@@ -95,7 +95,10 @@ public final class SimulatedRuns {
             if (damaged && cluster.isUsable())
                 runRound(cluster, dice, turn, planner.plan(cluster, scene.only(dice.oneOf(damages))));
         });
-        return new Outcome(run, feedback.explored(Map.of(EVENTS, EventCounts.takeNew(), EPISODES, mix.turns())).since(before));
+        return new Outcome(
+                run,
+                feedback.explored(Map.of(EVENTS, EventCounts.takeNew(), EPISODES, mix.turns()))
+                        .since(before));
     }
 
     private ClusterRun use(int turn, Coverage coverage, BiConsumer<HuntedCluster, Scene> work) {

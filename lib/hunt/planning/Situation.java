@@ -247,7 +247,10 @@ public enum Situation {
             trace -> trace.count(hit -> hit.deposedLeader() && hit.writes() == 0) >= 2),
     RIVAL_CANDIDATES(
             2,
-            scene -> scene.failsOver() && scene.size() == 3 && scene.allowsManyFaults() && scene.names().contains(Scene.BRIDGE),
+            scene -> scene.failsOver()
+                    && scene.size() == 3
+                    && scene.allowsManyFaults()
+                    && scene.names().contains(Scene.BRIDGE),
             Trait.ENDS_PROCESS_AT_ONCE,
             episodes -> episodes.dense().rivalCandidates(),
             trace -> trace.count(hit -> FaultTraits.cutsOneLink(hit.kind()) && hit.changedLeader()) >= 2
@@ -330,9 +333,7 @@ public enum Situation {
     }
 
     static List<Situation> possibleIn(Scene scene) {
-        return Stream.of(values())
-                .filter(it -> it.isPossibleIn(scene))
-                .toList();
+        return Stream.of(values()).filter(it -> it.isPossibleIn(scene)).toList();
     }
 
     boolean isPossibleIn(Scene scene) {

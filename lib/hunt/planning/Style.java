@@ -10,8 +10,7 @@ import java.util.List;
  * @param eventPercent the chance that a fault waits for an event on its node
  * @param threadFaults the faults on threads that accompany the others
  */
-public record Style(
-        boolean simulated, int waitPercent, int writePercent, int eventPercent, List<String> threadFaults) {
+public record Style(boolean simulated, int waitPercent, int writePercent, int eventPercent, List<String> threadFaults) {
     static final Style REAL_TIME = new Style(false, 100, 100, 0, List.of());
     /** For a simulation, until a round has drawn its own. */
     static final Style PLAIN = new Style(true, 100, 30, 0, List.of());
