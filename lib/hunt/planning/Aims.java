@@ -4,18 +4,21 @@ import hunt.steps.FaultTraits;
 import hunt.steps.Role;
 import hunt.steps.Trigger;
 import kit.simulated.NodeEvent;
+import nemesis.kinds.PreemptKind;
 import nemesis.kinds.Trait;
 import search.Dice;
 
 /** Adds the triggers and the faults on threads that the {@link Style} of a simulated round asks for. */
 record Aims(StepWriter out, Dice dice, Style style) {
     private static final String STARVE = "starve";
-    private static final int BACKGROUND_PERCENT = 40;
-    private static final int STARVE_PERCENT = 25;
+    private static final int PRIORITIZE_PERCENT = 20;
+    private static final int STARVE_PERCENT = 35;
 
+    /** Preemptions fade within seconds, so each episode draws new functions. */
     void episodeBegins() {
         for (String name : style.threadFaults())
-            if (!name.equals(STARVE) && dice.chance(BACKGROUND_PERCENT)) out.faultNow(name, Role.ALL);
+            if (name.equals(PreemptKind.NAME) || (!name.equals(STARVE) && dice.chance(PRIORITIZE_PERCENT)))
+                out.faultNow(name, Role.ALL);
     }
 
     /** Returns the role by which the fault finds the node of its event. */
@@ -25,19 +28,17 @@ record Aims(StepWriter out, Dice dice, Style style) {
                 .test(name);
         if (!style.simulated() || !sudden) return role;
         boolean oneNode = role != Role.ALL && role != Role.FOLLOWERS && role != Role.MINORITY;
-        boolean atEvent = dice.chance(style.eventPercent()) && (oneNode || role == Role.ALL);
-        if (atEvent)
-            out.add(Trigger.draw(dice, out.aim(role), out.failoverMs / 2).step());
-        Role victim = atEvent && oneNode ? Role.SAME : role;
-        if (oneNode && starve(victim)) out.briefPause();
-        return victim;
+        if (!(oneNode || role == Role.ALL) || !dice.chance(style.eventPercent())) return role;
+        out.add(Trigger.draw(dice, out.aim(role), out.failoverMs / 2).step());
+        maybeStarve();
+        return oneNode ? Role.SAME : role;
     }
 
-    /** The other threads of the node run ahead, as far as its locks allow. Returns whether it was drawn. */
-    boolean starve(Role role) {
-        boolean drawn = style.threadFaults().contains(STARVE) && dice.chance(STARVE_PERCENT);
-        if (drawn) out.faultNow(STARVE, role);
-        return drawn;
+    /** Holds the thread of the last event, while the others of its node run ahead as far as their locks allow. */
+    void maybeStarve() {
+        if (!style.threadFaults().contains(STARVE) || !dice.chance(STARVE_PERCENT)) return;
+        out.faultNow(STARVE, Role.SAME);
+        out.briefPause();
     }
 
     /** Waits for any event of any node, and prefers those that are rarely seen. */

@@ -33,13 +33,13 @@ record DenseEpisodes(StepWriter out, Dice dice) {
             out.fault(name, dice.oneOf(roles));
             if (FaultTraits.named(Trait.MOMENTARY.negate()).test(name)) active++;
             if (active > overlap) {
-                out.recover("oldest");
+                out.add("recover oldest");
                 active--;
             }
             if (hasty) out.briefPause();
             else nextMoment();
             if (active == overlap && dice.chance(60)) {
-                out.recover(dice.chance(75) ? "oldest" : "newest");
+                out.add(dice.chance(75) ? "recover oldest" : "recover newest");
                 active--;
                 out.briefPause();
             }
@@ -67,7 +67,7 @@ record DenseEpisodes(StepWriter out, Dice dice) {
         out.times(3, 6, () -> {
             out.fault(dice.oneOf(out.kinds.faults()), Role.LEADER);
             out.add(dice.chance(50) ? "await leader" : "await write");
-            out.recover("");
+            out.add("recover");
             if (dice.chance(60)) out.add("await write");
             out.briefPause();
         });
@@ -85,7 +85,7 @@ record DenseEpisodes(StepWriter out, Dice dice) {
                 out.add(dice.chance(75) ? "await leader" : "await write");
                 out.fault(dice.oneOf(out.kinds.faults()), side);
             }
-            out.recover("oldest");
+            out.add("recover oldest");
         });
         out.add("await write");
     }
@@ -112,7 +112,7 @@ record DenseEpisodes(StepWriter out, Dice dice) {
             out.faultNow(out.mainFault(), Role.SAME);
             out.add("recover " + Role.SAME, "await write");
             if (dice.chance(50)) out.add("recover newest", "await write");
-            out.recover("");
+            out.add("recover");
         });
     }
 
@@ -127,7 +127,7 @@ record DenseEpisodes(StepWriter out, Dice dice) {
             out.add("wait " + out.failoverMs / 10); // the leader may still answer its client
             out.faultNow(silencer, Role.LEADER);
             out.add("recover " + Role.FOLLOWERS, "await write");
-            out.recover("");
+            out.add("recover");
             out.add("await write");
         });
     }
@@ -150,7 +150,7 @@ record DenseEpisodes(StepWriter out, Dice dice) {
         // without this follower, a late reply may decide the quorum
         if (dice.chance(50)) out.fault(out.mainFault(), Role.FOLLOWER);
         for (int i = 0; i < held; i++) {
-            out.recover("oldest");
+            out.add("recover oldest");
             out.briefPause();
         }
     }
@@ -161,10 +161,10 @@ record DenseEpisodes(StepWriter out, Dice dice) {
             disturb();
             out.times(1, 2, () -> {
                 out.aims().awaitRareEvent();
-                if (out.aims().starve(Role.SAME)) out.briefPause();
+                out.aims().maybeStarve();
                 out.faultNow(dice.oneOf(out.kinds.faults()), dice.chance(85) ? Role.SAME : Role.ALL);
                 if (dice.chance(40)) nextMoment();
-                out.recover("");
+                out.add("recover");
             });
             if (dice.chance(60)) out.add("await write");
         });
@@ -181,7 +181,7 @@ record DenseEpisodes(StepWriter out, Dice dice) {
         if (election && dice.chance(50)) return;
         if (out.scene.failsOver()) out.add("await write");
         if (out.scene.failsOver() && dice.chance(40)) new Episodes(out).outrunLog();
-        out.recover("");
+        out.add("recover");
     }
 
     /** Leases, sessions and timers all expire at once, maybe while a node is away. */
@@ -201,7 +201,7 @@ record DenseEpisodes(StepWriter out, Dice dice) {
             out.briefPause();
             out.fault(out.mainFault(), dice.chance(70) ? Role.LEADER : Role.MINORITY);
             out.add("await write");
-            out.recover("");
+            out.add("recover");
         });
         out.add("await catch-up");
     }

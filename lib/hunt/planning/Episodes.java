@@ -50,7 +50,7 @@ record Episodes(StepWriter out, Dice dice) {
     /** Follows each episode. Some leave the next one a cluster that is still recovering. */
     void end() {
         if (out.steps().getLast().arguments().contains("catch-up")) return;
-        if (!out.steps().getLast().equals(ScheduleStep.of("recover"))) out.recover("");
+        if (!out.steps().getLast().equals(ScheduleStep.of("recover"))) out.add("recover");
         if (dice.chance(15)) out.add("await catch-up");
         else if (dice.chance(75)) out.add("await write");
     }
@@ -294,7 +294,7 @@ record Episodes(StepWriter out, Dice dice) {
             out.briefPause();
             out.fault(out.mainFault(), Role.LEADER);
             out.add("await write");
-            out.recover("");
+            out.add("recover");
             out.add("await write");
         });
     }

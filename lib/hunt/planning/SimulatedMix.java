@@ -25,7 +25,7 @@ final class SimulatedMix implements Mix {
     private static final List<Integer> EVENT_PERCENTS = List.of(0, 30, 60, 90);
     private static final int KEEP_PERCENT = 60;
     private static final int FAILING_DISK_PERCENT = 25;
-    private static final int THREADS_PERCENT = 60;
+    private static final int THREADS_PERCENT = 80;
     private static final int LAGGING_PERCENT = 60;
 
     private final Dice dice;
@@ -125,7 +125,7 @@ final class SimulatedMix implements Mix {
         return family == Family.SWEEP ? scene : scene.without(FaultKinds::needsProbe);
     }
 
-    /** Few clusters and rounds have all that some situations need, so those that lag behind their share are preferred. */
+    /** Few rounds have all that some situations need, so those that lag behind their share are preferred. */
     private Situation choose(List<Situation> possible) {
         if (!dice.chance(LAGGING_PERCENT)) return situations.draw(possible).orElseThrow();
         List<Situation> order = new ArrayList<>(possible);

@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import kit.Case;
+import nemesis.kinds.PreemptKind;
 import nemesis.kinds.Trait;
 import search.Choices;
 import search.Dice;
@@ -82,7 +83,7 @@ public final class SimulatedRuns {
         var mix = new SimulatedMix(dice, startCost, known.counts(EPISODES));
         Explored before = feedback.explored(Map.of());
         ClusterRun run = use(number, coverage, (cluster, all) -> {
-            Scene scene = all.without(name -> !onlyFaults.contains(name));
+            Scene scene = all.without(name -> onlyFaults.isEmpty() ? isWasted(name) : !onlyFaults.contains(name));
             var planner = new Planner(c, dice, feedback, mix);
             List<String> damages = scene.faults(Trait.DAMAGES_NODE);
             boolean damaged = !damages.isEmpty() && dice.chance(DAMAGE_PERCENT);
@@ -99,6 +100,12 @@ public final class SimulatedRuns {
                 run,
                 feedback.explored(Map.of(EVENTS, EventCounts.takeNew(), EPISODES, mix.turns()))
                         .since(before));
+    }
+
+    /** On one CPU, Go and Tokio run all tasks in one thread, so that a preemption only pauses the node. */
+    private boolean isWasted(String fault) {
+        boolean oneCpu = "1".equals(Choices.of(c).chosen().get("cpus"));
+        return fault.equals(PreemptKind.NAME) && oneCpu && startCost == StartCost.LOW;
     }
 
     private ClusterRun use(int turn, Coverage coverage, BiConsumer<HuntedCluster, Scene> work) {

@@ -81,12 +81,6 @@ public final class StepWriter {
         return new Aims(this, dice, scene.style());
     }
 
-    /** Undoes all faults, or the {@code oldest} or {@code newest} one. A node that returns has much to do at once. */
-    void recover(String which) {
-        var _ = aims().starve(Role.SAME);
-        add(("recover " + which).strip());
-    }
-
     /** A fault that strikes later stays until it hits. */
     void faultNow(String name, Role role) {
         steps.add(draw(name, role));
