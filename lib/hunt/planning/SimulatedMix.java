@@ -24,7 +24,7 @@ final class SimulatedMix implements Mix {
     private static final List<Integer> WRITE_PERCENTS = List.of(15, 15, 30, 30, 60);
     private static final List<Integer> EVENT_PERCENTS = List.of(0, 30, 60, 90);
     private static final int KEEP_PERCENT = 60;
-    private static final int FAILING_DISK_PERCENT = 25;
+    private static final int FAILING_DISK_PERCENT = 50;
     private static final int THREADS_PERCENT = 80;
     private static final int LAGGING_PERCENT = 60;
 
