@@ -87,6 +87,11 @@ final class RunResults {
                     Coverage.counted(unfinished.size(), "run") + " did not finish; " + unfinished.getFirst());
     }
 
+    /** The warm-up alone is no search: the first runs may all have stalled. */
+    boolean hasRunAfterWarmUp() {
+        return runs > 1;
+    }
+
     String headline() {
         return coverage.headline() + ", " + Coverage.counted(runs, "run");
     }

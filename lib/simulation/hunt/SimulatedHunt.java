@@ -82,8 +82,8 @@ public final class SimulatedHunt {
             if (hunted.hasEndedWithoutHunt()) return;
             if (replay.isPresent()) step("replay the run", () -> replay.get().run(warmUp));
             else if (!isInterrupted) search(searchMs);
-            boolean hasVerdict = findings.exist() || (replay.isEmpty() && gap().isEmpty());
-            if (isInterrupted && !hasVerdict) throw new SetupError("interrupted");
+            boolean mayPass = replay.isEmpty() && results.hasRunAfterWarmUp() && gap().isEmpty();
+            if (isInterrupted && !mayPass && !findings.exist()) throw new SetupError("interrupted");
             if (findings.exist()) step("shrink and replay", () -> examineFindings(shrinkTime));
             results.requireFinished();
         } finally {
