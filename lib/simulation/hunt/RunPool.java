@@ -44,11 +44,14 @@ final class RunPool implements Runs, AutoCloseable {
     private final Set<CompletableFuture<Run>> open = ConcurrentHashMap.newKeySet();
     private final AtomicInteger count = new AtomicInteger();
     private final List<HuntedCase> boots = new ArrayList<>();
-    private Duration runLimit;
+    private final RunAges ages;
+    private volatile Duration runLimit = MIN_RUN_LIMIT;
+    private volatile Optional<String> stalled = Optional.empty();
     private volatile boolean isInterrupted;
 
     RunPool(Case c, HuntedCase hunted) {
         this.c = c;
+        ages = new RunAges(c::elapsedMs);
         boots.add(hunted);
         long fitting =
                 OperatingSystem.here().availableMib() / Math.max(1, c.header().memoryMib());
@@ -110,7 +113,7 @@ final class RunPool implements Runs, AutoCloseable {
     }
 
     private Run simulate(HuntedCase hunted, HuntedCase.Request request) {
-        Run run = hunted.run(request);
+        Run run = ages.measure(request.name(), () -> hunted.run(request));
         if (request.limit().isInterrupted()) discard(run);
         return run;
     }
@@ -155,8 +158,14 @@ final class RunPool implements Runs, AutoCloseable {
         SavedFinding.filesOf(run.name(), c.workspace().caseFolder()).forEach(Leftovers::deleteTree);
     }
 
+    /** Describes a run that seemed to hang at Ctrl-C. */
+    Optional<String> stalled() {
+        return stalled;
+    }
+
     /** Cancels all runs, also later ones. */
     void interrupt() {
+        if (!isInterrupted) stalled = ages.stalled(runLimit);
         isInterrupted = true;
         open.forEach(result -> result.cancel(true));
     }

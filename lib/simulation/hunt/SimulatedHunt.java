@@ -145,7 +145,10 @@ public final class SimulatedHunt {
     }
 
     private Optional<String> gap() {
-        return results.coverage.passRuleOfSearch(c.options().hunt().faults()).gap();
+        return results.coverage
+                .passRuleOfSearch(c.options().hunt().faults())
+                .gap()
+                .or(() -> pool.stalled().map(state -> "interrupted: " + state));
     }
 
     private boolean foundEnough() {
