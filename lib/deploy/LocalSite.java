@@ -106,7 +106,7 @@ public final class LocalSite implements Site {
     private static Map<String, String> environment(Case c, Launch launch) {
         if (!Simulator.isInside()) return launch.environment();
         Map<String, String> variables = new TreeMap<>(launch.environment());
-        variables.put(Simulator.CPUS_VARIABLE, Choices.of(c).choose("cpus", "1", "2", "4"));
+        variables.put(Simulator.CPUS_VARIABLE, Choices.of(c).choose("simulated-cpus", "1", "2", "4"));
         return variables;
     }
 

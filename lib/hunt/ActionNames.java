@@ -11,7 +11,7 @@ public final class ActionNames {
     public static final String RESIZE_CLUSTER = "resize-cluster";
 
     private static final Set<String> RESERVED =
-            Set.of("wait", "await", "idle", "silence", "recover", "optional", "round", "settings", "standard");
+            Set.of("wait", "await", "idle", "silence", "recover", "optional", "round", "settings", "standard", "when");
 
     private ActionNames() {}
 

@@ -121,7 +121,7 @@ public final class Round implements LoadControl {
     /** Whether its clients sleep until a step needs operations. That is the default in a simulation. */
     public boolean isLean() {
         return !target.isEmbedded()
-                && choices.fixedOrFirst("pace", Simulator.isInside() ? PACES.reversed() : PACES)
+                && choices.fixedOrFirst("client-pace", Simulator.isInside() ? PACES.reversed() : PACES)
                         .equals(LEAN);
     }
 

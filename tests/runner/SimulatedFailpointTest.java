@@ -26,7 +26,7 @@ class SimulatedFailpointTest {
 
     private static void assertPasses(String body) throws Exception {
         try (var repository = new SyntheticRepository().with(NAME, "", body)) {
-            var ended = repository.run("--simulate", "--seed", "7", "--choose", "cpus=2");
+            var ended = repository.run("--simulate", "--seed", "7", "--choose", "simulated-cpus=2");
             assertThat(ended.output(), ended.verdicts(), is(Map.of(NAME, "PASS")));
         }
     }

@@ -16,7 +16,7 @@ import nemesis.kinds.Trait;
  */
 public record Scene(Target target, List<String> names, Pace pace, Style style) {
     static final String BRIDGE = "cut-between";
-    static final String HOLD = "hold";
+    static final String HOLD = "hold-connection";
     static final String SKIP_TIME = "skip-time";
 
     public Scene(Target target, List<String> names, Pace pace) {

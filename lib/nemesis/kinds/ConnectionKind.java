@@ -31,14 +31,19 @@ final class ConnectionKind extends SimulatedKind {
             this.inSimulator = inSimulator;
             this.plainKind = plainKind;
         }
+
+        String faultName() {
+            return "connection " + Choices.word(this);
+        }
     }
 
     private final Effect effect;
 
     ConnectionKind(Effect effect) {
-        super(FaultDescription.onLinks(Choices.word(effect), Aim.PAIR, Parameter.positiveOrName("PACKET", ALL::equals))
+        super(FaultDescription.onLinks(
+                        Choices.word(effect) + "-connection", Aim.PAIR, Parameter.positiveOrName("PACKET", ALL::equals))
                 .aimedFormOf(effect.plainKind)
-                .labelled("partition", "connection " + Choices.word(effect))
+                .labelled("partition", effect.faultName())
                 .with(Trait.PARTITIONS));
         this.effect = effect;
     }
@@ -70,7 +75,7 @@ final class ConnectionKind extends SimulatedKind {
     }
 
     /** Its witness is the simulator's count of packets. */
-    private static final class RuleFault implements Fault {
+    private final class RuleFault implements Fault {
         private final ScheduleStep step;
         private final String rule;
         private Optional<String> id = Optional.empty();
@@ -82,7 +87,7 @@ final class ConnectionKind extends SimulatedKind {
 
         @Override
         public String name() {
-            return "connection " + step.name();
+            return effect.faultName();
         }
 
         @Override
