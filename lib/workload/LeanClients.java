@@ -110,6 +110,14 @@ public final class LeanClients {
         readers.ifPresent(group -> begin(group, node, _ -> {}));
     }
 
+    /** Places turns later, and returns at once. */
+    public void after(Duration delay, Runnable placement) {
+        runner.spawn("later-turns", () -> {
+            runner.sleep(delay);
+            placement.run();
+        });
+    }
+
     /** Gives a turn to the client of this node that has slept longest; to all clients, if no write can be placed. */
     public void wake(int node) {
         sleepers.stream()

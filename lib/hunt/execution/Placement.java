@@ -31,6 +31,8 @@ final class Placement {
     private static final int NO_FURTHER_WRITE_PERCENT = 50;
     private static final int BURST_PERCENT = 15;
     private static final int BURST_WRITES = 24;
+    private static final int BACKLOG_PERCENT = 55;
+    private static final int RETURN_LATENCIES = 2;
     private static final int GROWTH_WRITES = 150;
     private static final int MAX_WRITES_AT_ONCE = 8;
     private static final long BURST_POLL_NANOS = Duration.ofMillis(1).toNanos();
@@ -41,6 +43,8 @@ final class Placement {
     private final LeanClients clients;
     private final LoadShape load;
     private final Dice dice;
+    /** Whether a faulty leader gets requests. The repair of its diverged log can hide other damage. */
+    private final boolean buildsBacklogs;
     private Writes last = new Writes(0, 0);
     private long latencyNanos = Duration.ofMillis(2).toNanos();
     private long nextTickNanos = System.nanoTime();
@@ -84,6 +88,7 @@ final class Placement {
         leadership = cluster.leadership;
         knownLeader = leadership.leader();
         dice = new Dice(seed);
+        buildsBacklogs = dice.chance(BACKLOG_PERCENT);
     }
 
     /** Whether such a fault acts at once, so that the requests of that moment matter. */
@@ -135,7 +140,7 @@ final class Placement {
     /** A leader that has just been cut off piles up entries that it cannot commit. */
     void afterFault(List<Integer> victims) {
         int leader = cluster.target.hasLeader() ? leadership.leader() : victims.getFirst();
-        if (!mayWrite() || !victims.contains(leader) || !runs(leader)) return;
+        if (!buildsBacklogs || !mayWrite() || !victims.contains(leader) || !runs(leader)) return;
         for (int i = writesAtOnce(); i > 0; i--) clients.write(leader, _ -> {});
     }
 
@@ -143,10 +148,25 @@ final class Placement {
     void beforeRecovery() {
         List<Integer> victims = running(cluster.injector.victims());
         if (victims.isEmpty()) return;
-        int node = dice.oneOf(victims);
-        read(node);
-        if (mayWrite() && leadership.claims(node)) clients.write(node, _ -> {});
-        pause(dice.random().nextLong(latencyNanos + 1), () -> false);
+        List<Integer> claimants = victims.stream().filter(leadership::claims).toList();
+        int node = dice.oneOf(claimants.isEmpty() ? victims : claimants);
+        if (buildsBacklogs) {
+            read(node);
+            if (mayWrite() && leadership.claims(node)) clients.write(node, _ -> {});
+            pause(dice.random().nextLong(latencyNanos + 1), () -> false);
+        }
+        if (leadership.claims(node) && node != leadership.leader()) requestAfterReturn(node);
+    }
+
+    /** A deposed leader gets requests while it learns of its successor. The undoing of its fault may block so long. */
+    private void requestAfterReturn(int node) {
+        if (cluster.silent) return;
+        Duration delay = Duration.ofNanos(dice.random().nextLong(RETURN_LATENCIES * latencyNanos + 1));
+        int writes = mayWrite() ? writesAtOnce() : 0;
+        clients.after(delay, () -> {
+            for (int i = 0; i < writes; i++) clients.write(node, _ -> {});
+            clients.read(node);
+        });
     }
 
     /** Sets the count of acknowledged writes at which {@link Demand#MANY_WRITES} aims. */
@@ -218,6 +238,7 @@ final class Placement {
             Set<Integer> others = new TreeSet<>(cluster.injector.victims());
             others.addAll(cluster.recoveries.behind());
             if (dice.chance(OTHER_NODE_PERCENT)) others.add(dice.oneOf(cluster.deployment.ids()));
+            if (!buildsBacklogs) others.removeIf(node -> leadership.claims(node) && cluster.injector.silences(node));
             List<Integer> candidates = running(others);
             candidates.stream()
                     .filter(node -> node != last.node && leadership.claims(node))

@@ -67,10 +67,18 @@ record DenseEpisodes(StepWriter out, Dice dice) {
         out.times(3, 6, () -> {
             out.fault(dice.oneOf(out.kinds.faults()), Role.LEADER);
             out.add(dice.chance(50) ? "await leader" : "await write");
+            if (out.scene.names().contains(Scene.HOLD) && dice.chance(60)) returnInOneDirection();
             out.add("recover");
             if (dice.chance(60)) out.add("await write");
             out.briefPause();
         });
+    }
+
+    /** The deposed leader hears its peers before they hear it, or the other way round. */
+    private void returnInOneDirection() {
+        String ends = dice.chance(50) ? Role.SAME + " " + Role.ALL : Role.ALL + " " + Role.SAME;
+        out.add(Scene.HOLD + " " + ends + " all", "recover oldest");
+        out.pause(5, 50);
     }
 
     /** Each leader gets only a few messages out, so that entries of old terms are on some nodes, and uncommitted. */
