@@ -2,6 +2,7 @@ package compile;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * A compiled case, and the JVM that it needs.
@@ -10,4 +11,10 @@ import java.util.List;
  * @param libraries they come before those of the kit on the class path
  * @param mayShareJvm whether it is known to run in a JVM of other cases as it would alone
  */
-public record CaseBuild(Path classes, List<Path> libraries, List<String> jvmOptions, boolean mayShareJvm) {}
+public record CaseBuild(Path classes, List<Path> libraries, List<String> jvmOptions, boolean mayShareJvm) {
+    /** Adds JVM options, which those of the case override. */
+    public CaseBuild withDefaults(List<String> options) {
+        List<String> all = Stream.concat(options.stream(), jvmOptions.stream()).toList();
+        return new CaseBuild(classes, libraries, all, mayShareJvm && options.isEmpty());
+    }
+}

@@ -1,15 +1,42 @@
 package runner;
 
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 import kit.HuntOptions;
+import kit.Options;
 
 /** How the runner treats hunts: they are not divided among jobs and shards, but repeated with other seeds. */
 final class Hunts {
     private static final long SEEDS_PER_SHARD = 1_000_003;
 
+    /** From this length on, the optimizing compiler saves a simulated hunt more time than it takes. */
+    private static final Duration LONG_SEARCH = Duration.ofMinutes(1);
+
+    /** The simulator finds the processor's caches cold after each stop, so its code and data must be compact. */
+    private static final List<String> SIMULATOR_OPTIONS = List.of(
+            "-XX:+IgnoreUnrecognizedVMOptions",
+            "-XX:+UseTransparentHugePages",
+            "-Xmn48m",
+            "-XX:TieredStopAtLevel=4",
+            // these shorten the compilation
+            "-XX:InlineSmallCode=1000",
+            "-XX:FreqInlineSize=100",
+            "-XX:LoopOptsCount=5",
+            "-XX:LoopUnrollLimit=0");
+
     private Hunts() {}
+
+    /** The JVM options that a long simulated hunt adds to its worker. Other cases have none. */
+    static List<String> workerOptions(CaseFile file, Options options) {
+        boolean isLongSearch = isHunt(file)
+                && options.simulation().isOn()
+                && options.simulation().replayOf().isEmpty()
+                && options.log().schedule().isEmpty()
+                && options.log().searchTime().orElse(LONG_SEARCH).compareTo(LONG_SEARCH) >= 0;
+        return isLongSearch ? SIMULATOR_OPTIONS : List.of();
+    }
 
     static boolean isHunt(CaseFile file) {
         return file.tags().contains(HuntOptions.TAG);

@@ -99,7 +99,7 @@ final class Lane {
         int retry = earlier.size();
         Path folder = run.folder(t, retry);
         Path log = folder.resolve("output.log");
-        CaseBuild build = run.awaitBuild(t.file());
+        CaseBuild build = run.awaitBuild(t.file()).withDefaults(Hunts.workerOptions(t.file(), run.options));
         var order = new Wire.Order(Wire.Order.Kind.CASE, t.file().file().toString(), List.of(build.classes().toString()), arguments(t, folder.getParent(), earlier), log.toString());
         Duration allRuns = run.options.limit(header).multipliedBy(run.options.simulation().mostRuns());
         Duration limit = Patience.longest(allRuns).plus(GRACE); // the case heeds its own
