@@ -15,10 +15,6 @@ import simulation.kernel.Wait;
 final class Sleeps {
     /** The default timer slack of Linux. */
     private static final long MAX_SLACK = 50 * Nanos.MICROSECOND;
-    /** Go's sysmon thread polls with a nanosleep of this length, which would be most of all calls. */
-    private static final long SYSMON_SLEEP = 20 * Nanos.MICROSECOND;
-    /** Sysmon itself backs off to this period, so Go programs cannot rely on a shorter one. */
-    private static final long MAX_SYSMON_SLACK = 10 * Nanos.MILLISECOND;
 
     private static final Key<RandomStream> SLACK = new Key<>();
 
@@ -60,8 +56,11 @@ final class Sleeps {
 
     private void sleep(Call call) {
         long duration = call.memory().readTimespec(call.argument(0));
-        boolean isSysmon = duration == SYSMON_SLEEP && call.argument(1) == 0;
-        long slack = drawSlack(call.node(), isSysmon ? MAX_SYSMON_SLACK : MAX_SLACK);
+        if (SysmonSleep.matches(call, duration)) {
+            new SysmonSleep(kernel.clock(), () -> drawSlack(call.node(), SysmonSleep.MAX_SLACK)).block(call);
+            return;
+        }
+        long slack = drawSlack(call.node(), MAX_SLACK);
         new Sleep(clocks.monotonic, Nanos.sum(clocks.monotonic.read(), duration), slack, call.argument(1)).block(call);
     }
 
