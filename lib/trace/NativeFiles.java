@@ -1,12 +1,7 @@
 package trace;
 
-import static java.lang.foreign.ValueLayout.JAVA_BYTE;
-import static java.lang.foreign.ValueLayout.JAVA_INT;
-import static java.lang.foreign.ValueLayout.JAVA_LONG;
-import static java.lang.foreign.ValueLayout.JAVA_SHORT;
-
 import java.lang.foreign.Arena;
-import java.lang.foreign.MemorySegment;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Optional;
@@ -26,6 +21,7 @@ public final class NativeFiles {
     private static final int RENAMEAT2 = 316;
     private static final int STATX = 332;
     private static final int NO_FOLLOW = 0x100;
+    private static final int EMPTY_PATH = 0x1000;
     /** AT_STATX_DONT_SYNC, so that no FUSE server is asked: it may be one of the stopped processes. */
     private static final int CACHED = 0x4000;
     /** O_RDONLY, O_NONBLOCK and O_CLOEXEC. */
@@ -45,36 +41,37 @@ public final class NativeFiles {
     private static final int DEVICE_MAJOR = 136;
     private static final int DEVICE_MINOR = 140;
 
-    private static final ThreadLocal<MemorySegment> PATH = buffer();
-    private static final ThreadLocal<MemorySegment> ANSWER = buffer();
+    private static final ThreadLocal<NativeBuffer> PATH = NativeBuffer.perThread(MAX_PATH_BYTES + 1);
+    private static final ThreadLocal<NativeBuffer> ANSWER = NativeBuffer.perThread(MAX_PATH_BYTES);
 
     private NativeFiles() {}
 
-    private static ThreadLocal<MemorySegment> buffer() {
-        return ThreadLocal.withInitial(() -> Arena.ofAuto().allocate(MAX_PATH_BYTES + 1, Long.BYTES));
-    }
-
     /** Follows a final symbolic link. */
     public static Optional<FileStatus> status(String path) {
-        return status(path, 0);
+        return status(ThreadFiles.WORKING_DIRECTORY, path, 0);
     }
 
     /** Does not follow a final symbolic link. */
     public static Optional<FileStatus> linkStatus(String path) {
-        return status(path, NO_FOLLOW);
+        return status(ThreadFiles.WORKING_DIRECTORY, path, NO_FOLLOW);
     }
 
-    private static Optional<FileStatus> status(String path, int flags) {
-        MemorySegment answer = ANSWER.get();
-        if (Libc.syscall(STATX, ThreadFiles.WORKING_DIRECTORY, address(path), flags | CACHED, FIELDS, answer.address())
-                < 0) return Optional.empty();
-        long device = device(answer.get(JAVA_INT, DEVICE_MAJOR), answer.get(JAVA_INT, DEVICE_MINOR));
+    static Optional<FileStatus> status(int descriptor) {
+        return status(descriptor, "", EMPTY_PATH);
+    }
+
+    private static Optional<FileStatus> status(int directory, String path, int flags) {
+        NativeBuffer answer = ANSWER.get();
+        if (Libc.syscall(STATX, directory, address(path), flags | CACHED, FIELDS, answer.address()) < 0)
+            return Optional.empty();
+        ByteBuffer fields = answer.bytes();
+        long device = device(fields.getInt(DEVICE_MAJOR), fields.getInt(DEVICE_MINOR));
         return Optional.of(new FileStatus(
-                new FileStatus.Id(device, answer.get(JAVA_LONG, INODE), answer.get(JAVA_INT, BIRTH_NANOS)),
-                Short.toUnsignedInt(answer.get(JAVA_SHORT, MODE)),
-                answer.get(JAVA_INT, LINKS),
-                answer.get(JAVA_LONG, SIZE),
-                Instant.ofEpochSecond(answer.get(JAVA_LONG, MODIFIED_SECONDS), answer.get(JAVA_INT, MODIFIED_NANOS))));
+                new FileStatus.Id(device, fields.getLong(INODE), fields.getInt(BIRTH_NANOS)),
+                Short.toUnsignedInt(fields.getShort(MODE)),
+                fields.getInt(LINKS),
+                fields.getLong(SIZE),
+                Instant.ofEpochSecond(fields.getLong(MODIFIED_SECONDS), fields.getInt(MODIFIED_NANOS))));
     }
 
     static long device(long major, long minor) {
@@ -83,10 +80,12 @@ public final class NativeFiles {
 
     /** Empty if it is no symbolic link. */
     public static Optional<String> linkTarget(String path) {
-        MemorySegment answer = ANSWER.get();
+        NativeBuffer answer = ANSWER.get();
         long length = Libc.syscall(READLINK, address(path), answer.address(), MAX_PATH_BYTES);
         if (length < 0) return Optional.empty();
-        return Optional.of(new String(answer.asSlice(0, length).toArray(JAVA_BYTE), StandardCharsets.UTF_8));
+        byte[] target = new byte[(int) length];
+        answer.bytes().get(0, target);
+        return Optional.of(new String(target, StandardCharsets.UTF_8));
     }
 
     /** The absolute path without symbolic links, if the file exists. */
@@ -128,11 +127,10 @@ public final class NativeFiles {
 
     /** A path that is too long is cut, and the kernel still refuses it. */
     private static long address(String path) {
-        MemorySegment text = PATH.get();
+        NativeBuffer text = PATH.get();
         byte[] bytes = path.getBytes(StandardCharsets.UTF_8);
         int length = Math.min(bytes.length, MAX_PATH_BYTES);
-        MemorySegment.copy(bytes, 0, text, JAVA_BYTE, 0, length);
-        text.set(JAVA_BYTE, length, (byte) 0);
+        text.bytes().put(0, bytes, 0, length).put(length, (byte) 0);
         return text.address();
     }
 }

@@ -1,10 +1,6 @@
 package trace;
 
-import static java.lang.foreign.ValueLayout.JAVA_BYTE;
-
 import java.io.IOException;
-import java.lang.foreign.Arena;
-import java.lang.foreign.MemorySegment;
 import java.util.OptionalLong;
 
 /** A file that is open for reading. Unlike a channel, it finds holes, and survives an interrupt. */
@@ -15,8 +11,7 @@ public final class NativeReader implements AutoCloseable {
     private static final int SEEK_END = 2;
     private static final int SEEK_DATA = 3;
     private static final int BUFFER_BYTES = 1 << 16;
-    private static final ThreadLocal<MemorySegment> BUFFER =
-            ThreadLocal.withInitial(() -> Arena.ofAuto().allocate(BUFFER_BYTES));
+    private static final ThreadLocal<NativeBuffer> BUFFER = NativeBuffer.perThread(BUFFER_BYTES);
 
     private final int descriptor;
 
@@ -26,14 +21,14 @@ public final class NativeReader implements AutoCloseable {
 
     /** Fills the array unless the file ends first. Returns the number of bytes. */
     public int read(long offset, byte[] into) throws IOException {
-        MemorySegment buffer = BUFFER.get();
+        NativeBuffer buffer = BUFFER.get();
         int filled = 0;
         while (filled < into.length) {
             int wanted = Math.min(BUFFER_BYTES, into.length - filled);
             int count = (int) Libc.syscall(PREAD, descriptor, buffer.address(), wanted, offset + filled);
             if (count < 0) throw new IOException("cannot read a file at offset " + (offset + filled));
             if (count == 0) break;
-            MemorySegment.copy(buffer, JAVA_BYTE, 0, into, filled, count);
+            buffer.bytes().get(0, into, filled, count);
             filled += count;
         }
         return filled;

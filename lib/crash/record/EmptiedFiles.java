@@ -52,13 +52,14 @@ final class EmptiedFiles {
     }
 
     /** Forgets and returns those that were closed. */
-    List<Long> takeClosed() {
+    List<Long> takeClosed(boolean othersRun) {
         List<Long> closed = new ArrayList<>();
         for (Map.Entry<Long, Descriptor> entry : open.entrySet()) {
             if (entry.getValue().isOpenForWriting()) continue;
             FileStatus.Id file = entry.getValue().file();
+            Optional<Descriptor> other = search(file);
             // one search can miss a descriptor that a running process is moving
-            Optional<Descriptor> other = search(file).or(() -> search(file));
+            if (other.isEmpty() && othersRun) other = search(file);
             other.ifPresentOrElse(entry::setValue, () -> closed.add(entry.getKey()));
         }
         closed.forEach(open::remove);

@@ -3,6 +3,7 @@ package crash.record;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import kit.Unchecked;
+import trace.BorrowedFile;
 import trace.FileStatus;
 import trace.NativeFiles;
 import trace.Syscall;
@@ -11,7 +12,11 @@ import trace.ThreadFiles.Location;
 import trace.Tracee;
 
 /** A system call on files that a thread is about to make. */
-record FileCall(FileSyscall type, Syscall syscall) {
+record FileCall(FileSyscall type, Syscall syscall, Optional<BorrowedFile> borrowedTarget) {
+    FileCall(FileSyscall type, Syscall syscall) {
+        this(type, syscall, Optional.empty());
+    }
+
     Tracee thread() {
         return syscall.thread();
     }
@@ -44,6 +49,11 @@ record FileCall(FileSyscall type, Syscall syscall) {
 
     int descriptor() {
         return target().descriptorIn(syscall);
+    }
+
+    /** Empty if the target is not open. */
+    Optional<ThreadFiles.Description> describeTarget() {
+        return borrowedTarget.isPresent() ? borrowedTarget.map(BorrowedFile::describe) : files().describe(descriptor());
     }
 
     /** The directory entry that an operand names. */

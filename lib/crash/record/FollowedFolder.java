@@ -75,6 +75,11 @@ public final class FollowedFolder extends Session {
         folder.verify(model.visible(), Set.of());
     }
 
+    @Override
+    boolean othersRun() {
+        return false;
+    }
+
     /** No other thread can overtake the call. */
     @Override
     void runWithoutEffect(FileCall call) {}

@@ -5,9 +5,12 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntUnaryOperator;
 import java.util.function.Supplier;
+import trace.BorrowedFile;
 import trace.FileStatus;
 import trace.NativeFiles;
 import trace.Syscall;
@@ -49,21 +52,34 @@ public final class FollowedFolders implements AutoCloseable {
         followed.folder.close();
     }
 
-    /** Runs one of the calls of the {@link #rules} if it concerns a folder, of which there must be at least one. */
-    public void follow(Syscall syscall) throws IOException {
+    /**
+     * Runs one of the calls of the {@link #rules} if it concerns a folder, of which there must be at least one.
+     *
+     * @param borrow duplicates a descriptor of the caller for this JVM, or returns a negative errno
+     */
+    public void follow(Syscall syscall, IntUnaryOperator borrow) throws IOException {
         var call = new FileCall(FileSyscall.of(syscall.number()).orElseThrow(), syscall);
         if (removesRoot(call)) throw new Refused(EBUSY);
         boolean isFrequent = call.type().family == FileSyscall.Family.WRITE
                 || call.type() == FileSyscall.FSYNC
                 || call.type() == FileSyscall.FDATASYNC;
-        if (isFrequent) followFrequent(call);
-        else followInEach(call);
+        if (isFrequent) followFrequent(call, borrow.applyAsInt(call.descriptor()));
+        else if (!protectsPrivateMemory(call)) followInEach(call);
         outside.retainLatest(MAX_OUTSIDE_FILES);
     }
 
+    private void followFrequent(FileCall call, int borrowed) throws IOException {
+        if (borrowed < 0) {
+            followInHolder(call, call.status(call.target()));
+            return;
+        }
+        try (var target = new BorrowedFile(borrowed)) {
+            followInHolder(new FileCall(call.type(), call.syscall(), Optional.of(target)), target.status());
+        }
+    }
+
     /** The frequent calls go to one folder only. Any folder can note a file that is outside all of them. */
-    private void followFrequent(FileCall call) throws IOException {
-        Optional<FileStatus> target = call.status(call.target());
+    private void followInHolder(FileCall call, Optional<FileStatus> target) throws IOException {
         if (target.isEmpty()) return;
         FileStatus file = target.get();
         if (call.type().family != FileSyscall.Family.WRITE) new SyncCalls(holderOf(file), call).syncFile(file);
@@ -75,13 +91,23 @@ public final class FollowedFolders implements AutoCloseable {
         return folders.getFirst();
     }
 
-    /** A call with a single operand concerns only the folder that runs it. */
+    /** Each new thread protects its stack. One look at the mappings saves that of each folder. */
+    private boolean protectsPrivateMemory(FileCall call) {
+        return call.type() == FileSyscall.MPROTECT
+                && folders.stream().anyMatch(folder -> folder.mapped.hasReadOnly())
+                && new MapCalls(folders.getFirst(), call).mappingsInRange().isEmpty();
+    }
+
+    /** A call with a single operand concerns only the folder that runs it. That one is asked first the next time. */
     private void followInEach(FileCall call) throws IOException {
         boolean concernsOne = call.type().operands.size() == 1 && call.type() != FileSyscall.SYNCFS;
         for (FollowedFolder folder : folders) {
             boolean hadRun = call.syscall().hasRun();
             folder.record(call);
-            if (!hadRun && call.syscall().hasRun() && concernsOne) return;
+            if (!hadRun && call.syscall().hasRun() && concernsOne) {
+                Collections.swap(folders, 0, folders.indexOf(folder));
+                return;
+            }
         }
     }
 

@@ -65,7 +65,7 @@ record MapCalls(Session session, FileCall call) {
         if (!syncs.isEmpty() && session.succeeds(call)) syncs.forEach(sync -> session.log.add("msync", sync));
     }
 
-    private List<SharedMapping> mappingsInRange() {
+    List<SharedMapping> mappingsInRange() {
         call.requireAccess();
         return call.files().sharedMappings().stream()
                 .filter(mapping -> Math.max(start(), mapping.start()) < Math.min(end(), mapping.end()))

@@ -62,6 +62,11 @@ abstract class Session {
      */
     abstract void runWithoutEffect(FileCall call);
 
+    /** Whether other threads go on while a call is examined. */
+    boolean othersRun() {
+        return true;
+    }
+
     boolean succeeds(FileCall call) throws IOException {
         return run(call).orElse(-1) >= 0;
     }
@@ -85,7 +90,7 @@ abstract class Session {
     }
 
     private void catchUp(boolean beforeWrite) throws IOException {
-        List<Long> closed = emptied.takeClosed();
+        List<Long> closed = emptied.takeClosed(othersRun());
         if (beforeWrite && closed.isEmpty()) mapped.recordStoresIfCheap();
         else mapped.recordStores();
         for (long inode : closed) {

@@ -65,13 +65,13 @@ record WriteCalls(Session session, FileCall call) {
     private void writeOutside(FileStatus file) {
         // an empty file has no unsynced bytes, but may have the identity of a deleted one
         if (file.size() > 0 && session.outside.isUnsynced(file)) return;
-        if (call.files().describe(call.descriptor()).filter(this::syncs).isPresent())
+        if (call.describeTarget().filter(this::syncs).isPresent())
             session.outside.noteSync(file, descriptorPath());
         else session.outside.noteWrite(file);
     }
 
     private void write(long inode, FileStatus file) throws IOException {
-        Optional<Description> described = call.files().describe(call.descriptor());
+        Optional<Description> described = call.describeTarget();
         if (described.isEmpty()) return;
         Description open = described.get();
         long offset = offset(call, file, open);

@@ -101,7 +101,7 @@ final class Disks implements ControlService {
 
     /** Runs the call if it concerns a disk, and returns its parts. */
     List<DiskCall> follow(Call call) throws IOException {
-        if (!mounted.isEmpty()) folders.follow(call.syscall());
+        if (!mounted.isEmpty()) folders.follow(call.syscall(), call.process()::borrow);
         return takeParts(call);
     }
 
