@@ -125,7 +125,7 @@ final class FutexCalls implements CallHandler {
         if (call.argument(TIMEOUT) == 0) return Clock.NEVER;
         long nanos = call.memory().readTimespec(call.argument(TIMEOUT));
         if (nanos >= Clock.NEVER - call.startedAt()) return Clock.NEVER;
-        if (operation(call) == WAIT) return call.startedAt() + nanos;
+        if (operation(call) == WAIT) return call.startedAt() + nanos + StopPolls.slack(call, nanos);
         return kernel.clocks().deadline(call.process(), clock(call), nanos);
     }
 

@@ -21,6 +21,9 @@ record SysmonSleep(Clock clock, LongSupplier slack) implements CallHandler {
     private static final long MAX_IDLE_TIME = 100 * Nanos.MILLISECOND;
     private static final int FUTEX_WAIT_PRIVATE = 128;
 
+    /** After this time in a call, sysmon has handed a thread's work to another. */
+    private static final long HANDOFF_TIME = 4 * MAX_SLACK;
+
     /** C libraries give epoll_pwait the size of a signal mask here. Go does not. */
     private static final int MASK_SIZE_ARGUMENT = 5;
 
@@ -50,8 +53,9 @@ record SysmonSleep(Clock clock, LongSupplier slack) implements CallHandler {
         for (SimThread thread : sysmon.process().threads()) {
             if (thread == sysmon) continue;
             if (thread.waiting() == null || !thread.waiting().isPending()) return false;
-            if (isPoller(thread.call())) hasPoller = true;
-            else if (!isParked(thread.call())) return false;
+            Call call = thread.call();
+            if (isPoller(call)) hasPoller = true;
+            else if (!isParked(call) && sysmon.call().startedAt() - call.startedAt() < HANDOFF_TIME) return false;
         }
         return hasPoller;
     }

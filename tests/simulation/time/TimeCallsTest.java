@@ -34,6 +34,19 @@ class TimeCallsTest {
     }
 
     @Test
+    void thePollsOfGoEndLateOnlyWhileNothingChanges() {
+        String program = Programs.compile("go_polls").toString();
+        assertThat(Programs.simulate(1, program).successfulOutput(), is("""
+            alone: short
+            idle: long
+            new call: short
+            old call: long
+            10 polls: 43 ms
+            2 polls: 0 ms
+            """));
+    }
+
+    @Test
     void aNodesClockMovesOnlyItsAbsoluteDeadlines() {
         assertThat(
                 run("skew").successfulOutput(),
