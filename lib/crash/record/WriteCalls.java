@@ -65,8 +65,7 @@ record WriteCalls(Session session, FileCall call) {
     private void writeOutside(FileStatus file) {
         // an empty file has no unsynced bytes, but may have the identity of a deleted one
         if (file.size() > 0 && session.outside.isUnsynced(file)) return;
-        if (call.describeTarget().filter(this::syncs).isPresent())
-            session.outside.noteSync(file, descriptorPath());
+        if (call.describeTarget().filter(this::syncs).isPresent()) session.outside.noteSync(file, descriptorPath());
         else session.outside.noteWrite(file);
     }
 
