@@ -27,6 +27,7 @@ final class RunReplay {
     private final Path folder;
     private final SavedRun saved;
     private final SavedRun.HuntRun earlier;
+    private boolean hasSameInputs;
 
     RunReplay(Case c, RunPool pool, RunResults results, Path file) {
         this.c = c;
@@ -73,7 +74,8 @@ final class RunReplay {
         Path own = c.workspace().caseFolder();
         List<String> changes = SavedRun.read(SavedRun.fileIn(own, run.name())).changesSince(saved);
         announceChanges(changes);
-        if (!changes.isEmpty()) return false;
+        hasSameInputs = changes.isEmpty();
+        if (!hasSameInputs) return false;
         boolean isSame = run.trace().equals(saved.trace());
         if (isSame) c.announce("exact: the saved run has the same inputs and trace");
         else
@@ -113,9 +115,8 @@ final class RunReplay {
     }
 
     private void announcePass(int seeds, Rate rate) {
-        String meaning = rate.failures() == 0
-                ? "the steps have no measured rate, so this does not prove a fix"
-                : "the finding is gone, with " + Rate.confidence(rate.missChance(seeds)) + ", since it had " + rate;
-        c.announce(seeds + " of " + seeds + " seeds passed; " + meaning);
+        var passes = new PassedSeeds(
+                seeds, rate, hasSameInputs && !saved.failedChecks().isEmpty());
+        passes.gap().ifPresentOrElse(c::untested, () -> c.announce(passes.announcement()));
     }
 }
