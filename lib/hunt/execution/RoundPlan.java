@@ -1,6 +1,7 @@
 package hunt.execution;
 
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import search.ScheduleStep;
 
 /**
@@ -17,5 +18,10 @@ public record RoundPlan(List<List<ScheduleStep>> parts, Runnable onStart, Listen
 
     public static RoundPlan of(List<ScheduleStep> steps) {
         return new RoundPlan(List.of(steps), () -> {}, _ -> true);
+    }
+
+    /** The round also ends after the first part after which the condition is false. */
+    public RoundPlan onlyWhile(BooleanSupplier condition) {
+        return new RoundPlan(parts, onStart, trace -> listener.partEnded(trace) && condition.getAsBoolean());
     }
 }

@@ -4,11 +4,18 @@ import cluster.SimulatedMachine;
 import deploy.Deployment;
 import kit.simulated.Simulator;
 
-/** Lets the simulator skip steps. A run that knew of this in advance would differ from its start. */
+/**
+ * Lets the simulator skip steps, end a run's faults, and count its cost. A run that knew of an edit in advance would
+ * differ from its start.
+ */
 public final class StepGate {
     public static final String SERVICE = "steps";
     public static final String NEXT = "next";
     public static final String NODE = "node";
+    public static final String GOES_ON = "goes-on";
+    public static final String DRAWN = "drawn";
+    public static final String CALLS = "calls";
+    public static final String NODE_CALLS = "node-calls";
 
     private static volatile boolean isInUse;
 
@@ -25,6 +32,26 @@ public final class StepGate {
         for (int id : deployment.ids())
             if (deployment.node(id).process().machine() instanceof SimulatedMachine machine)
                 Simulator.ask(SERVICE + " " + NODE + " " + machine.name() + " " + id);
+    }
+
+    /** Whether a drawn run takes a further episode. */
+    public static boolean goesOn() {
+        return Boolean.parseBoolean(Simulator.ask(SERVICE + " " + GOES_ON));
+    }
+
+    /** The repetition of an undecided run may follow. It needs all its steps, also once the time is over. */
+    public static void drawEnded() {
+        isInUse = Boolean.parseBoolean(Simulator.ask(SERVICE + " " + DRAWN));
+    }
+
+    /** The system calls of this run or warm-up so far. */
+    public static long calls() {
+        return Long.parseLong(Simulator.ask(SERVICE + " " + CALLS));
+    }
+
+    /** The system calls of the living threads of the busiest node. */
+    public static long nodeCalls() {
+        return Long.parseLong(Simulator.ask(SERVICE + " " + NODE_CALLS));
     }
 
     static boolean admitsNext() {

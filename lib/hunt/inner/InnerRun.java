@@ -110,6 +110,7 @@ public final class InnerRun {
     private void draw(Order order) {
         SimulatedRuns.Outcome drawn = draws.draw(order.seed(), order.turn(), order.known(), order.steps(), coverage);
         learnt = drawn.learnt();
+        StepGate.drawEnded();
         clusters.repeatIfUndecided(drawn.run(), drawn.run().script());
     }
 

@@ -37,17 +37,21 @@ final class SimulatedMix implements Mix {
     private final Map<String, Integer> turns = new HashMap<>();
     private long faults;
 
-    /** The CPU time of a node's start. It sets the length of a run, and the share of rounds with restarts. */
+    /** The cost of a node's start. It sets the share of rounds with restarts. */
     enum StartCost {
-        LOW(50, 60),
-        HIGH(200, 15);
+        LOW(60),
+        HIGH(15);
 
-        private final int runFaults;
+        private static final long MIN_HIGH_CALLS = 5_000;
+
         private final int restartPercent;
 
-        StartCost(int runFaults, int restartPercent) {
-            this.runFaults = runFaults;
+        StartCost(int restartPercent) {
             this.restartPercent = restartPercent;
+        }
+
+        static StartCost of(long systemCalls) {
+            return systemCalls < MIN_HIGH_CALLS ? LOW : HIGH;
         }
     }
 
@@ -65,8 +69,8 @@ final class SimulatedMix implements Mix {
         return turns;
     }
 
-    boolean hasPlannedEnough() {
-        return faults >= startCost.runFaults;
+    long plannedFaults() {
+        return faults;
     }
 
     @Override

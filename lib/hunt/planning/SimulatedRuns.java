@@ -7,15 +7,14 @@ import hunt.corpus.Explored;
 import hunt.coverage.Coverage;
 import hunt.execution.EventCounts;
 import hunt.execution.RoundPlan;
+import hunt.execution.StepGate;
 import hunt.planning.SimulatedMix.StartCost;
 import hunt.steps.DiskSetting;
 import hunt.steps.Repertoire;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
-import java.util.stream.Stream;
 import kit.Case;
 import nemesis.kinds.PreemptKind;
 import nemesis.kinds.Trait;
@@ -31,6 +30,8 @@ public final class SimulatedRuns {
     private static final int PLAIN_ROUNDS = 2;
 
     private static final int DAMAGE_PERCENT = 50;
+    /** The second round of the warm-up begins no episode after so many system calls. */
+    private static final long SECOND_ROUND_CALLS = 100_000;
 
     private final Case c;
     private final Clusters clusters;
@@ -49,25 +50,21 @@ public final class SimulatedRuns {
         var dice = new Dice(c.seed());
         var feedback = new Feedback(clusters, coverage, Explored.NOTHING);
         ClusterRun run = use(0, coverage, (cluster, scene) -> {
-            startCost = runsOnJvm(cluster) ? StartCost.HIGH : StartCost.LOW;
+            long nodeCalls = StepGate.nodeCalls();
+            c.trail().note("hunt: the start of a node took " + nodeCalls + " system calls");
+            startCost = StartCost.of(nodeCalls);
             var planner = new Planner(c, dice, feedback, new SimulatedMix(dice, startCost, Map.of()));
             var warmUp = new WarmUp(planner, cluster, scene, startCost);
             warmUp.rehearsePlanning();
             if (runRound(cluster, dice, 0, warmUp.firstRound()))
                 coverage.requireKnownChoices(c.options().hunt().choices().keySet());
-            if (cluster.isUsable()) runRound(cluster, dice, 1, warmUp.secondRound());
+            long endCalls = StepGate.calls() + SECOND_ROUND_CALLS;
+            if (cluster.isUsable())
+                runRound(cluster, dice, 1, warmUp.secondRound().onlyWhile(() -> StepGate.calls() < endCalls));
         });
         // only to load the code that ends each run
         var _ = feedback.explored(Map.of(EVENTS, EventCounts.takeNew())).since(Explored.NOTHING);
         return run;
-    }
-
-    private static boolean runsOnJvm(HuntedCluster cluster) {
-        return cluster.processes().stream()
-                .flatMap(node -> ProcessHandle.of(node.pid()).stream())
-                .flatMap(process -> Stream.concat(Stream.of(process), process.descendants()))
-                .flatMap(process -> process.info().command().stream())
-                .anyMatch(program -> Path.of(program).endsWith("java"));
     }
 
     /**
@@ -89,12 +86,15 @@ public final class SimulatedRuns {
             boolean damaged = !damages.isEmpty() && dice.chance(DAMAGE_PERCENT);
             int rounds = scene.names().isEmpty() || scene.target().isEmbedded() ? PLAIN_ROUNDS : MAX_ROUNDS;
             int turn = number * MAX_ROUNDS;
+            var length = new RunLength(StepGate.calls());
             if (!damaged || scene.target().isReusable())
-                for (int i = 0; i < rounds && cluster.isUsable() && !mix.hasPlannedEnough(); i++)
-                    runRound(cluster, dice, turn++, planner.plan(cluster, scene));
+                for (int i = 0; i < rounds; i++) {
+                    runRound(cluster, dice, turn++, planner.plan(cluster, scene).onlyWhile(StepGate::goesOn));
+                    if (!cluster.isUsable() || !StepGate.goesOn()) return;
+                    if (length.isReached(mix.plannedFaults(), StepGate.calls())) break;
+                }
             // damage ends a cluster, so it comes last
-            if (damaged && cluster.isUsable())
-                runRound(cluster, dice, turn, planner.plan(cluster, scene.only(dice.oneOf(damages))));
+            if (damaged) runRound(cluster, dice, turn, planner.plan(cluster, scene.only(dice.oneOf(damages))));
         });
         return new Outcome(
                 run,

@@ -90,7 +90,7 @@ final class CaseEvents extends OutputStream implements ControlService {
         return switch (outcome.ending()) {
             case EXITED -> error.orElse("the case's JVM exited with code " + outcome.exitCode() + inStep());
             case CANCELLED ->
-                limit.seconds() + " s of real time were over after "
+                limit.describe() + " were over after "
                         + outcome.virtualTime().toSeconds()
                         + " virtual s" + inStep()
                         + "; --timeout allows more, and --stop-at TIME shows what each thread waits for";

@@ -20,6 +20,7 @@ public final class HuntedCase implements AutoCloseable {
     private final SandboxSpec spec;
     private final Map<String, String> replies = new ConcurrentHashMap<>();
     private volatile Optional<RunSimulation> warmUp = Optional.empty();
+    private volatile Predicate<Order> isTimeOver = _ -> false;
 
     /**
      * A run that is to be simulated.
@@ -43,11 +44,17 @@ public final class HuntedCase implements AutoCloseable {
         return new HuntedCase(c, spec);
     }
 
+    /** A drawn run heals and checks soon after this becomes true. Its order then has that edit. */
+    public void endFaultsWhen(Predicate<Order> condition) {
+        isTimeOver = condition;
+    }
+
     /** The first request must be for the warm-up. */
     public Run run(Request request) {
         try (var outerWork = new OuterWork(c.repository(), request.limit(), replies)) {
             while (true) {
-                var simulation = new RunSimulation(c, request, outerWork, warmUp);
+                var simulation =
+                        new RunSimulation(c, request, outerWork, warmUp, () -> isTimeOver.test(request.order()));
                 Optional<Run> run = simulation.runIn(spec);
                 if (run.isEmpty()) continue;
                 if (warmUp.isEmpty()) warmUp = Optional.of(simulation);

@@ -11,6 +11,7 @@ public final class RealTimeLimit {
     private Runnable cancel = () -> {};
     private Optional<Future<?>> alarm = Optional.empty();
     private volatile boolean interrupted;
+    private boolean hasSeenProgress;
 
     public RealTimeLimit(Duration limit) {
         this.limit = limit;
@@ -34,6 +35,12 @@ public final class RealTimeLimit {
         else alarm = Optional.of(Patience.of(limit).whenOver(cancel));
     }
 
+    /** The time counts from now on. */
+    synchronized void noteProgress() {
+        hasSeenProgress = true;
+        restart();
+    }
+
     synchronized void suspend() {
         alarm.ifPresent(pending -> pending.cancel(false));
     }
@@ -47,7 +54,7 @@ public final class RealTimeLimit {
         return interrupted;
     }
 
-    long seconds() {
-        return limit.toSeconds();
+    synchronized String describe() {
+        return limit.toSeconds() + " s of real time" + (hasSeenProgress ? " without progress" : "");
     }
 }

@@ -14,6 +14,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import kit.CaseTally;
 import kit.Finding;
 import kit.Inconclusive;
@@ -41,6 +42,7 @@ final class RunSimulation {
     private final HuntedCase.Request request;
     private final OuterWork outerWork;
     private final Optional<RunSimulation> warmUp;
+    private final BooleanSupplier isTimeOver;
     private final RunFiles files;
     private Optional<Checkpoint> checkpoint = Optional.empty();
     private Optional<Run> reported = Optional.empty();
@@ -55,11 +57,17 @@ final class RunSimulation {
     private boolean isKept;
 
     /** Without a warm-up, it is one. */
-    RunSimulation(SimulatedCase c, HuntedCase.Request request, OuterWork outerWork, Optional<RunSimulation> warmUp) {
+    RunSimulation(
+            SimulatedCase c,
+            HuntedCase.Request request,
+            OuterWork outerWork,
+            Optional<RunSimulation> warmUp,
+            BooleanSupplier isTimeOver) {
         this.c = c;
         this.request = request;
         this.outerWork = outerWork;
         this.warmUp = warmUp;
+        this.isTimeOver = isTimeOver;
         hasBegun = warmUp.isEmpty();
         files = new RunFiles(CommandText.path(c.folder().getParent()));
     }
@@ -98,6 +106,8 @@ final class RunSimulation {
     private void install(Kernel running) {
         kernel = running;
         editor = new RunEditor(kernel);
+        kernel.onSwitch(new RunProgress(kernel::now, editor::stepsTaken, request.limit()::noteProgress));
+        request.listener().ifPresent(host -> kernel.onSwitch(new WarmUpNotices(kernel, editor, host::prepares)));
         kernel.serve(InnerRun.SERVICE, (_, verb, text) -> answer(verb, text));
     }
 
@@ -122,6 +132,7 @@ final class RunSimulation {
                 .onResume(_ -> {
                     hasBegun = true;
                     editor.begin(request.order().edits());
+                    editor.endFaultsWhen(isTimeOver);
                 })
                 .run();
     }
@@ -166,8 +177,8 @@ final class RunSimulation {
     }
 
     private Run conclude(RunReport report) {
-        var run = new Run(
-                request.name(), request.order(), kernel.trace().hash(), beganNanos, kernel.now(), report, editor.log());
+        Order order = request.order().with(editor.edits());
+        var run = new Run(request.name(), order, kernel.trace().hash(), beganNanos, kernel.now(), report, editor.log());
         if (!isKept && !request.limit().isInterrupted() && request.keepsFiles().test(run)) keep(run);
         return run;
     }

@@ -81,7 +81,7 @@ class MixesTest {
     private static List<Episode> run(int seed, Scene scene, StartCost cost, Map<String, Integer> turns) {
         var mix = new SimulatedMix(new Dice(seed), cost, turns);
         List<Episode> ran = new ArrayList<>();
-        while (!mix.hasPlannedEnough()) ran.addAll(mix.nextRound(scene));
+        while (mix.plannedFaults() < (cost == StartCost.LOW ? 50 : 200)) ran.addAll(mix.nextRound(scene));
         mix.turns().forEach((name, count) -> turns.merge(name, count, Integer::sum));
         return ran;
     }
@@ -159,6 +159,14 @@ class MixesTest {
     void aRunFollowsFromItsSeed() {
         assertThat(run(1, simulated, StartCost.LOW), is(run(1, simulated, StartCost.LOW)));
         assertThat(run(1, simulated, StartCost.LOW), is(not(run(2, simulated, StartCost.LOW))));
+    }
+
+    @Test
+    void dearStartsLengthenARunAndDearFaultsShortenIt() {
+        assertThat(new RunLength(3_000).isReached(20, 40_000), is(false));
+        assertThat(new RunLength(3_000).isReached(60, 100_000), is(true));
+        assertThat(new RunLength(50_000).isReached(60, 100_000), is(false));
+        assertThat(new RunLength(3_000).isReached(20, 400_000), is(true));
     }
 
     @Test

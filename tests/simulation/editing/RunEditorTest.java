@@ -12,6 +12,8 @@ import hunt.finding.Edits;
 import hunt.finding.StoryEvent;
 import hunt.runs.RunLog;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import kit.simulated.Simulator;
 import org.junit.jupiter.api.Test;
 import simulation.Programs;
@@ -22,6 +24,7 @@ class RunEditorTest {
     private static final long AFTER_SECOND_STEP_MS = StoryTime.millis(0) + 1500;
 
     private RunEditor editor;
+    private BooleanSupplier isTimeOver = () -> false;
 
     private Programs.Run run(Edits edits) {
         var spec = new SandboxSpec(List.of(
@@ -31,6 +34,7 @@ class RunEditorTest {
         return Programs.simulate(Simulation.of(spec).seed(1).install(kernel -> {
             editor = new RunEditor(kernel);
             editor.begin(edits);
+            editor.endFaultsWhen(isTimeOver);
         }));
     }
 
@@ -53,12 +57,22 @@ class RunEditorTest {
     }
 
     @Test
+    void theEndOfTheTimeBecomesAnEditThatRepeatsTheRun() {
+        var questions = new AtomicInteger();
+        isTimeOver = () -> questions.incrementAndGet() > editor.stepsTaken() + 2;
+        Programs.Run first = run(Edits.NONE);
+        assertThat(first.successfulOutput(), containsString("+true+true+false+false"));
+
+        isTimeOver = () -> false;
+        assertThat(run(editor.edits()).outcome().hash(), is(first.outcome().hash()));
+    }
+
+    @Test
     void recordingKeepsTheTrace() {
         String plain = run(Edits.NONE).outcome().hash();
         var period = new Edits.Period(AFTER_SECOND_STEP_MS, AFTER_SECOND_STEP_MS + 1000);
         assertThat(run(Edits.NONE.recording(period)).outcome().hash(), is(plain));
-        assertThat(
-                texts(StoryEvent.Kind.MESSAGE), contains(containsString("n1 → n1, connection 7000, 4 bytes: vote")));
+        assertThat(texts(StoryEvent.Kind.MESSAGE), contains(containsString("n1 → n1, connection 7000, 4 bytes: vote")));
         assertThat(texts(StoryEvent.Kind.THREAD), hasItem(containsString("(edits) runs")));
     }
 

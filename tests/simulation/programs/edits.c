@@ -1,4 +1,5 @@
 // Once a second, asks whether to take a step, draws a number, and sends itself a datagram.
+// Then asks several times whether the run goes on.
 #define _GNU_SOURCE
 #include <arpa/inet.h>
 #include <stdio.h>
@@ -27,4 +28,5 @@ int main(void) {
         sendto(udp, "vote", strlen("vote"), 0, (struct sockaddr *)&self, sizeof self);
         sleep(1);
     }
+    for (int question = 0; question < STEPS; question++) printf("%s", ask("steps goes-on"));
 }
