@@ -32,7 +32,7 @@ import simulation.site.RealTimeLimit;
 final class RunPool implements Runs, AutoCloseable {
     private static final Duration MIN_RUN_LIMIT = Duration.ofMinutes(1);
 
-    /** A run may take so many times as long as the warm-up. */
+    /** A run may make no progress for so many times as long as the warm-up took. */
     private static final int LIMIT_PER_WARM_UP = 5;
 
     /** It may also take one part in so many of {@code --timeout}. */
@@ -86,6 +86,11 @@ final class RunPool implements Runs, AutoCloseable {
         Duration share = Duration.ofSeconds(c.options().timeoutSeconds().orElse(0) / TIMEOUT_SHARE);
         runLimit = Collections.max(List.of(MIN_RUN_LIMIT, scaled, share));
         return run;
+    }
+
+    /** See {@link HuntedCase#endFaultsWhen}. */
+    void endFaultsWhen(Predicate<Order> condition) {
+        boots.getLast().endFaultsWhen(condition);
     }
 
     @Override

@@ -38,16 +38,18 @@ final class RunSearch {
         seeds = new SplittableRandom(c.seed());
     }
 
-    /** The runs that have begun by the end of the time are completed. */
+    /** At the end of the time, the runs under way heal and are checked. Those for overdue faults stay whole. */
     void run(long timeMs, BooleanSupplier foundEnough) {
         known = memory.explored();
         long endMs = c.elapsedMs() + timeMs;
+        pool.endFaultsWhen(order -> order.steps().isEmpty() && c.elapsedMs() >= endMs);
         try {
             pool.runAll(() -> nextOrder(endMs), results::needsFiles, run -> {
                 learnFrom(run);
                 return !foundEnough.getAsBoolean();
             });
         } finally {
+            pool.endFaultsWhen(_ -> false);
             memory.save(() -> known);
         }
     }
