@@ -126,7 +126,9 @@ public final class Round implements LoadControl {
     }
 
     void placeTurnsOf(LeanClients clients) {
-        runner.control().placeTurnsOf(clients, load(), seed());
+        boolean buildsBacklogs = !target.hasLeader()
+                || choices.choose("leader-backlog", "on", "off").equals("on");
+        runner.control().placeTurnsOf(clients, load(), buildsBacklogs, seed());
     }
 
     /** Whether it has this optional workload, as some rounds do. A schedule says {@code NAME=on}. */

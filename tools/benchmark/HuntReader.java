@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import kit.Leftovers;
 import kit.Unchecked;
 import kit.Verdict;
 import kit.text.Json;
@@ -80,12 +81,11 @@ final class HuntReader {
     /** A simulated hunt names the run, whose file has the cluster's name too: {@code run3-c2-schedule.json}. */
     private static JsonNode schedule(Path folder, String cluster) {
         String name = Pattern.quote(cluster) + "(-c\\d+)?-schedule\\.json";
-        try (Stream<Path> files = Unchecked.get("cannot list " + folder, () -> Files.list(folder))) {
-            return files.filter(file -> file.getFileName().toString().matches(name))
-                    .min(Path::compareTo)
-                    .map(HuntReader::readIfPresent)
-                    .orElse(Json.MAPPER.missingNode());
-        }
+        return Leftovers.entries(folder).stream()
+                .filter(file -> file.getFileName().toString().matches(name))
+                .min(Path::compareTo)
+                .map(HuntReader::readIfPresent)
+                .orElse(Json.MAPPER.missingNode());
     }
 
     private static Stream<JsonNode> named(List<JsonNode> events, String name) {

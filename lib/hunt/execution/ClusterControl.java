@@ -54,9 +54,9 @@ public final class ClusterControl implements Injector.Listener, AutoCloseable {
     }
 
     /** Makes the next round a lean one. Its clients have yet to start. */
-    public void placeTurnsOf(LeanClients clients, LoadShape load, long seed) {
+    public void placeTurnsOf(LeanClients clients, LoadShape load, boolean buildsBacklogs, long seed) {
         clients.enter(LeanClients.Mode.LIGHT);
-        placement = Optional.of(new Placement(this, clients, load, seed));
+        placement = Optional.of(new Placement(this, clients, load, buildsBacklogs, seed));
     }
 
     void stepsEnded() {

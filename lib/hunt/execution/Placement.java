@@ -31,7 +31,6 @@ final class Placement {
     private static final int NO_FURTHER_WRITE_PERCENT = 50;
     private static final int BURST_PERCENT = 15;
     private static final int BURST_WRITES = 24;
-    private static final int BACKLOG_PERCENT = 55;
     private static final int RETURN_LATENCIES = 2;
     private static final int GROWTH_WRITES = 150;
     private static final int MAX_WRITES_AT_ONCE = 8;
@@ -45,6 +44,7 @@ final class Placement {
     private final Dice dice;
     /** Whether a faulty leader gets requests. The repair of its diverged log can hide other damage. */
     private final boolean buildsBacklogs;
+
     private Writes last = new Writes(0, 0);
     private long latencyNanos = Duration.ofMillis(2).toNanos();
     private long nextTickNanos = System.nanoTime();
@@ -81,14 +81,14 @@ final class Placement {
         }
     }
 
-    Placement(ClusterControl cluster, LeanClients clients, LoadShape load, long seed) {
+    Placement(ClusterControl cluster, LeanClients clients, LoadShape load, boolean buildsBacklogs, long seed) {
         this.cluster = cluster;
         this.clients = clients;
         this.load = load;
         leadership = cluster.leadership;
         knownLeader = leadership.leader();
         dice = new Dice(seed);
-        buildsBacklogs = dice.chance(BACKLOG_PERCENT);
+        this.buildsBacklogs = buildsBacklogs;
     }
 
     /** Whether such a fault acts at once, so that the requests of that moment matter. */

@@ -39,7 +39,7 @@ final class SmallestRun {
         saver.accept(next.run(), Reproduction.of(next.occurrence()));
         if (!current.equals(first)) trials.discard(current); // the case's failed check names the first run's files
         current = next;
-        trials.host().progress(next.run().name() + " fails with " + Coverage.counted((int) next.faults(), "fault"));
+        trials.host().progress(next.run().name() + " fails with " + Coverage.counted(next.faults(), "fault"));
         return true;
     }
 

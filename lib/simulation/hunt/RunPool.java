@@ -9,8 +9,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
@@ -41,7 +41,7 @@ final class RunPool implements Runs, AutoCloseable {
     private final Case c;
     private final int size;
     private final ExecutorService threads;
-    private final Set<CompletableFuture<Run>> open = ConcurrentHashMap.newKeySet();
+    private final Map<String, CompletableFuture<Run>> open = new ConcurrentHashMap<>();
     private final AtomicInteger count = new AtomicInteger();
     private final List<HuntedCase> boots = new ArrayList<>();
     private final RunAges ages;
@@ -108,9 +108,9 @@ final class RunPool implements Runs, AutoCloseable {
         var request = new HuntedCase.Request("run" + count.getAndIncrement(), order, keepsFiles, limit, listener);
         HuntedCase hunted = boots.getLast();
         CompletableFuture<Run> result = CompletableFuture.supplyAsync(() -> simulate(hunted, request), threads);
-        open.add(result);
+        open.put(request.name(), result);
         var _ = result.whenComplete((_, _) -> {
-            open.remove(result);
+            open.remove(request.name());
             if (result.isCancelled()) limit.interrupt();
         });
         if (isInterrupted) result.cancel(true);
@@ -149,7 +149,9 @@ final class RunPool implements Runs, AutoCloseable {
         } finally {
             running.forEach(result -> result.cancel(true));
             for (CompletableFuture<Run> result : running)
-                if (!result.isCompletedExceptionally()) receiver.test(result.join());
+                if (!result.isCompletedExceptionally()) {
+                    var _ = receiver.test(result.join());
+                }
         }
     }
 
@@ -172,7 +174,7 @@ final class RunPool implements Runs, AutoCloseable {
     void interrupt() {
         if (!isInterrupted) stalled = ages.stalled(runLimit);
         isInterrupted = true;
-        open.forEach(result -> result.cancel(true));
+        open.values().forEach(result -> result.cancel(true));
     }
 
     @Override

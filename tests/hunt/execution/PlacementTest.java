@@ -141,6 +141,20 @@ class PlacementTest {
     }
 
     @Test
+    void withoutBacklogALeaderGetsRequestsOnlyWhenItReturnsDeposed() {
+        run(() -> {
+            placement = new Placement(cluster, clients, LoadShape.LIGHT, false, 1);
+            inject("pause 1");
+            placement.afterFault(List.of(1));
+            placement.beforeRecovery();
+            expect();
+            cluster.leadership.update(2, Told.leader(2).inTerm(2));
+            placement.beforeRecovery();
+            expect("write 1", "read 1");
+        });
+    }
+
+    @Test
     void writesGoOnWhenNoNodeClaimsToLead() {
         run(() -> {
             inject("kill 1");
@@ -185,7 +199,7 @@ class PlacementTest {
             cluster = c.closeAtEnd(new ClusterControl(c, new Replicas(c), coverage));
             cluster.leadership.update(1, Told.leader(1).inTerm(1));
             startClients(c.closeAtEnd(new WorkloadRunner(c, LoadControl.STEADY, 1)));
-            placement = new Placement(cluster, clients, LoadShape.LIGHT, 1);
+            placement = new Placement(cluster, clients, LoadShape.LIGHT, true, 1);
             try {
                 test.run();
             } finally {
