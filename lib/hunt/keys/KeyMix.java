@@ -49,6 +49,7 @@ final class KeyMix {
     private final List<Key> written;
     private final AtomicInteger numbers = new AtomicInteger();
     private final AtomicLong paddedBytes = new AtomicLong();
+    private final Rivals rivals = new Rivals();
     private final SharedKey register;
     private final SharedKey list = new SharedKey(Key.Use.LIST);
     private volatile String registerValue = "none";
@@ -130,9 +131,19 @@ final class KeyMix {
         Dice dice = caller.dice();
         if (hot) return overwrite(caller, value, writes.contains(KeyOperation.CAS) && dice.chance(60));
         Key unique = Key.of(round, Key.Use.UNIQUE, number);
+        Optional<KeyOperation> rival = rivals.next();
+        if (rival.isPresent()) return send(caller, rival.get(), number, value);
         if (writes.isEmpty() || dice.chance(lean ? LEAN_UNIQUE_PERCENT : UNIQUE_PERCENT))
             return add(caller, new KeyOp.Set(unique, value));
-        return switch (dice.oneOf(writes)) {
+        KeyOperation operation = dice.oneOf(writes);
+        if (!lean) return send(caller, operation, number, value);
+        return rivals.inviteDuring(operation, () -> send(caller, operation, number, value));
+    }
+
+    private Event<KeyOp, Answer> send(Caller<Client> caller, KeyOperation operation, int number, String value) {
+        Dice dice = caller.dice();
+        Key unique = Key.of(round, Key.Use.UNIQUE, number);
+        return switch (operation) {
             case APPEND -> list.write(caller, key -> new KeyOp.Append(key, "v" + number));
             case BATCH ->
                 add(
