@@ -5,13 +5,16 @@ import java.util.Set;
 import nemesis.kinds.FaultKinds;
 import search.ScheduleStep;
 
-/** Checks the names that users give their own actions. They become steps of a schedule. */
+/**
+ * Checks the names that users give their own actions. They become steps of a schedule. The steps of a simulation have
+ * a dot in their names, so that they take none away.
+ */
 public final class ActionNames {
     public static final String REPLACE_MEMBER = "replace-member";
     public static final String RESIZE_CLUSTER = "resize-cluster";
 
     private static final Set<String> RESERVED =
-            Set.of("wait", "await", "idle", "silence", "recover", "optional", "round", "settings", "standard", "when");
+            Set.of("wait", "await", "idle", "silence", "recover", "optional", "round", "settings", "standard");
 
     private ActionNames() {}
 

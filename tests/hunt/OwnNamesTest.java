@@ -1,7 +1,6 @@
 package hunt;
 
 import static org.hamcrest.MatcherAssert.assertThat;
-import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.is;
 
 import java.nio.file.Path;
@@ -32,16 +31,10 @@ class OwnNamesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"hold", "reset"})
+    @ValueSource(strings = {"hold", "when", "preempt", "skip-time"})
     void anOwnActionAndAnOwnPaceWork(String action) {
         assertThat(ActionNames.problem(action), is(Optional.empty()));
         Result result = replay(action);
         assertThat(result.reason(), result.verdict(), is(Verdict.PASS));
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"when", "starve"})
-    void anActionWithTheNameOfASimulatedStepIsRefused(String action) {
-        assertThat(replay(action).reason(), containsString("'" + action + "' is a built-in step"));
     }
 }

@@ -17,7 +17,7 @@ final class LinkDelay implements AutoCloseable {
                 && deployment.ids().size() > 1
                 && deployment.isOnPrivateNetwork()
                 && deployment.faultModel().includes("latency", true);
-        int delayMs = possible ? choices.choose("link-ms", 0, 0, 1, 3, 10) : 0;
+        int delayMs = possible ? choices.choose("simulated-link-ms", 0, 0, 1, 3, 10) : 0;
         if (delayMs == 0) return;
         String effect = " all delay " + Duration.ofMillis(delayMs).toNanos() + " 0";
         List<String> machines = deployment.ids().stream()

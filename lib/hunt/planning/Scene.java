@@ -16,8 +16,8 @@ import nemesis.kinds.Trait;
  */
 public record Scene(Target target, List<String> names, Pace pace, Style style) {
     static final String BRIDGE = "cut-between";
-    static final String HOLD = "hold-connection";
-    static final String SKIP_TIME = "skip-time";
+    static final String HOLD = "sim.hold";
+    static final String SKIP_TIME = "sim.skip-time";
 
     public Scene(Target target, List<String> names, Pace pace) {
         this(target, names, pace, Style.REAL_TIME);

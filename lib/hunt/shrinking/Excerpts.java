@@ -16,7 +16,7 @@ import search.ScheduleStep;
 final class Excerpts {
     private static final List<Integer> FAULTS_BEFORE = List.of(1, 2, 3, 5, 8);
     private static final int MAX_FAULTS_AFTER = 2;
-    private static final String PREEMPT = "preempt";
+    private static final String PREEMPT = "sim.preempt";
     private static final int FUNCTIONS_ARGUMENT = 1;
 
     /** A fresh cluster has no log to compact, and no snapshot. */
@@ -84,7 +84,7 @@ final class Excerpts {
         Map<String, ScheduleStep> byKind = new TreeMap<>();
         for (ScheduleStep step : earlier) {
             if (Expectation.of(step).isPresent() || step.toString().equals("await catch-up")) byKind.clear();
-            if (List.of(PREEMPT, "prioritize").contains(step.name())) byKind.put(step.name(), step);
+            if (List.of(PREEMPT, "sim.prioritize").contains(step.name())) byKind.put(step.name(), step);
         }
         return byKind.values();
     }

@@ -44,8 +44,8 @@ public record Simplification(
             "power-loss",
             "power-loss",
             "kill",
-            "quick-reboot",
-            "quick-restart",
+            "sim.quick-reboot",
+            "sim.quick-restart",
             "blackhole",
             "cut");
     private static final Map<String, String> FEWEST = Map.of("nodes", "3", "writers", "1", "readers", "0");

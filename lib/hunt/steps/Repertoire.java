@@ -15,7 +15,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import kit.Skipped;
-import kit.UsageError;
 import kit.simulated.Simulator;
 import nemesis.kinds.FaultDraws;
 import nemesis.kinds.FaultKind;
@@ -40,7 +39,6 @@ public record Repertoire(List<String> names, Map<String, String> leftOut) {
 
     /** Takes the names of {@code --faults}, or the server's fault model if there are none. */
     public static Repertoire of(Target target, List<String> asked) {
-        target.actions().keySet().forEach(Repertoire::requireNoSimulatedStep);
         Deployment deployment = target.deployment();
         FaultModel model = deployment.faultModel();
         Stream<String> ofModel = Stream.concat(model.added().stream(), model.removed().stream())
@@ -64,13 +62,6 @@ public record Repertoire(List<String> names, Map<String, String> leftOut) {
             else repertoire.names.add(name);
         });
         return repertoire;
-    }
-
-    /** The step would run in place of a driver's action. */
-    private static void requireNoSimulatedStep(String action) {
-        if (action.equals(Trigger.STEP)
-                || FaultTraits.named(Trait.NEEDS_SIMULATOR).test(action))
-            throw new UsageError("the action " + ActionNames.problem(action).orElseThrow());
     }
 
     private static boolean isModelled(FaultKind kind, FaultModel model) {

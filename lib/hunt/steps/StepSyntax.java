@@ -81,7 +81,7 @@ public record StepSyntax(Target target) {
                         rest.matches("write|leader|actions|crash|failpoint|catch-up|\\d{1,8} writes"),
                         "await write|leader|actions|crash|failpoint|catch-up|N writes");
             case Trigger.STEP ->
-                requireWithNodes(step, namesNodes(Trigger.parse(step).node()), "when EVENT NODE ...");
+                requireWithNodes(step, namesNodes(Trigger.parse(step).node()), "sim.when EVENT NODE ...");
             case "idle", "silence" -> require(step, rest.isEmpty(), step.name());
             case "recover" ->
                 requireWithNodes(

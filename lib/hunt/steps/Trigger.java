@@ -11,15 +11,15 @@ import search.Dice;
 import search.ScheduleStep;
 
 /**
- * The step {@code when EVENT NODE PLACE COUNT MS}. It keeps a node at its event during the next step.
+ * The step {@code sim.when EVENT NODE PLACE COUNT MS}. It keeps a node at its event during the next step.
  *
  * @param place {@link NodeEvent#ANY}, {@link NodeEvent#RARE}, or the {@code LABEL#HASH} of an earlier run
  * @param count the number of the matching event, from 1
  */
 public record Trigger(NodeEvent event, String node, String place, int count, int limitMs) {
-    public static final String STEP = "when";
+    public static final String STEP = "sim.when";
 
-    private static final Pattern FORM = Pattern.compile("when (?<event>\\S+) (?<node>\\S+)"
+    private static final Pattern FORM = Pattern.compile(Pattern.quote(STEP) + " (?<event>\\S+) (?<node>\\S+)"
             + " (?<place>any|rare|\\S*#[0-9a-f]{8}) (?<count>[1-9]\\d{0,7}) (?<ms>[1-9]\\d{0,7})");
     /** A wait for one of the other events would mostly be in vain. They are found among all calls. */
     private static final List<NodeEvent> FREQUENT = List.of(
@@ -54,8 +54,9 @@ public record Trigger(NodeEvent event, String node, String place, int count, int
         List<String> events = Stream.of(NodeEvent.values()).map(Choices::word).toList();
         var words = FORM.matcher(step.toString());
         if (!words.matches() || !events.contains(words.group("event")))
-            throw new UsageError("'" + step + "' is no step of a hunt: write when EVENT NODE any|rare|PLACE COUNT MS;"
-                    + " an event is one of " + events + ", and no number may be 0");
+            throw new UsageError(
+                    "'" + step + "' is no step of a hunt: write sim.when EVENT NODE any|rare|PLACE COUNT MS;"
+                            + " an event is one of " + events + ", and no number may be 0");
         return new Trigger(
                 NodeEvent.values()[events.indexOf(words.group("event"))],
                 words.group("node"),

@@ -41,7 +41,7 @@ final class ConnectionKind extends SimulatedKind {
 
     ConnectionKind(Effect effect) {
         super(FaultDescription.onLinks(
-                        Choices.word(effect) + "-connection", Aim.PAIR, Parameter.positiveOrName("PACKET", ALL::equals))
+                        "sim." + Choices.word(effect), Aim.PAIR, Parameter.positiveOrName("PACKET", ALL::equals))
                 .aimedFormOf(effect.plainKind)
                 .labelled("partition", effect.faultName())
                 .with(Trait.PARTITIONS));

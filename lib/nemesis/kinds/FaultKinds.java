@@ -40,8 +40,8 @@ public final class FaultKinds {
             new PreemptKind(),
             new ConnectionKind(ConnectionKind.Effect.HOLD),
             new ConnectionKind(ConnectionKind.Effect.RESET),
-            new QuickRestartKind("quick-restart", new KillKind()),
-            new QuickRestartKind("quick-reboot", new PowerLossKind()),
+            new QuickRestartKind("sim.quick-restart", new KillKind()),
+            new QuickRestartKind("sim.quick-reboot", new PowerLossKind()),
             new SkipTimeKind());
 
     public static final List<FaultKind> IN_REAL_TIME =

@@ -13,7 +13,7 @@ import search.ScheduleStep;
 
 /** Threads are held again and again at the entries of some functions. */
 public final class PreemptKind extends ThreadKind {
-    public static final String NAME = "preempt";
+    public static final String NAME = "sim.preempt";
 
     private static final List<Integer> FUNCTION_COUNTS = List.of(32, 64, 128, 128);
     private static final List<Integer> MICROS = List.of(3_000, 30_000, 100_000, 100_000, 300_000);

@@ -13,7 +13,7 @@ final class PrioritizeKind extends ThreadKind {
     private static final List<Integer> CALLS_PER_CHANGE = List.of(4, 30, 300);
 
     PrioritizeKind() {
-        super("prioritize", Parameter.positive("CALLS"));
+        super("sim.prioritize", Parameter.positive("CALLS"));
     }
 
     @Override

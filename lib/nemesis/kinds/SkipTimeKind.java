@@ -20,7 +20,7 @@ final class SkipTimeKind extends SimulatedKind {
     private static final long MAX_MINUTES = Duration.ofDays(60).toMinutes();
 
     SkipTimeKind() {
-        super(FaultDescription.onCluster("skip-time", "resume", Parameter.positive("MINUTES"))
+        super(FaultDescription.onCluster("sim.skip-time", "resume", Parameter.positive("MINUTES"))
                 .aimedFormOf("pause")
                 .labelled("pause", "time skip")
                 .with(Trait.MOMENTARY));

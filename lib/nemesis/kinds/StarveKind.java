@@ -14,7 +14,7 @@ final class StarveKind extends ThreadKind {
     private static final List<Integer> MICROS = List.of(100, 3_000, 30_000, 300_000, 1_000_000, 3_000_000);
 
     StarveKind() {
-        super("starve", Parameter.positive("CALL"), Parameter.positive("MICROS"));
+        super("sim.starve", Parameter.positive("CALL"), Parameter.positive("MICROS"));
     }
 
     @Override

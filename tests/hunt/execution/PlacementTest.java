@@ -74,7 +74,7 @@ class PlacementTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"kill, true", "pause, true", "cut, true", "kill-at, false", "starve, false"})
+    @CsvSource({"kill, true", "pause, true", "cut, true", "kill-at, false", "sim.starve, false"})
     void requestsSurroundOnlyFaultsThatActAtOnce(String fault, boolean surrounds) {
         assertThat(Placement.surrounds(FaultKinds.find(fault).orElseThrow()), is(surrounds));
     }

@@ -103,10 +103,11 @@ class RunShrinkerTest {
 
     @Test
     void anExcerptKeepsItsTriggerAndThePreemptionsInForce() {
-        Script whole = script("preempt all 64@1 90; kill 1; recover; when sync 2 any 1 50; kill same; wait 5; cut 3");
+        Script whole =
+                script("sim.preempt all 64@1 90; kill 1; recover; sim.when sync 2 any 1 50; kill same; wait 5; cut 3");
         assertThat(
                 Excerpts.around(Excerpts.preemptingAt(whole, List.of("a", "b")), 5)
                         .getFirst(),
-                is(script("preempt all a|b 90; when sync 2 any 1 50; kill same; wait 5")));
+                is(script("sim.preempt all a|b 90; sim.when sync 2 any 1 50; kill same; wait 5")));
     }
 }

@@ -14,8 +14,8 @@ import search.ScheduleStep;
 class TriggerTest {
     @Test
     void aSavedTriggerNamesItsEventOrIsOptional() {
-        var taken = new TakenStep(ScheduleStep.parse("when call all rare 1 300"));
-        assertEquals("optional when call all rare 1 300", taken.saved().toString());
+        var taken = new TakenStep(ScheduleStep.parse("sim.when call all rare 1 300"));
+        assertEquals("optional sim.when call all rare 1 300", taken.saved().toString());
         var pinned = new Trigger(NodeEvent.BEFORE_SYNC, "all", "wal.sync#0123abcd", 2, 300);
         taken.fire(pinned);
         assertEquals(pinned, Trigger.parse(taken.saved()));
@@ -23,7 +23,8 @@ class TriggerTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"when", "when vote 1 any 1 9", "when send 1 some 1 9", "when send 1 any 0 9"})
+    @ValueSource(
+            strings = {"sim.when", "sim.when vote 1 any 1 9", "sim.when send 1 some 1 9", "sim.when send 1 any 0 9"})
     void aWrongFormIsRefused(String step) {
         assertThrows(UsageError.class, () -> Trigger.parse(ScheduleStep.parse(step)));
     }
