@@ -43,7 +43,6 @@ public final class HuntCommand extends RunCommand {
                 "--no-probes",
                 "--corpus",
                 "--jobs",
-                "--shard",
                 "--seed",
                 "--time-scale");
     }

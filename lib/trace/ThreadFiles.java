@@ -15,6 +15,9 @@ import org.apache.commons.lang3.StringUtils;
 
 /** The files of a traced thread. It gives paths by which this JVM reaches them, whatever the thread's mounts are. */
 public final class ThreadFiles {
+    /** The folder in which a program lists its own descriptors. */
+    public static final String OWN_DESCRIPTORS = "/proc/self/fd";
+
     /** AT_FDCWD, which stands in for the descriptor of a directory. */
     public static final int WORKING_DIRECTORY = -100;
 

@@ -12,7 +12,7 @@ import simulation.kernel.DrivenThread;
 import simulation.kernel.SimProcess;
 import simulation.kernel.Sys;
 
-/** A line of /proc/PID/maps. The inode includes the device. */
+/** A line of a process's file {@code maps}. The inode includes the device. */
 record Mapping(long start, long end, int protection, boolean isShared, long offset, String inode, String name) {
     static final int PAGE_BYTES = 4096;
     static final int MAP_PRIVATE = 0x2;

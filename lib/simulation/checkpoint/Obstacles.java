@@ -1,7 +1,6 @@
 package simulation.checkpoint;
 
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -46,7 +45,7 @@ final class Obstacles {
         for (SimThread thread : CheckpointCall.busyThreads(kernel))
             require(thread == caller, thread + " " + ThreadReport.state(thread));
         for (String name :
-                kernel.get(Sandbox.class).outerPath(Path.of("/proc")).toFile().list()) {
+                kernel.get(Sandbox.class).outerPath(Sandbox.PROCESSES).toFile().list()) {
             int id = NumberUtils.toInt(name);
             require(id <= kernel.init().pid() || kernel.process(id) != null, "process " + id + " is a zombie");
         }

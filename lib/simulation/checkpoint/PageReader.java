@@ -13,7 +13,7 @@ import simulation.kernel.SimProcess;
 
 /** Reads the pages of a stopped process. */
 record PageReader(SimProcess process) {
-    // the bits of an entry in /proc/PID/pagemap
+    // the bits of an entry in a process's pagemap
     private static final long PRESENT_OR_SWAPPED = 3L << 62;
     private static final long OF_FILE = 1L << 61;
 

@@ -6,6 +6,7 @@ import simulation.kernel.Lifecycle;
 import simulation.kernel.SimProcess;
 import simulation.kernel.SimThread;
 import simulation.kernel.Sys;
+import trace.ThreadFiles;
 
 /** Keeps the descriptor tables in step with Linux, which still runs all of these calls. */
 final class DescriptorCalls implements Lifecycle {
@@ -98,7 +99,7 @@ final class DescriptorCalls implements Lifecycle {
     /** The JDK's helper lists the descriptors that it has inherited, to close them one by one. That would take long. */
     private void closeForSpawnHelper(Call call) {
         if (!call.process().name().equals("jspawnhelper")
-                || !call.memory().readString(call.argument(1)).equals("/proc/self/fd")
+                || !call.memory().readString(call.argument(1)).equals(ThreadFiles.OWN_DESCRIPTORS)
                 || call.inject(Sys.CLOSE_RANGE, FIRST_OF_SPAWNER, Integer.MAX_VALUE, 0) < 0) return;
         Descriptors.of(call.process()).clear(FIRST_OF_SPAWNER, Integer.MAX_VALUE);
         files.changed();

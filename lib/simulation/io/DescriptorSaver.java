@@ -40,7 +40,7 @@ final class DescriptorSaver {
     private final Map<String, Pipe> pipes = new HashMap<>();
     private int count = SavedDescriptors.STANDARD_STREAMS.size();
 
-    /** A descriptor, with the name that /proc has for its file. */
+    /** A descriptor, with the name that Linux reports for its file. */
     private record Use(SimThread thread, int descriptor, String name) {
         static Use of(SimThread thread, int descriptor) {
             String link = thread.tracee().files().pathOf(descriptor);

@@ -13,7 +13,7 @@ public record NamedFile(String path, Optional<Version> outer) {
     /** The time is no part of it, since caches touch the files that they use. */
     public record Version(FileStatus.Id id, long size) {}
 
-    /** Whether a name from /proc is the path of a file. */
+    /** Whether the name of a descriptor is the path of a file. */
     public static boolean isPath(String name) {
         return name.startsWith("/") && !name.endsWith(" (deleted)");
     }

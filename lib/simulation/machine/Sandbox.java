@@ -27,6 +27,8 @@ public final class Sandbox implements AutoCloseable {
     /** Process 1 may write this file before the run, and so choose the id of the next thread. */
     public static final String LAST_PID = "/proc/sys/kernel/ns_last_pid";
 
+    public static final Path PROCESSES = Path.of("/proc");
+
     static final String USER = "casebook";
     static final int USER_ID = 1000;
     static final String HOST_NAME = "casebook";
