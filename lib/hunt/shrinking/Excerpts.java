@@ -10,13 +10,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import nemesis.kinds.PreemptKind;
 import search.ScheduleStep;
 
 /** Short scripts for a fresh cluster, from the steps around a moment of a long one. */
 final class Excerpts {
     private static final List<Integer> FAULTS_BEFORE = List.of(1, 2, 3, 5, 8);
     private static final int MAX_FAULTS_AFTER = 2;
-    private static final String PREEMPT = "sim.preempt";
     private static final int FUNCTIONS_ARGUMENT = 1;
 
     /** A fresh cluster has no log to compact, and no snapshot. */
@@ -84,7 +84,7 @@ final class Excerpts {
         Map<String, ScheduleStep> byKind = new TreeMap<>();
         for (ScheduleStep step : earlier) {
             if (Expectation.of(step).isPresent() || step.toString().equals("await catch-up")) byKind.clear();
-            if (List.of(PREEMPT, "sim.prioritize").contains(step.name())) byKind.put(step.name(), step);
+            if (List.of(PreemptKind.NAME, "sim.prioritize").contains(step.name())) byKind.put(step.name(), step);
         }
         return byKind.values();
     }
@@ -99,9 +99,9 @@ final class Excerpts {
     }
 
     private static ScheduleStep preemptingAt(ScheduleStep step, List<String> functions) {
-        if (!step.name().equals(PREEMPT)) return step;
+        if (!step.name().equals(PreemptKind.NAME)) return step;
         List<String> arguments = new ArrayList<>(step.arguments());
         arguments.set(FUNCTIONS_ARGUMENT, String.join("|", functions));
-        return new ScheduleStep(PREEMPT, arguments);
+        return new ScheduleStep(PreemptKind.NAME, arguments);
     }
 }

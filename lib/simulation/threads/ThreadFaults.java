@@ -97,7 +97,7 @@ public final class ThreadFaults implements Lifecycle {
         var starvation = new Starvation(kernel.get(Holds.class), call, nanos, node.random("starvation"));
         kernel.get(Triggers.class)
                 .threadAtEvent()
-                .filter(thread -> thread.node() == node && !thread.hasEnded())
+                .filter(thread -> thread.node() == node)
                 .ifPresent(starvation::strike);
         return starvation;
     }
