@@ -11,7 +11,7 @@ import kit.Options;
 final class Hunts {
     private static final long SEEDS_PER_SHARD = 1_000_003;
 
-    /** From this length on, the optimizing compiler saves a simulated hunt more time than it takes. */
+    /** The shortest simulated hunt in which the optimizing compiler saves more time than it takes. */
     private static final Duration LONG_SEARCH = Duration.ofMinutes(1);
 
     /** The simulator finds the processor's caches cold after each stop, so its code and data must be compact. */

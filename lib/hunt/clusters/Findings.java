@@ -58,7 +58,7 @@ public final class Findings {
         this.listener = listener;
     }
 
-    /** From now on, nothing is grouped or printed here, since that happens outside the simulation. */
+    /** Later findings go to the outer JVM, which groups and prints them. */
     public synchronized void passOnTo(Consumer<Occurrence> outside) {
         receiver = Optional.of(outside);
     }

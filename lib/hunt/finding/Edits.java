@@ -19,7 +19,7 @@ public record Edits(
         List<Period> recorded) {
     public static final Edits NONE = new Edits(List.of(), List.of(), Integer.MAX_VALUE, List.of(), List.of());
 
-    /** From this time on, the simulator draws from another seed. */
+    /** The simulator draws from another seed after this time. */
     public record Branch(long atMs, long seed) {}
 
     public record Period(long fromMs, long toMs) {

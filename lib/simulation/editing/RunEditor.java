@@ -47,7 +47,7 @@ public final class RunEditor {
         edits.recorded().forEach(details::record);
     }
 
-    /** From then on, a drawn run soon takes no more steps. That becomes one of its {@link #edits}. */
+    /** A drawn run ends its steps soon after the condition holds. That becomes one of its {@link #edits}. */
     public void endFaultsWhen(BooleanSupplier condition) {
         isTimeOver = condition;
     }

@@ -134,7 +134,7 @@ public final class Kernel {
         return streams.computeIfAbsent(purpose, _ -> new RandomStream(streamSeed, purpose));
     }
 
-    /** From now on, all streams follow this seed. A timer that calls this leaves the run the same until then. */
+    /** Restarts all streams from this seed. A timer that calls this leaves the run the same until then. */
     public void reseed(long next) {
         streamSeed = next;
         streams.forEach((purpose, stream) -> stream.restart(next, purpose));
