@@ -20,6 +20,7 @@ final class Sleeps {
 
     private final Kernel kernel;
     private final Clocks clocks;
+    private final SysmonSleep sysmon;
 
     /** A sleep until the clock shows the end. An interruption writes the remaining time to the address, unless 0. */
     private record Sleep(ProgramClock clock, long end, long slack, long remainderAddress) implements CallHandler {
@@ -47,9 +48,11 @@ final class Sleeps {
     Sleeps(Kernel kernel, Clocks clocks) {
         this.kernel = kernel;
         this.clocks = clocks;
+        sysmon = new SysmonSleep(kernel.clock(), Sleeps::drawSlack);
     }
 
     void install() {
+        kernel.onSwitch(sysmon);
         kernel.handle(Sys.NANOSLEEP, this::sleep);
         kernel.handle(Sys.CLOCK_NANOSLEEP, this::sleepOnClock);
     }
@@ -57,7 +60,7 @@ final class Sleeps {
     private void sleep(Call call) {
         long duration = call.memory().readTimespec(call.argument(0));
         if (SysmonSleep.matches(call, duration)) {
-            new SysmonSleep(kernel.clock(), () -> drawSlack(call.node(), SysmonSleep.MAX_SLACK)).block(call);
+            sysmon.block(call, duration);
             return;
         }
         long slack = drawSlack(call.node(), MAX_SLACK);

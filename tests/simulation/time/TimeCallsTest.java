@@ -39,8 +39,11 @@ class TimeCallsTest {
         assertThat(Programs.simulate(1, program).successfulOutput(), is("""
             alone: short
             idle: long
+            backed off: long
             new call: short
             old call: long
+            later call: until the call
+            another thread: short
             10 polls: 43 ms
             2 polls: 0 ms
             """));
