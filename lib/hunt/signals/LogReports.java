@@ -52,7 +52,7 @@ final class LogReports {
 
     /** Each report has one of these. The search for them is many times faster than that for the patterns. */
     private static final List<String> WORDS =
-            List.of("anic", "PANIC", "error", "RACE", "Sanitizer", "Assert", "TRAP", "signal");
+            List.of("anic", "PANIC", "runtime error", "fatal error", "RACE", "Sanitizer", "Assert", "TRAP", "signal");
 
     private static final int LINES_BEFORE_STACKS = 5;
     private static final int LINES_SHOWN = 14;

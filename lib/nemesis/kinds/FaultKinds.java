@@ -1,8 +1,10 @@
 package nemesis.kinds;
 
+import com.google.common.collect.Maps;
 import fault.CutMode;
 import fault.DiskDamage;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import kit.UsageError;
 import search.ScheduleStep;
@@ -47,10 +49,12 @@ public final class FaultKinds {
     public static final List<FaultKind> IN_REAL_TIME =
             ALL.stream().filter(Trait.NEEDS_SIMULATOR.negate()).toList();
 
+    private static final Map<String, FaultKind> BY_NAME = Maps.uniqueIndex(ALL, FaultKind::name);
+
     private FaultKinds() {}
 
     public static Optional<FaultKind> find(String name) {
-        return ALL.stream().filter(kind -> kind.name().equals(name)).findFirst();
+        return Optional.ofNullable(BY_NAME.get(name));
     }
 
     /** @throws UsageError that lists the names */

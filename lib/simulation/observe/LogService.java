@@ -1,20 +1,19 @@
 package simulation.observe;
 
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
-import kit.Unchecked;
-import kit.os.OperatingSystem;
+import org.apache.commons.lang3.StringUtils;
 import simulation.kernel.Call;
 import simulation.kernel.ControlService;
 import simulation.kernel.Kernel;
 import simulation.kernel.SimThread;
 import simulation.kernel.Sys;
+import trace.FileStatus;
+import trace.NativeFiles;
 
 /** The simulator's side of {@link kit.simulated.LogTimes}. It sees writes to standard output and standard error. */
 public final class LogService implements ControlService {
@@ -24,6 +23,8 @@ public final class LogService implements ControlService {
     private final Kernel kernel;
     /** The writes that were not asked for yet, by the name of a followed file. */
     private final Map<String, List<Write>> writes = new HashMap<>();
+    /** It is cleared at each question, since a file may have been renamed. */
+    private final Map<FileStatus.Id, String> names = new HashMap<>();
 
     private record Write(long offset, long atNanos) {}
 
@@ -41,14 +42,20 @@ public final class LogService implements ControlService {
     private void note(Call call) {
         int descriptor = call.intArgument(0);
         if ((descriptor != STDOUT && descriptor != STDERR) || writes.isEmpty()) return;
-        Path link = OperatingSystem.here().folder(call.thread().outerTid()).resolve("fd/" + descriptor);
-        List<Write> ofFile = writes.get(Unchecked.orElse(
-                "", () -> Files.readSymbolicLink(link).getFileName().toString()));
-        if (ofFile != null) ofFile.add(new Write(link.toFile().length(), kernel.now()));
+        String link = call.thread().tracee().files().pathOf(descriptor);
+        NativeFiles.status(link).ifPresent(file -> {
+            List<Write> ofFile = writes.get(names.computeIfAbsent(file.id(), _ -> nameOf(link)));
+            if (ofFile != null) ofFile.add(new Write(file.size(), kernel.now()));
+        });
+    }
+
+    private static String nameOf(String link) {
+        return StringUtils.substringAfterLast(NativeFiles.linkTarget(link).orElse(""), '/');
     }
 
     @Override
     public String answer(SimThread caller, String verb, String name) {
+        names.clear();
         List<Write> taken = switch (verb) {
             case "take" -> writes.put(name, new ArrayList<>());
             case "forget" -> writes.remove(name);
