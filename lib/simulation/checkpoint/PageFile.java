@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.ValueLayout;
 import java.nio.ByteBuffer;
+import java.util.List;
 import simulation.kernel.DrivenThread;
 import simulation.kernel.Native;
 import simulation.kernel.Sys;
@@ -53,10 +54,9 @@ final class PageFile implements AutoCloseable {
 
     /** Returns a descriptor in the thread's process. The file has no path there, so it goes through a socket. */
     int openIn(DrivenThread thread) throws IOException {
-        ByteBuffer ends =
-                thread.query(Sys.SOCKETPAIR, 2 * Integer.BYTES, into -> new long[] {AF_UNIX, SOCK_DGRAM, 0, into});
-        int sender = ends.getInt();
-        int receiver = ends.getInt();
+        List<Integer> ends = thread.openPair(Sys.SOCKETPAIR, AF_UNIX, SOCK_DGRAM, 0);
+        int sender = ends.getFirst();
+        int receiver = ends.getLast();
         sendAndClose(thread.process().borrow(sender));
         ByteBuffer control =
                 thread.query(Sys.RECVMSG, CONTROL_BYTES, into -> new long[] {receiver, thread.pushLongs(header(into))});

@@ -1,12 +1,8 @@
 package simulation.events;
 
-import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
-import kit.TextFile;
-import kit.Unchecked;
-import kit.os.OperatingSystem;
 import kit.simulated.NodeEvent;
 import org.apache.commons.lang3.StringUtils;
 import probe.NativeStacks;
@@ -42,10 +38,7 @@ final class Places {
     }
 
     private static String nameOf(SimThread thread) {
-        if (thread.get(THREAD_NAME) == null) {
-            Path file = OperatingSystem.here().folder(thread.outerTid()).resolve("comm");
-            thread.set(THREAD_NAME, Details.wordsOf(Unchecked.get(() -> TextFile.of(file))));
-        }
+        if (thread.get(THREAD_NAME) == null) thread.set(THREAD_NAME, Details.wordsOf(thread.readName()));
         return thread.get(THREAD_NAME);
     }
 }

@@ -13,7 +13,6 @@ import java.util.Map;
 import java.util.TreeSet;
 import kit.TextFile;
 import kit.os.OperatingSystem;
-import org.apache.commons.lang3.ArrayUtils;
 import simulation.kernel.DrivenThread;
 import simulation.kernel.Kernel;
 import simulation.kernel.Memory;
@@ -60,7 +59,7 @@ final class DescriptorSaver {
     private record Pipe(int readingEnd, ByteArrayOutputStream content) implements SavedDescriptors.Opening {
         @Override
         public List<Integer> open(DrivenThread thread) throws IOException {
-            List<Integer> ends = openPair(thread, Sys.PIPE);
+            List<Integer> ends = thread.openPair(Sys.PIPE);
             if (content.size() > 0)
                 thread.run(Sys.WRITE, ends.getLast(), thread.push(content.toByteArray()), content.size());
             return ends;
@@ -111,7 +110,7 @@ final class DescriptorSaver {
             case KernelFile end when end.kind() == KernelFile.Kind.PIPE -> savePipe(use, end);
             case KernelFile socket
             when hasLostPeer(use, socket) ->
-                addPair(thread -> openPair(thread, Sys.SOCKETPAIR, AF_UNIX, SOCK_STREAM, 0));
+                addPair(thread -> thread.openPair(Sys.SOCKETPAIR, AF_UNIX, SOCK_STREAM, 0));
             case PlainFile _ -> add(savePlain(use, description));
             default -> throw new NotRestorable(file.name() + " is open");
         };
@@ -163,10 +162,5 @@ final class DescriptorSaver {
                 && socket.has(Events.HUP)
                 && socket.has(Events.RDHUP)
                 && queries.unreadBytes(use.thread(), use.descriptor()) == 0;
-    }
-
-    private static List<Integer> openPair(DrivenThread thread, Sys sys, long... arguments) throws IOException {
-        ByteBuffer ends = thread.query(sys, 2 * Integer.BYTES, into -> ArrayUtils.add(arguments, into));
-        return List.of(ends.getInt(), ends.getInt());
     }
 }

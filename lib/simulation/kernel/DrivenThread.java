@@ -69,9 +69,7 @@ public final class DrivenThread {
     }
 
     public long pushLongs(long... values) {
-        ByteBuffer struct = Memory.struct(values.length * Long.BYTES);
-        for (long value : values) struct.putLong(value);
-        return push(Memory.bytesOf(struct));
+        return push(Structs.ofLongs(values));
     }
 
     /** Returns the address of an array as exec takes it. */
@@ -89,6 +87,12 @@ public final class DrivenThread {
         long address = push(new byte[length]);
         run(sys, arguments.apply(address));
         return thread.memory().read(address, length);
+    }
+
+    /** Runs pipe or socketpair with these leading arguments, and returns both descriptors. */
+    public List<Integer> openPair(Sys sys, long... arguments) throws IOException {
+        ByteBuffer ends = query(sys, 2 * Integer.BYTES, into -> ArrayUtils.add(arguments, into));
+        return List.of(ends.getInt(), ends.getInt());
     }
 
     /** The handlers get the call as one of the program, and so build their state again. It must not block. */

@@ -1,5 +1,9 @@
 package simulation.kernel;
 
+import java.nio.file.Path;
+import kit.TextFile;
+import kit.Unchecked;
+import kit.os.OperatingSystem;
 import trace.ScheduledThread;
 import trace.Tracee;
 
@@ -36,6 +40,12 @@ public final class SimThread extends Attachments {
 
     public int outerTid() {
         return tracee().id();
+    }
+
+    /** The name that the program has given it, or else that of the program. */
+    public String readName() {
+        Path file = OperatingSystem.here().folder(outerTid()).resolve("comm");
+        return Unchecked.orElse("", () -> TextFile.of(file)).strip();
     }
 
     public SimProcess process() {

@@ -13,6 +13,7 @@ import simulation.kernel.Call;
 import simulation.kernel.Kernel;
 import simulation.kernel.Native;
 import simulation.kernel.SimProcess;
+import simulation.kernel.Structs;
 import simulation.kernel.Sys;
 import simulation.machine.StatBuffer.Time;
 import trace.ThreadFiles;

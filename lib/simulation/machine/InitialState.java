@@ -7,6 +7,7 @@ import simulation.kernel.Kernel;
 import simulation.kernel.Lifecycle;
 import simulation.kernel.Memory;
 import simulation.kernel.SimProcess;
+import simulation.kernel.Structs;
 import simulation.kernel.Sys;
 import trace.RemoteCalls;
 

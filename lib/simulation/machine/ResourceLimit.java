@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import simulation.kernel.Native;
+import simulation.kernel.Structs;
 import simulation.kernel.Sys;
 import trace.RemoteCalls;
 

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import simulation.kernel.Structs;
 import simulation.kernel.Sys;
 import trace.NativeFiles;
 import trace.RemoteCalls;

@@ -79,7 +79,7 @@ public final class Holds {
         String id = series + "/" + counts.merge(series, 1, Integer::sum);
         if (dropped.test(id)) return Optional.empty();
         kernel.trace().note("preempted thread", thread.tid());
-        if (thread.get(NAME) == null) thread.set(NAME, ThreadLog.nameOf(thread));
+        if (thread.get(NAME) == null) thread.set(NAME, thread.readName());
         var planned = new Preemption(id, kernel.now(), nanos, node, thread.tid(), thread.get(NAME), place);
         all.add(new Hold(thread, planned));
         return Optional.of(all.getLast());

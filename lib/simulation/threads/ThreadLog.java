@@ -1,11 +1,7 @@
 package simulation.threads;
 
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import kit.TextFile;
-import kit.Unchecked;
-import kit.os.OperatingSystem;
 import simulation.kernel.Kernel;
 import simulation.kernel.SimThread;
 import simulation.kernel.SwitchListener;
@@ -35,12 +31,6 @@ public final class ThreadLog implements SwitchListener {
         this.kernel = kernel;
     }
 
-    /** The name that the program has given the thread, or else that of the program. */
-    static String nameOf(SimThread thread) {
-        Path folder = OperatingSystem.here().folder(thread.outerTid());
-        return Unchecked.orElse("", () -> TextFile.of(folder.resolve("comm"))).strip();
-    }
-
     public void record(long from, long to) {
         fromNanos = from;
         toNanos = to;
@@ -61,7 +51,7 @@ public final class ThreadLog implements SwitchListener {
                 && now - turns.getLast().toNanos() <= MAX_GAP_NANOS;
         Turn turn = continues
                 ? turns.removeLast()
-                : new Turn(now, now, thread.node().name(), thread.tid(), nameOf(thread), 0, "");
+                : new Turn(now, now, thread.node().name(), thread.tid(), thread.readName(), 0, "");
         turns.add(turn.continued(now, thread));
     }
 }

@@ -1,13 +1,12 @@
-package simulation.machine;
+package simulation.kernel;
 
 import java.nio.ByteBuffer;
-import simulation.kernel.Memory;
 
 /** Builds the structures of system calls. */
-final class Structs {
+public final class Structs {
     private Structs() {}
 
-    static byte[] ofLongs(long... fields) {
+    public static byte[] ofLongs(long... fields) {
         ByteBuffer struct = Memory.struct(fields.length * Long.BYTES);
         for (long field : fields) struct.putLong(field);
         return Memory.bytesOf(struct);
