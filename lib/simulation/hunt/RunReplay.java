@@ -15,6 +15,7 @@ import kit.Case;
 import kit.Few;
 import kit.UsageError;
 import search.ScheduleStep;
+import simulation.hunt.PassedSeeds.SavedResult;
 import simulation.site.HuntedCase;
 import simulation.site.Replays;
 import simulation.site.SavedRun;
@@ -43,8 +44,11 @@ final class RunReplay {
     /** The passes that show a finding to be gone, unless the user sets them. */
     static int seedsFor(Case c, int needed) {
         int usual = c.options().simulation().schedulerSeeds();
-        if (c.options().flagsGiven().contains("--scheduler-seeds")) return usual;
-        return Math.max(usual, needed);
+        return hasSchedulerSeeds(c) ? usual : Math.max(usual, needed);
+    }
+
+    private static boolean hasSchedulerSeeds(Case c) {
+        return c.options().flagsGiven().contains("--scheduler-seeds");
     }
 
     boolean isOfWarmUp() {
@@ -104,7 +108,9 @@ final class RunReplay {
                 trials.run(seeds, Run::hasFailed, () -> !new HuntTimes(c).left().isPositive());
         results.coverage.attemptsBegun.set(trials.ended());
         results.coverage.attemptsPassed.set(trials.passed());
-        if (!hasFailed) trials.gap(seeds).ifPresentOrElse(c::untested, () -> announcePass(seeds, rate));
+        if (hasFailed) return;
+        var passes = new PassedSeeds(seeds, rate, savedResult(), given.isPresent() || hasSchedulerSeeds(c));
+        trials.gap(seeds).or(passes::gap).ifPresentOrElse(c::untested, () -> c.announce(passes.announcement()));
     }
 
     /** A run that has left no steps draws them again. */
@@ -114,9 +120,8 @@ final class RunReplay {
         return Order.of(script.withSettings(c.options().hunt().choices()), 0);
     }
 
-    private void announcePass(int seeds, Rate rate) {
-        var passes = new PassedSeeds(
-                seeds, rate, hasSameInputs && !saved.failedChecks().isEmpty());
-        passes.gap().ifPresentOrElse(c::untested, () -> c.announce(passes.announcement()));
+    private SavedResult savedResult() {
+        if (saved.failedChecks().isEmpty()) return SavedResult.NO_FAILURE;
+        return hasSameInputs ? SavedResult.FAILED_WITH_SAME_INPUTS : SavedResult.FAILED_WITH_OTHER_INPUTS;
     }
 }
