@@ -135,7 +135,8 @@ public final class ClusterRun {
         if (isNew || sought.isPresent()) keepEvidence();
         boolean wasPrinted = isNew && !coverage.isShrinking() && !allFindings.arePassedOn();
         if (wasPrinted && DiskSetting.losesPower(Occurrence.stepsThatRan(this)))
-            c.announce(DiskSetting.ext4Verdict(Occurrence.stepsThatRan(this)));
+            c.announce(DiskSetting.ext4Verdict(
+                    Occurrence.stepsThatRan(this), c.options().simulation().isOn()));
         return isNew;
     }
 

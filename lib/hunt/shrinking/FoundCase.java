@@ -73,7 +73,7 @@ public record FoundCase(
                 script.steps().stream().map(ScheduleStep::toString).toList(),
                 reproduction.summary(stepsAtFirst()),
                 reproduction.rate(),
-                DiskSetting.model(script));
+                DiskSetting.model(script, new ReplayFlags(flags()).simulates()));
         new SavedFinding(
                         SavedFinding.FORMAT,
                         SavedFinding.nameOf(number),

@@ -86,7 +86,7 @@ public final class DiskSetting {
     }
 
     /** The assumptions that a maintainer has to accept. */
-    public static String model(Script script) {
+    public static String model(Script script, boolean isSimulated) {
         if (StateScript.matches(script))
             return rules(script.settings()).map(Rules::sentence).orElse("");
         String mode = script.settings().getOrDefault(NAME, REAL);
@@ -99,17 +99,18 @@ public final class DiskSetting {
             case DEFAULT ->
                 "Any fsync keeps all names, and a truncation needs an fsync of its file. ext4 may keep more.";
         };
+        String onFuse = " On FUSE it does not see sync or syncfs, so it also drops data that only they made durable.";
         return "The power loss was simulated on a lossy disk. It keeps all synced data, and drops unsynced data."
-                + " On FUSE it does not see sync or syncfs, so it also drops data that only they made durable."
+                + (isSimulated ? "" : onFuse)
                 + " A torn write keeps the first of the unsynced 512-byte sectors. "
                 + names;
     }
 
     /** For a finding after a power loss. */
-    public static String ext4Verdict(Script script) {
+    public static String ext4Verdict(Script script, boolean isSimulated) {
+        String onFuse = ", unless the server relies on sync or syncfs, which lossy disks on FUSE do not see";
         return isExt4(script)
-                ? "this can happen on ext4, unless the server relies on sync or syncfs,"
-                        + " which lossy disks on FUSE do not see"
+                ? "this can happen on ext4" + (isSimulated ? "" : onFuse)
                 : "ext4 may prevent this: the disks had " + NAME + "="
                         + script.settings().get(NAME) + "; --choose " + NAME + "=" + EXT4 + " tests that";
     }

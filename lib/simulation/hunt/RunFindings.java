@@ -61,7 +61,7 @@ final class RunFindings {
                 .map(Occurrence::script)
                 .findFirst()
                 .filter(DiskSetting::losesPower)
-                .ifPresent(script -> c.announce(DiskSetting.ext4Verdict(script)));
+                .ifPresent(script -> c.announce(DiskSetting.ext4Verdict(script, true)));
         return true;
     }
 
