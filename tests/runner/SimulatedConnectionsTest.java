@@ -2,6 +2,7 @@ package runner;
 
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.containsString;
+import static org.hamcrest.Matchers.greaterThan;
 import static org.hamcrest.Matchers.is;
 import static org.hamcrest.Matchers.stringContainsInOrder;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -49,6 +50,7 @@ class SimulatedConnectionsTest {
             Path folder = repository.caseFolder(NAME);
             JsonNode figures = Json.MAPPER.readTree(folder.resolve("hunt.json").toFile());
             int attempts = figures.path("rounds").asInt();
+            assertThat(attempts, greaterThan(0));
             JsonNode faults = figures.path("faults");
             assertThat(faults.toString(), faults.path("sim.hold").asInt(), is(attempts));
             assertThat(faults.toString(), faults.path("sim.reset").asInt(), is(2 * attempts));
