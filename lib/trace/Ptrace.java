@@ -25,6 +25,7 @@ final class Ptrace {
     // the causes of a SIGTRAP
     static final int BY_INSTRUCTION = 0x80;
     static final int BY_STEP = 2;
+    static final int BY_STEP_OVER_CALL = 1;
 
     private static final int PEEKUSER = 3;
     private static final int POKEUSER = 6;
@@ -119,8 +120,8 @@ final class Ptrace {
     /** Waits for all threads, since a killed first thread reports nothing until the others are collected. */
     Status nextAmongAll(int thread) {
         boolean isAlone = onInterrupt != null;
-        if (isAlone && deferred.containsKey(thread)) return deferred.remove(thread);
         while (true) {
+            if (isAlone && deferred.containsKey(thread)) return deferred.remove(thread);
             Status status = waitFor(ANY_THREAD, true);
             if (status.thread() == thread || status.thread() < 0) return status;
             if (status.thread() == 0) {
@@ -136,6 +137,13 @@ final class Ptrace {
     /** A later wait gets the status again. */
     void keep(Status status) {
         if (status.thread() > 0) deferred.putLast(status.thread(), status);
+    }
+
+    /** Waits for a thread that is about to stop. A signal to the tracer has no effect. */
+    Status awaitQuietly(int thread) {
+        Status status = waitFor(thread, true);
+        while (status.thread() == 0) status = waitFor(thread, true);
+        return status;
     }
 
     /** Gives up at a signal. */

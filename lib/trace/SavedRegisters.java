@@ -6,7 +6,8 @@ import java.nio.ByteOrder;
 
 /** All registers of a thread, as they were just before its current system call. */
 public final class SavedRegisters {
-    private static final int NT_PRSTATUS = 1;
+    static final int NT_PRSTATUS = 1;
+
     private static final int NT_X86_XSTATE = 0x202;
 
     private final byte[] general;

@@ -1,5 +1,6 @@
 package simulation.kernel;
 
+import java.io.IOException;
 import java.util.List;
 
 /** Overrides the scheduler's choice among the threads of one node. It is attached to that node. */
@@ -15,5 +16,5 @@ public interface ThreadPolicy {
     SimThread choose(SimThread drawn, List<SimThread> ready);
 
     /** The thread still runs, and has reached the spin limit. Returns whether the policy has made it give way. */
-    boolean relievesSpin(SimThread thread);
+    boolean relievesSpin(SimThread thread) throws IOException;
 }

@@ -1,5 +1,6 @@
 package simulation.threads;
 
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -49,11 +50,11 @@ final class NodePolicy implements ThreadPolicy {
 
     /** A held thread may own a spin lock. If the spinner does not get on after the release, the run ends as usual. */
     @Override
-    public boolean relievesSpin(SimThread thread) {
+    public boolean relievesSpin(SimThread thread) throws IOException {
         if (Objects.equals(spinners.put(thread, thread.calls()), thread.calls())) return false;
         List.copyOf(active).forEach(this::end);
         Holds.suspend(thread.tracee(), clock, GIVE_WAY_NANOS);
-        thread.tracee().interrupt();
+        thread.tracee().interruptSpin();
         return true;
     }
 }

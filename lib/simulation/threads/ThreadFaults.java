@@ -32,6 +32,7 @@ import simulation.machine.Cpus;
  */
 public final class ThreadFaults implements Lifecycle {
     private static final int FIRST_FUNCTION = 3;
+    private static final String JVM = "java";
 
     private final Kernel kernel;
     private final Map<String, Interference> faults = new HashMap<>();
@@ -56,10 +57,13 @@ public final class ThreadFaults implements Lifecycle {
         kernel.handleFirst(Sys.MKDIR, ThreadFaults::takeJvmEntry);
     }
 
-    /** A program that sees several CPUs may spin even without a fault, which the policy relieves. */
+    /**
+     * The policy relieves spins that occur even without a fault. A program that sees several CPUs spins by design. A JVM
+     * makes system calls inside lock-free code, to load a class or to wake its compiler, and so is preempted there.
+     */
     @Override
     public void programLoaded(SimThread thread) {
-        if (Cpus.count(thread.node()) == 1) return;
+        if (Cpus.count(thread.node()) == 1 && !thread.process().name().equals(JVM)) return;
         var _ = policyOf(thread.node());
     }
 

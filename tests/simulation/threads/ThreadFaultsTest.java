@@ -11,6 +11,8 @@ import static org.hamcrest.Matchers.not;
 
 import java.time.Duration;
 import java.util.List;
+import kit.ChildProcess;
+import kit.os.ClassPath;
 import kit.simulated.Simulator;
 import org.junit.jupiter.api.Test;
 import probe.ProbeService;
@@ -89,6 +91,16 @@ class ThreadFaultsTest {
         Simulation simulation = races("locked", "preempt", "900000000 " + PROBE + " debit");
         assertThat(output(simulation.spinLimit(Duration.ofMillis(300))), is(""));
         assertThat(preemptions(), hasSize(1));
+    }
+
+    @Test
+    void aSpinningJavaThreadGivesWayAtARepeatablePoint() {
+        Simulation simulation = Simulation.of(ChildProcess.java("-cp", ClassPath.OWN, BusyWait.class.getName()))
+                .seed(1)
+                .spinLimit(Duration.ofSeconds(1));
+        Programs.Run first = Programs.simulate(simulation);
+        assertThat(first.successfulOutput(), containsString("consumed"));
+        assertThat(Programs.simulate(simulation), is(first));
     }
 
     @Test
