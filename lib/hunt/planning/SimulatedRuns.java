@@ -16,7 +16,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import kit.Case;
-import nemesis.kinds.PreemptKind;
 import nemesis.kinds.Trait;
 import search.Choices;
 import search.Dice;
@@ -80,7 +79,7 @@ public final class SimulatedRuns {
         var mix = new SimulatedMix(dice, startCost, known.counts(EPISODES));
         Explored before = feedback.explored(Map.of());
         ClusterRun run = use(number, coverage, (cluster, all) -> {
-            Scene scene = all.without(name -> onlyFaults.isEmpty() ? isWasted(name) : !onlyFaults.contains(name));
+            Scene scene = all.without(name -> !onlyFaults.isEmpty() && !onlyFaults.contains(name));
             var planner = new Planner(c, dice, feedback, mix);
             List<String> damages = scene.faults(Trait.DAMAGES_NODE);
             boolean damaged = !damages.isEmpty() && dice.chance(DAMAGE_PERCENT);
@@ -100,12 +99,6 @@ public final class SimulatedRuns {
                 run,
                 feedback.explored(Map.of(EVENTS, EventCounts.takeNew(), EPISODES, mix.turns()))
                         .since(before));
-    }
-
-    /** On one CPU, Go and Tokio run all tasks in one thread, so that a preemption only pauses the node. */
-    private boolean isWasted(String fault) {
-        boolean oneCpu = "1".equals(Choices.of(c).chosen().get("cpus"));
-        return fault.equals(PreemptKind.NAME) && oneCpu && startCost == StartCost.LOW;
     }
 
     private ClusterRun use(int turn, Coverage coverage, BiConsumer<HuntedCluster, Scene> work) {
