@@ -73,7 +73,7 @@ public record FoundCase(
                 script.steps().stream().map(ScheduleStep::toString).toList(),
                 reproduction.summary(stepsAtFirst()),
                 reproduction.rate(),
-                DiskSetting.model(script, new ReplayFlags(flags()).simulates()));
+                DiskSetting.model(script, simulates()));
         new SavedFinding(
                         SavedFinding.FORMAT,
                         SavedFinding.nameOf(number),
@@ -127,10 +127,13 @@ public record FoundCase(
                 withoutProbes);
     }
 
+    private boolean simulates() {
+        return new ReplayFlags(flags()).simulates();
+    }
+
     private void writeSource(Script script, Rate rate) {
-        boolean simulates = new ReplayFlags(flags()).simulates();
         String attempts = rate.failures() == 0
-                ? "attempts(" + (simulates ? rate.replaySeeds() : Trials.ATTEMPTS) + ")"
+                ? "attempts(" + (simulates() ? rate.replaySeeds() : Trials.ATTEMPTS) + ")"
                 : "reproduced(" + rate.failures() + ", " + rate.attempts() + ")";
         String steps = script.steps().stream()
                 .map(step -> "\n                        " + literal(step))
@@ -138,7 +141,7 @@ public record FoundCase(
         String replay = String.join(
                 "\n                .",
                 "hunt.Replay.on(" + literal(c.options().target(c.header())) + ")",
-                "foundBy(" + literal(huntId) + ")" + (simulates ? ".inSimulation()" : ""),
+                "foundBy(" + literal(huntId) + ")" + (simulates() ? ".inSimulation()" : ""),
                 attempts,
                 "steps(" + steps + ")",
                 "of");
