@@ -31,6 +31,8 @@ class SimulatedConnectionsTest {
             "await 5 writes",
             "recover",
             "sim.reset leader followers 1",
+            "sim.delay leader follower 1 20000",
+            "optional sim.delay follower leader 999999 1000",
             NEVER_REACHED,
             "await 5 writes");
 
@@ -53,6 +55,7 @@ class SimulatedConnectionsTest {
             assertThat(attempts, greaterThan(0));
             JsonNode faults = figures.path("faults");
             assertThat(faults.toString(), faults.path("sim.hold").asInt(), is(attempts));
+            assertThat(faults.toString(), faults.path("sim.delay").asInt(), is(attempts));
             assertThat(faults.toString(), faults.path("sim.reset").asInt(), is(2 * attempts));
             assertThat(
                     Files.readString(folder.resolve("case.log")),

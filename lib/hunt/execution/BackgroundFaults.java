@@ -5,6 +5,7 @@ import hunt.coverage.Coverage;
 import hunt.finding.StoryEvent;
 import hunt.steps.TakenStep;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -16,8 +17,8 @@ import nemesis.kinds.Trait;
 import search.ScheduleStep;
 
 /**
- * The active faults {@linkplain Trait#ON_THREADS on threads}. They outlast {@code recover}, since many races come just
- * after a recovery. They must be ended before the cluster owes any progress.
+ * The active faults {@linkplain Trait#IN_BACKGROUND in the background}. They outlast {@code recover}, since many races
+ * come just after a recovery. They must be ended before the cluster owes any progress.
  */
 final class BackgroundFaults {
     private final Case c;
@@ -28,7 +29,12 @@ final class BackgroundFaults {
     private final List<Active> ofRound = new CopyOnWriteArrayList<>();
 
     private record Active(
-            FaultKind kind, int node, TakenStep origin, long sinceMs, FaultHandle handle, Consumer<String> endEvent) {
+            FaultKind kind,
+            List<Integer> nodes,
+            TakenStep origin,
+            long sinceMs,
+            FaultHandle handle,
+            Consumer<String> endEvent) {
         boolean hasHit() {
             return handle.miss().isEmpty();
         }
@@ -41,16 +47,16 @@ final class BackgroundFaults {
         this.events = events;
     }
 
-    /** It replaces the node's earlier fault of this kind. */
+    /** It replaces an earlier fault of this kind on the same nodes. */
     void begin(FaultKind kind, ScheduleStep step, TakenStep origin) {
         if (kind.unavailable(deployment, step).isPresent()) return;
-        int node = step.number(0);
-        end(it -> it.kind.equals(kind) && it.node == node);
+        List<Integer> nodes = kind.syntax().nodes(step);
+        end(it -> it.kind.equals(kind) && it.nodes.equals(nodes));
         FaultHandle handle = kind.apply(c, deployment, step);
         origin.begin();
         Consumer<String> endEvent =
-                events.begin(System.currentTimeMillis(), StoryEvent.Kind.FAULT, List.of(node), step.toString());
-        active.add(new Active(kind, node, origin, coverage.requests.elapsedMs(), handle, endEvent));
+                events.begin(System.currentTimeMillis(), StoryEvent.Kind.FAULT, nodes, step.toString());
+        active.add(new Active(kind, nodes, origin, coverage.requests.elapsedMs(), handle, endEvent));
         ofRound.add(active.getLast());
     }
 
@@ -62,7 +68,8 @@ final class BackgroundFaults {
         for (Active fault : active.stream().filter(selected).toList()) {
             active.remove(fault);
             fault.handle.undo();
-            fault.endEvent.accept(" (" + fault.handle.heldAt().orElse("missed") + ")");
+            Optional<String> remark = fault.hasHit() ? fault.handle.heldAt() : Optional.of("missed");
+            fault.endEvent.accept(remark.map(it -> " (" + it + ")").orElse(""));
             fault.origin.end(fault.hasHit());
             if (fault.hasHit()) coverage.faultHit(fault.kind.name(), fault.sinceMs);
         }

@@ -115,7 +115,7 @@ public final class Injector implements AutoCloseable {
 
     /** Injects faults on nodes at the same moment, and faults on links one after the other. */
     void inject(FaultKind kind, List<ScheduleStep> steps, TakenStep origin) {
-        if (kind.has(Trait.ON_THREADS)) {
+        if (kind.has(Trait.IN_BACKGROUND)) {
             steps.forEach(step -> background.begin(kind, step, origin));
             return;
         }

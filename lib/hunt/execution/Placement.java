@@ -93,7 +93,8 @@ final class Placement {
 
     /** Whether such a fault acts at once, so that the requests of that moment matter. */
     static boolean surrounds(FaultKind kind) {
-        return (kind.has(Trait.DISABLES_NODE) || kind.has(Trait.PARTITIONS)) && !kind.has(Trait.STRIKES_LATER);
+        return Trait.DISABLES_NODE.or(Trait.PARTITIONS).test(kind)
+                && !Trait.STRIKES_LATER.or(Trait.IN_BACKGROUND).test(kind);
     }
 
     void begin() {

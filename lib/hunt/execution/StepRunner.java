@@ -295,7 +295,7 @@ public final class StepRunner implements AutoCloseable {
                         kind.name(),
                         Stream.concat(Stream.of("" + node), rest.stream()).toList()));
         }
-        lastAimed = nodes;
+        if (!kind.has(Trait.IN_BACKGROUND)) lastAimed = nodes;
         Optional<Placement> placement = cluster.placement.filter(_ -> Placement.surrounds(kind));
         placement.ifPresent(Placement::beforeFault);
         injector.inject(kind, steps, taken);

@@ -31,7 +31,8 @@ record DenseEpisodes(StepWriter out, Dice dice) {
         for (int i = dice.between(5, hasty ? 20 : 10); i > 0; i--) {
             String name = dice.oneOf(names);
             out.fault(name, dice.oneOf(roles));
-            if (FaultTraits.named(Trait.MOMENTARY.negate()).test(name)) active++;
+            if (FaultTraits.named(Trait.MOMENTARY.or(Trait.IN_BACKGROUND).negate())
+                    .test(name)) active++;
             if (active > overlap) {
                 out.add("recover oldest");
                 active--;

@@ -17,6 +17,8 @@ import nemesis.kinds.Trait;
 public record Scene(Target target, List<String> names, Pace pace, Style style) {
     static final String BRIDGE = "cut-between";
     static final String HOLD = "sim.hold";
+    static final String DELAY = "sim.delay";
+    static final String RESET = "sim.reset";
     static final String SKIP_TIME = "sim.skip-time";
 
     public Scene(Target target, List<String> names, Pace pace) {

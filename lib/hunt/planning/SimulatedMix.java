@@ -23,6 +23,10 @@ final class SimulatedMix implements Mix {
     private static final List<Integer> WAIT_PERCENTS = List.of(20, 50, 50, 100);
     private static final List<Integer> WRITE_PERCENTS = List.of(15, 15, 30, 30, 60);
     private static final List<Integer> EVENT_PERCENTS = List.of(0, 30, 60, 90);
+    /** Glitches blur the timing of aimed episodes, so half of the rounds have none. */
+    private static final List<Integer> GLITCHES = List.of(0, 14);
+
+    private static final List<Integer> LAG_PERCENTS = List.of(0, 40, 80);
     private static final int KEEP_PERCENT = 60;
     private static final int FAILING_DISK_PERCENT = 50;
     private static final int THREADS_PERCENT = 80;
@@ -79,10 +83,12 @@ final class SimulatedMix implements Mix {
         Scene subset = subset(scene);
         boolean dear = startCost == StartCost.HIGH && scene.has(Trait.RESTARTS);
         long end = faults + (dear ? ROUND_FAULTS.getFirst() : dice.oneOf(ROUND_FAULTS));
+        var glitches = new Glitches(new Dice(dice.random().split()), scene);
         List<Episode> episodes = new ArrayList<>();
         while (faults < end) {
-            episodes.add(draw(scene, subset));
-            faults += episodes.getLast().faults();
+            Episode episode = draw(scene, subset);
+            faults += episode.faults();
+            episodes.add(glitches.addTo(episode));
         }
         return episodes;
     }
@@ -108,6 +114,8 @@ final class SimulatedMix implements Mix {
                 dice.oneOf(WAIT_PERCENTS),
                 dice.oneOf(WRITE_PERCENTS),
                 dice.oneOf(EVENT_PERCENTS),
+                dice.oneOf(GLITCHES),
+                dice.oneOf(LAG_PERCENTS),
                 all.faults(Trait.ON_THREADS).stream()
                         .filter(_ -> threads && dice.chance(KEEP_PERCENT))
                         .toList());

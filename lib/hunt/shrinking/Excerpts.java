@@ -1,6 +1,7 @@
 package hunt.shrinking;
 
 import hunt.steps.Expectation;
+import hunt.steps.FaultTraits;
 import hunt.steps.OptionalSteps;
 import hunt.steps.Script;
 import hunt.steps.StepSyntax;
@@ -34,6 +35,11 @@ final class Excerpts {
                 && !StepSyntax.faultsOf(List.of(step)).isEmpty();
     }
 
+    /** The faults in the background are many, and do not count for the length of an excerpt. */
+    private static boolean isMain(ScheduleStep step) {
+        return isHit(step) && !FaultTraits.isInBackground(step.name());
+    }
+
     /** The moment follows so many steps. The shortest excerpts come first. */
     static List<Script> around(Script whole, int stepsBefore) {
         int moment = stepsBefore;
@@ -62,18 +68,18 @@ final class Excerpts {
     /** The first fault keeps the steps that aim it. */
     private static int start(List<ScheduleStep> steps, int moment, int faults) {
         int start = moment;
-        for (int seen = 0; start > 0 && seen < faults; start--) if (isHit(steps.get(start - 1))) seen++;
+        for (int seen = 0; start > 0 && seen < faults; start--) if (isMain(steps.get(start - 1))) seen++;
         while (start > 0 && prepares(steps.get(start - 1))) start--;
         return start;
     }
 
     private static boolean prepares(ScheduleStep step) {
-        return !isHit(step) && !step.name().equals("recover");
+        return !isMain(step) && !step.name().equals("recover");
     }
 
     private static int end(List<ScheduleStep> steps, int moment, int faults) {
         return IntStream.range(moment, steps.size())
-                .filter(index -> isHit(steps.get(index)))
+                .filter(index -> isMain(steps.get(index)))
                 .skip(faults)
                 .findFirst()
                 .orElse(steps.size());

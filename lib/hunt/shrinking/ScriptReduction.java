@@ -56,6 +56,7 @@ final class ScriptReduction {
     void dropFaults() {
         tried.clear();
         rate = Rate.UNKNOWN;
+        simplify(Simplification::ofBackgroundKinds);
         simplify(Simplification::ofOtherEpisodes);
         simplify(Simplification::ofSteps);
     }

@@ -85,6 +85,20 @@ public record Simplification(
         return all;
     }
 
+    /** Each drops all steps of one kind of fault in the background, of which a run may have hundreds. */
+    static List<Simplification> ofBackgroundKinds(Occurrence found) {
+        List<ScheduleStep> body = found.script().body();
+        Map<String, Simplification> byKind = new TreeMap<>();
+        for (int i = 0; i < body.size(); i++) {
+            String name = OptionalSteps.unwrap(body.get(i)).name();
+            if (FaultTraits.isInBackground(name))
+                byKind.computeIfAbsent(name, _ -> new Simplification(name, name, new HashMap<>(), Map.of()))
+                        .steps
+                        .put(i, List.of());
+        }
+        return List.copyOf(byKind.values());
+    }
+
     /** The steps that are least likely to matter come first. An opening wait stays: it lets the clients write. */
     static List<Simplification> ofSteps(Occurrence found) {
         List<ScheduleStep> body = found.script().body();
@@ -222,7 +236,9 @@ public record Simplification(
         List<ScheduleStep> left = new ArrayList<>();
         List<FaultKind> active = new ArrayList<>();
         for (ScheduleStep step : steps) {
-            FaultKinds.find(OptionalSteps.unwrap(step).name()).ifPresent(active::add);
+            FaultKinds.find(OptionalSteps.unwrap(step).name())
+                    .filter(Trait.IN_BACKGROUND.negate())
+                    .ifPresent(active::add);
             if (step.name().equals("recover") && active.isEmpty()) continue;
             if (StepSyntax.awaitsStrike(step) && active.stream().allMatch(Trait.SILENCES_NODE)) continue;
             if (step.toString().equals("recover")) active.clear();

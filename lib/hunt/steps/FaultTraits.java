@@ -19,6 +19,10 @@ public final class FaultTraits {
         return named(Trait.DISABLES_NODE).test(name);
     }
 
+    public static boolean isInBackground(String name) {
+        return named(Trait.IN_BACKGROUND).test(name);
+    }
+
     public static boolean damages(String name) {
         return named(Trait.DAMAGES_NODE).test(name);
     }

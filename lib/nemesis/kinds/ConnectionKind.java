@@ -4,8 +4,10 @@ import deploy.Deployment;
 import fault.Fault;
 import fault.Impact;
 import fault.Witness;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import kit.Case;
 import kit.simulated.Simulator;
 import nemesis.kinds.FaultSyntax.Aim;
@@ -14,14 +16,18 @@ import search.Choices;
 import search.Dice;
 import search.ScheduleStep;
 
-/** The connection that carries a node's n-th packet to another is held in that direction, or reset. */
+/** The connection that carries a node's n-th packet to another is held or delayed in that direction, or reset. */
 final class ConnectionKind extends SimulatedKind {
     private static final int PACKET = 2;
+    private static final int MICROS = 3;
     private static final String ALL = "all";
-    private static final List<String> PACKETS = List.of("1", "1", "1", "2", "3", "4", ALL);
+    private static final List<String> PACKETS = List.of("1", "1", "1", "2", "3", "4");
+    private static final int ALL_PERCENT = 15;
+    private static final List<String> DELAYS = List.of("1000", "10000", "100000", "1000000");
 
     enum Effect {
         HOLD("hold", "blackhole"),
+        DELAY("hold-for", "blackhole"),
         RESET("reject", "cut");
 
         private final String inSimulator;
@@ -40,12 +46,20 @@ final class ConnectionKind extends SimulatedKind {
     private final Effect effect;
 
     ConnectionKind(Effect effect) {
-        super(FaultDescription.onLinks(
-                        "sim." + Choices.word(effect), Aim.PAIR, Parameter.positiveOrName("PACKET", ALL::equals))
-                .aimedFormOf(effect.plainKind)
-                .labelled("partition", effect.faultName())
-                .with(Trait.PARTITIONS));
+        super(describe(effect));
         this.effect = effect;
+    }
+
+    private static FaultDescription describe(Effect effect) {
+        String name = "sim." + Choices.word(effect);
+        Parameter packet = Parameter.positiveOrName("PACKET", word -> effect == Effect.HOLD && word.equals(ALL));
+        FaultDescription form = effect == Effect.DELAY
+                ? FaultDescription.onLinks(name, Aim.PAIR, packet, Parameter.positive("MICROS"))
+                : FaultDescription.onLinks(name, Aim.PAIR, packet);
+        FaultDescription fault = form.aimedFormOf(effect.plainKind)
+                .labelled("partition", effect.faultName())
+                .with(Trait.PARTITIONS);
+        return effect == Effect.HOLD ? fault : fault.with(Trait.IN_BACKGROUND);
     }
 
     @Override
@@ -62,13 +76,17 @@ final class ConnectionKind extends SimulatedKind {
         List<Integer> others =
                 deployment.ids().stream().filter(id -> id != from).toList();
         int to = others.isEmpty() ? from : dice.oneOf(others);
-        return List.of(new ScheduleStep(name(), List.of("" + from, "" + to, dice.oneOf(PACKETS))));
+        List<String> arguments = new ArrayList<>(List.of("" + from, "" + to));
+        arguments.add(effect == Effect.HOLD && dice.chance(ALL_PERCENT) ? ALL : dice.oneOf(PACKETS));
+        if (effect == Effect.DELAY) arguments.add(dice.oneOf(DELAYS));
+        return List.of(new ScheduleStep(name(), arguments));
     }
 
     @Override
     public FaultHandle apply(Case c, Deployment deployment, ScheduleStep step) {
         String packet = step.arguments().get(PACKET);
         String action = packet.equals(ALL) ? effect.inSimulator : "connection " + packet + " " + effect.inSimulator;
+        if (effect == Effect.DELAY) action += " " + TimeUnit.MICROSECONDS.toNanos(step.number(MICROS));
         String rule =
                 machine(deployment, step.number(0)) + " " + machine(deployment, step.number(1)) + " all " + action;
         return FaultHandle.of(new RuleFault(step, rule).in(c));

@@ -41,6 +41,7 @@ public final class FaultKinds {
             new PrioritizeKind(),
             new PreemptKind(),
             new ConnectionKind(ConnectionKind.Effect.HOLD),
+            new ConnectionKind(ConnectionKind.Effect.DELAY),
             new ConnectionKind(ConnectionKind.Effect.RESET),
             new QuickRestartKind("sim.quick-restart", new KillKind()),
             new QuickRestartKind("sim.quick-reboot", new PowerLossKind()),

@@ -31,7 +31,7 @@ abstract class ThreadKind extends SimulatedKind {
         super(FaultDescription.onNode(name, "resume", parameters)
                 .aimedFormOf("pause")
                 .labelled("pause")
-                .with(Trait.ON_THREADS));
+                .with(Trait.ON_THREADS, Trait.IN_BACKGROUND));
     }
 
     abstract ThreadFault faultOn(Node node, ScheduleStep step);

@@ -10,7 +10,9 @@ public enum Trait implements Predicate<FaultKind> {
     UNREPEATABLE,
     /** It acts on links. Such faults add up, whereas a node has one fault at a time. */
     ON_NETWORK,
-    /** It delays threads. It goes with any other fault on its node, and the step {@code recover} does not end it. */
+    /** It goes with any other fault on its nodes, and the step {@code recover} does not end it. */
+    IN_BACKGROUND,
+    /** It delays threads. */
     ON_THREADS,
     /** Some links carry nothing. */
     PARTITIONS,

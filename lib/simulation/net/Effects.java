@@ -113,6 +113,32 @@ public final class Effects {
         };
     }
 
+    /** Keeps packets back for so long after the first one, and lets later ones pass. */
+    public Effect holdFor(long nanos) {
+        Effect hold = hold();
+        return new Effect() {
+            private boolean hasBegun;
+            private boolean hasEnded;
+
+            @Override
+            public boolean apply(Packet packet, Consumer<Packet> onward) {
+                if (hasEnded) {
+                    onward.accept(packet);
+                    return false;
+                }
+                if (!hasBegun) environment.at(environment.now() + nanos, this::end);
+                hasBegun = true;
+                return hold.apply(packet, onward);
+            }
+
+            @Override
+            public void end() {
+                hasEnded = true;
+                hold.end();
+            }
+        };
+    }
+
     private static int length(Packet packet) {
         return HEADER_BYTES + packet.data().length;
     }

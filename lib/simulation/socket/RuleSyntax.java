@@ -14,6 +14,7 @@ import simulation.net.Rule;
  * <pre>
  * PACKETS   all | requests | replies, each with an optional :PORT of either end
  * EFFECT    drop | reject | hold | delay NANOS JITTER_NANOS | lose SHARE | duplicate SHARE | throttle KB_PER_SECOND
+ *           | hold-for NANOS, from the first packet on
  *           | connection N EFFECT, for the connection of the N-th packet with data
  * </pre>
  */
@@ -51,6 +52,7 @@ final class RuleSyntax {
             case "drop" -> effects.drop();
             case "reject" -> effects.reject();
             case "hold" -> effects.hold();
+            case "hold-for" -> effects.holdFor(words.next("a duration", Long::parseLong));
             case "delay" ->
                 effects.delay(words.next("a latency", Long::parseLong), words.next("a jitter", Long::parseLong));
             case "lose" -> effects.lose(words.next("a share", Double::parseDouble));

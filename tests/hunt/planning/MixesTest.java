@@ -22,6 +22,7 @@ import hunt.steps.StepSyntax;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -100,6 +101,12 @@ class MixesTest {
                 .toList();
     }
 
+    private static List<ScheduleStep> mainFaults(List<Episode> episodes) {
+        return faults(episodes).stream()
+                .filter(step -> !FaultTraits.isInBackground(step.name()))
+                .toList();
+    }
+
     private static <T> int percent(List<T> all, Predicate<T> wanted) {
         return (int) (100 * all.stream().filter(wanted).count() / all.size());
     }
@@ -155,6 +162,39 @@ class MixesTest {
         assertThat(simulated.names(), everyItem(in(StepSyntax.faultsOf(faults(runs(50, StartCost.LOW))))));
     }
 
+    private static Episode episodeOf(String... steps) {
+        return new Episode(
+                Situation.FAILOVER, Stream.of(steps).map(ScheduleStep::parse).toList());
+    }
+
+    @Test
+    void aFollowerLagsBeforeAFaultButNeverBetweenItAndItsEvent() {
+        Episode episode = episodeOf("cut leader", "recover", "sim.when sync leader any 1 100", "kill same");
+        Scene scene = simulated.in(new Style(true, 100, 100, 0, 0, 100, List.of()));
+        assertThat(
+                new Glitches(new Dice(1), scene)
+                        .addTo(episode).steps().stream().map(ScheduleStep::name).toList(),
+                is(List.of(Scene.DELAY, "cut", "recover", Scene.DELAY, "sim.when", "kill")));
+    }
+
+    @Test
+    void glitchesPrecedeTheWaitsForTheClusterAndLeaveTheOtherStepsAlone() {
+        Episode episode = episodeOf("cut leader", "await write", "wait 5", "recover same", "await catch-up");
+        Scene scene = simulated.in(new Style(true, 100, 100, 0, 4, 0, List.of(Aims.STARVE)));
+        Set<String> kinds = new HashSet<>();
+        for (int seed = 0; seed < 3 * SEEDS; seed++) {
+            List<ScheduleStep> steps = new ArrayList<>(
+                    new Glitches(new Dice(seed), scene).addTo(episode).steps());
+            List<ScheduleStep> added =
+                    steps.subList(1, steps.indexOf(episode.steps().get(1)));
+            assertThat(added.size(), lessThan(5));
+            added.forEach(step -> kinds.add(step.name()));
+            added.clear();
+            assertThat(steps, is(episode.steps()));
+        }
+        assertThat(kinds, is(Set.of(Scene.DELAY, Scene.RESET, Aims.STARVE)));
+    }
+
     @Test
     void aRunFollowsFromItsSeed() {
         assertThat(run(1, simulated, StartCost.LOW), is(run(1, simulated, StartCost.LOW)));
@@ -173,9 +213,9 @@ class MixesTest {
     void dearRestartsAreRare() {
         Predicate<ScheduleStep> restarts =
                 step -> FaultTraits.named(Trait.RESTARTS).test(step.name());
-        assertThat(percent(faults(runs(SEEDS, StartCost.LOW)), restarts), greaterThan(15));
+        assertThat(percent(mainFaults(runs(SEEDS, StartCost.LOW)), restarts), greaterThan(15));
         assertThat(
-                percent(faults(runs(SEEDS, StartCost.HIGH)), restarts),
+                percent(mainFaults(runs(SEEDS, StartCost.HIGH)), restarts),
                 both(greaterThan(0)).and(lessThan(8)));
     }
 

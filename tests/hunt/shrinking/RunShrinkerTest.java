@@ -42,8 +42,12 @@ class RunShrinkerTest {
     }
 
     private void shrink(RacyRuns runs, int budgetInRuns) {
+        shrink(runs, LONG, budgetInRuns);
+    }
+
+    private void shrink(RacyRuns runs, Script script, int budgetInRuns) {
         saved = Stream.iterate(0, seed -> seed + 1)
-                .map(seed -> runs.simulate(Order.of(LONG, seed)))
+                .map(seed -> runs.simulate(Order.of(script, seed)))
                 .filter(run -> !run.occurrences().isEmpty())
                 .findFirst()
                 .orElseThrow();
@@ -99,6 +103,21 @@ class RunShrinkerTest {
         runs.interruptedAt = afterRuns;
         assertThrows(CancellationException.class, () -> shrink(runs, AMPLE_RUNS));
         assertOneFailingRunIsKept(runs);
+    }
+
+    @Test
+    void hundredsOfGlitchesGoWithinAFewRuns() {
+        String glitches = "sim.delay 1 2 1 500; optional sim.reset 2 1 1; sim.starve 1 3 500; ".repeat(100);
+        shrink(new RacyRuns(1), script(glitches + "cut 1; pause 2"), 120);
+        assertThat(result.script(), is(script("cut 1; pause 2")));
+    }
+
+    @Test
+    void glitchesDoNotShortenAnExcerpt() {
+        Script whole = script("kill 1; recover; cut 2; sim.delay 1 3 1 500; sim.reset 3 1 1; await write");
+        assertThat(
+                Excerpts.around(whole, 6).getFirst(),
+                is(script("cut 2; sim.delay 1 3 1 500; sim.reset 3 1 1; await write")));
     }
 
     @Test

@@ -43,6 +43,22 @@ class AimedEffectsTest {
     }
 
     @Test
+    void aDelayHoldsOneConnectionFromItsPacketOnAndEndsByItself() {
+        Rule rule = hosts.apply("a", "b", effects -> new OneConnection(1, effects.holdFor(SOON.toNanos() * 3 / 2)));
+        hosts.pass(Duration.ofSeconds(1));
+        first.client().send(new byte[] {1});
+        first.client().send(new byte[] {2});
+        second.client().send(new byte[1]);
+        assertEquals(List.of(0, 1), arrived());
+        assertEquals(List.of(2, 1), arrived());
+        assertEquals(1, first.server().peek(1)[0]);
+        long affected = rule.affected();
+        first.client().send(new byte[1]);
+        assertEquals(List.of(3, 1), arrived());
+        assertEquals(affected, rule.affected());
+    }
+
+    @Test
     void aResetEndsOneConnectionAtBothEnds() {
         Rule rule = hosts.apply("a", "b", effects -> new OneConnection(2, effects.reject()));
         first.client().send(new byte[1]);
