@@ -106,6 +106,7 @@ final class FindingSection {
         switch (event.kind()) {
             case LEADER -> lanes.bar("state up", from, until, 5, Lanes.ROW_PX - 10, title, "");
             case FAULT -> lanes.bar("fault", from, until, 2, Lanes.ROW_PX - 4, title, label);
+            case BACKGROUND_FAULT -> lanes.tick("point", from, 1, title);
             case ACTION -> lanes.bar("paused", from, until, Lanes.ROW_PX - 7, 6, title, "");
             case FAILPOINT, DISK -> lanes.tick("point", from, 1, title);
             case OPERATION -> lanes.bar("operation", from, until, 8, Lanes.ROW_PX - 16, title, "");

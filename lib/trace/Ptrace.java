@@ -139,10 +139,13 @@ final class Ptrace {
         if (status.thread() > 0) deferred.putLast(status.thread(), status);
     }
 
-    /** Waits for a thread that is about to stop. A signal to the tracer has no effect. */
+    /** Waits for a thread that is about to stop. After a signal, it waits as {@link #nextAmongAll} does. */
     Status awaitQuietly(int thread) {
         Status status = waitFor(thread, true);
-        while (status.thread() == 0) status = waitFor(thread, true);
+        while (status.thread() != thread && status.thread() >= 0) {
+            keep(status);
+            status = waitFor(ANY_THREAD, true);
+        }
         return status;
     }
 

@@ -2,6 +2,7 @@ package hunt.coverage;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import hunt.Target;
+import hunt.steps.FaultTraits;
 import hunt.steps.Repertoire;
 import hunt.steps.TakenStep;
 import java.util.ArrayList;
@@ -237,6 +238,8 @@ public final class Coverage {
     public PassRule passRuleOfSearch(List<String> asked) {
         PassRule rule = passRule(Repertoire.named(asked));
         rule.requireAnyFault();
+        if (Repertoire.named(asked).isEmpty() && tested.stream().allMatch(FaultTraits::isInBackground))
+            rule.lacksEvidence("only faults in the background hit the server");
         return rule;
     }
 

@@ -55,7 +55,7 @@ final class BackgroundFaults {
         FaultHandle handle = kind.apply(c, deployment, step);
         origin.begin();
         Consumer<String> endEvent =
-                events.begin(System.currentTimeMillis(), StoryEvent.Kind.FAULT, nodes, step.toString());
+                events.begin(System.currentTimeMillis(), StoryEvent.Kind.BACKGROUND_FAULT, nodes, step.toString());
         active.add(new Active(kind, nodes, origin, coverage.requests.elapsedMs(), handle, endEvent));
         ofRound.add(active.getLast());
     }
@@ -83,11 +83,13 @@ final class BackgroundFaults {
         ofRound.clear();
     }
 
-    /** Each also counts as its plain fault. */
+    /** A fault on threads also counts as a pause. A brief one on a connection must not pass for a partition. */
     Stream<String> namesOfRound() {
         return ofRound.stream()
                 .filter(Active::hasHit)
                 .map(Active::kind)
-                .flatMap(kind -> Stream.concat(Stream.of(kind.name()), kind.description().plainKind().stream()));
+                .flatMap(kind -> Stream.concat(
+                        Stream.of(kind.name()),
+                        kind.description().plainKind().filter(_ -> kind.has(Trait.ON_THREADS)).stream()));
     }
 }

@@ -89,6 +89,7 @@ public final class StepRunner implements AutoCloseable {
             throw e;
         } finally {
             healing = false;
+            injector.background.endAll(); // only their end tells which have hit
             cluster.stepsEnded();
             healedNanos = OptionalLong.empty();
             coverage.time.enter(TimeProfile.Phase.FINAL_READS);

@@ -79,21 +79,22 @@ public record Story(List<Integer> nodes, String zone, long roundMs, List<StoryEv
 
     public String describe(StoryEvent event) {
         return switch (event.kind()) {
-            case FAULT, ACTION, OPERATION, HELD ->
+            case FAULT, BACKGROUND_FAULT, ACTION, OPERATION, HELD ->
                 event.text() + (event.untilMs() > event.atMs() ? ", until " + clock(event.untilMs()) : "");
             case NEW_LOG, SNAPSHOT -> "logs: " + event.text();
             default -> event.text();
         };
     }
 
-    /** The short form: without ordinary log lines, and with the faults nearest to the operations. */
+    /** The short form: without ordinary log lines, and with the nearest faults. Those in the background yield. */
     public List<String> lines() {
         long startMs = startMs();
         List<StoryEvent> context = events.stream()
                 .filter(event -> !ONLY_IN_TIMELINE.contains(event.kind())
                         && !ALWAYS_SHOWN.contains(event.kind())
                         && event.untilMs() >= startMs)
-                .sorted(Comparator.comparingLong(distance()))
+                .sorted(Comparator.comparing((StoryEvent event) -> event.kind() == StoryEvent.Kind.BACKGROUND_FAULT)
+                        .thenComparingLong(distance()))
                 .toList();
         List<StoryEvent> nearest = context.stream().limit(MAX_CONTEXT_LINES).toList();
         List<String> lines = new ArrayList<>();

@@ -13,6 +13,8 @@ public record StoryEvent(long atMs, long untilMs, List<Integer> nodes, Kind kind
         ROUND,
         LEADER,
         FAULT,
+        /** A period in which threads or single packets could be held briefly, or a connection reset. */
+        BACKGROUND_FAULT,
         FAILPOINT,
         DISK,
         ACTION,

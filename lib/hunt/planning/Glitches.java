@@ -35,7 +35,7 @@ final class Glitches {
 
     private final Dice dice;
     private final Scene scene;
-    /** One wait has each at most once, since a second would replace the first. */
+    /** One wait has each at most once. If two aim at the same nodes, the later replaces the earlier. */
     private final List<Glitch> possible = new ArrayList<>();
 
     private record Glitch(String kind, String aim) {}

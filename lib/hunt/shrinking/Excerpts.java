@@ -1,7 +1,6 @@
 package hunt.shrinking;
 
 import hunt.steps.Expectation;
-import hunt.steps.FaultTraits;
 import hunt.steps.OptionalSteps;
 import hunt.steps.Script;
 import hunt.steps.StepSyntax;
@@ -37,7 +36,7 @@ final class Excerpts {
 
     /** The faults in the background are many, and do not count for the length of an excerpt. */
     private static boolean isMain(ScheduleStep step) {
-        return isHit(step) && !FaultTraits.isInBackground(step.name());
+        return isHit(step) && !StepSyntax.isInBackground(step);
     }
 
     /** The moment follows so many steps. The shortest excerpts come first. */

@@ -46,9 +46,13 @@ public record Reproduction(Occurrence occurrence, Script script, Rate rate, List
         Optional.of(unusual("  settings", script.settings()))
                 .filter(line -> line.contains("="))
                 .ifPresent(lines::add);
+        int allLines = steps.size();
+        if (allLines - 1 > maxSteps) steps.removeIf(StepSyntax::isInBackground);
         int hidden = steps.size() - 1 > maxSteps ? steps.size() - maxSteps : 0;
         if (hidden > 0) lines.add(omission(steps.subList(0, hidden)));
         steps.stream().skip(hidden).forEach(step -> lines.add("  " + step));
+        if (allLines > steps.size())
+            lines.add("  (faults in the background, also in the case: " + (allLines - steps.size()) + ")");
         script.repetition().step().ifPresent(step -> lines.add("  " + step));
         Story story = occurrence.story();
         story.of(StoryEvent.Kind.FAILPOINT).stream()

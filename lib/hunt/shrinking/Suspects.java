@@ -66,8 +66,9 @@ final class Suspects {
     static List<List<ScheduleStep>> episodes(List<ScheduleStep> steps) {
         List<List<ScheduleStep>> episodes = new ArrayList<>();
         boolean healed = false;
-        for (ScheduleStep step : steps) {
-            if (episodes.isEmpty() || (healed && !step.name().equals("await"))) {
+        for (int i = 0; i < steps.size(); i++) {
+            ScheduleStep step = steps.get(i);
+            if (episodes.isEmpty() || (healed && !beginsWithAwait(steps.subList(i, steps.size())))) {
                 episodes.add(new ArrayList<>());
                 healed = false;
             }
@@ -75,6 +76,14 @@ final class Suspects {
             healed |= step.toString().equals("recover");
         }
         return episodes;
+    }
+
+    /** Glitches belong to the wait that they precede. */
+    private static boolean beginsWithAwait(List<ScheduleStep> steps) {
+        return steps.stream()
+                .dropWhile(StepSyntax::isInBackground)
+                .limit(1)
+                .anyMatch(step -> step.name().equals("await"));
     }
 
     /** Each crash first holds a thread at a function. A replay that fails then names that function. */

@@ -18,6 +18,10 @@ import search.ScheduleStep;
 
 /** Rejects handwritten steps that make no sense, before anything is broken. */
 public record StepSyntax(Target target) {
+    public static boolean isInBackground(ScheduleStep step) {
+        return FaultTraits.isInBackground(OptionalSteps.unwrap(step).name());
+    }
+
     /** Whether it is a fault, an action or an expectation, and so can hit or miss. */
     public static boolean isFault(ScheduleStep step) {
         return !Set.of("wait", "await", "idle", "silence", "recover", Trigger.STEP)

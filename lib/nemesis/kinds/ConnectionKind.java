@@ -28,7 +28,7 @@ final class ConnectionKind extends SimulatedKind {
     enum Effect {
         HOLD("hold", "blackhole"),
         DELAY("hold-for", "blackhole"),
-        RESET("reject", "cut");
+        RESET("reset", "cut");
 
         private final String inSimulator;
         private final String plainKind;

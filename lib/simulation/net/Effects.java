@@ -36,6 +36,24 @@ public final class Effects {
         };
     }
 
+    /** As {@link #reject}, but only for one datagram, since datagrams have no connection that could end. */
+    public Effect reset() {
+        Effect reject = reject();
+        return new Effect() {
+            private boolean hasBegun;
+
+            @Override
+            public boolean apply(Packet packet, Consumer<Packet> onward) {
+                if (hasBegun && !(packet instanceof Segment)) {
+                    onward.accept(packet);
+                    return false;
+                }
+                hasBegun = true;
+                return reject.apply(packet, onward);
+            }
+        };
+    }
+
     private static List<Packet> rejections(Packet packet) {
         return switch (packet) {
             case Segment segment when segment.has(Segment.RST) -> List.of(segment);

@@ -15,6 +15,7 @@ import simulation.net.Rule;
  * PACKETS   all | requests | replies, each with an optional :PORT of either end
  * EFFECT    drop | reject | hold | delay NANOS JITTER_NANOS | lose SHARE | duplicate SHARE | throttle KB_PER_SECOND
  *           | hold-for NANOS, from the first packet on
+ *           | reset, which rejects segments, but only one datagram
  *           | connection N EFFECT, for the connection of the N-th packet with data
  * </pre>
  */
@@ -51,6 +52,7 @@ final class RuleSyntax {
                 new OneConnection(words.next("a packet's number", Integer::parseInt), effect(effects, words));
             case "drop" -> effects.drop();
             case "reject" -> effects.reject();
+            case "reset" -> effects.reset();
             case "hold" -> effects.hold();
             case "hold-for" -> effects.holdFor(words.next("a duration", Long::parseLong));
             case "delay" ->

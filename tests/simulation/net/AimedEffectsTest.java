@@ -60,7 +60,7 @@ class AimedEffectsTest {
 
     @Test
     void aResetEndsOneConnectionAtBothEnds() {
-        Rule rule = hosts.apply("a", "b", effects -> new OneConnection(2, effects.reject()));
+        Rule rule = hosts.apply("a", "b", effects -> new OneConnection(2, effects.reset()));
         first.client().send(new byte[1]);
         assertEquals(0, rule.affected());
         second.client().send(new byte[1]);
@@ -68,6 +68,19 @@ class AimedEffectsTest {
         assertEquals(List.of(2, 0), arrived());
         hosts.untilError(second.client(), Errno.ECONNRESET);
         hosts.untilError(second.server(), Errno.ECONNRESET);
+    }
+
+    @Test
+    void aResetCostsOnlyOneDatagram() {
+        var receiver = new UdpSocket(hosts.owner("b"), false);
+        receiver.bind(hosts.address);
+        var sender = new UdpSocket(hosts.owner("a"), false);
+        Rule rule = hosts.apply("a", "b", effects -> new OneConnection(1, effects.reset()));
+        sender.send(new byte[] {1}, hosts.address, null);
+        sender.send(new byte[] {2}, hosts.address, null);
+        hosts.pass(SOON);
+        assertEquals(1, rule.affected());
+        assertEquals(2, receiver.peek().data()[0]);
     }
 
     @Test
