@@ -238,7 +238,8 @@ public final class Coverage {
     public PassRule passRuleOfSearch(List<String> asked) {
         PassRule rule = passRule(Repertoire.named(asked));
         rule.requireAnyFault();
-        if (Repertoire.named(asked).isEmpty() && tested.stream().allMatch(FaultTraits::isInBackground))
+        boolean onlyInBackground = !tested.isEmpty() && tested.stream().allMatch(FaultTraits::isInBackground);
+        if (onlyInBackground && Repertoire.named(asked).isEmpty())
             rule.lacksEvidence("only faults in the background hit the server");
         return rule;
     }

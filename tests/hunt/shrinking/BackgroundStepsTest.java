@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import kit.verdict.PassRule;
 import org.junit.jupiter.api.Test;
 import search.Choices;
 import search.ScheduleStep;
@@ -63,6 +64,15 @@ class BackgroundStepsTest {
         assertThat(gapAfterHitOf(GLITCH, List.of()), is(Optional.of(ONLY_GLITCHES)));
         assertThat(gapAfterHitOf(GLITCH, List.of("sim.delay")), not(Optional.of(ONLY_GLITCHES)));
         assertThat(gapAfterHitOf("kill 1", List.of()), not(Optional.of(ONLY_GLITCHES)));
+    }
+
+    @Test
+    void faultsOutsideTheRoundsStillCount() {
+        var coverage = new Coverage(new Pace());
+        coverage.roundEnded(List.of(), Choices.fixed(Map.of()), true, Choices.fixed(Map.of()));
+        PassRule rule = coverage.passRuleOfSearch(List.of());
+        rule.faultHit("crash-state");
+        assertThat(rule.gap(), not(Optional.of(ONLY_GLITCHES)));
     }
 
     private static Optional<String> gapAfterHitOf(String step, List<String> asked) {

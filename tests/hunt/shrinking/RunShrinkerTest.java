@@ -108,7 +108,7 @@ class RunShrinkerTest {
     @Test
     void hundredsOfGlitchesGoWithinAFewRuns() {
         String glitches = "sim.delay 1 2 1 500; optional sim.reset 2 1 1; sim.starve 1 3 500; ".repeat(100);
-        shrink(new RacyRuns(1), script(glitches + "cut 1; pause 2"), 120);
+        shrink(new RacyRuns(1), script(glitches + "cut 1; pause 2"), 45);
         assertThat(result.script(), is(script("cut 1; pause 2")));
     }
 
