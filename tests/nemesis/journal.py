@@ -8,6 +8,11 @@ import time
 
 mode, address, *peers = sys.argv[1:]
 journal = os.open("journal", os.O_WRONLY | os.O_CREAT | os.O_APPEND)
+# A torn write leaves a part of a line, which the next value must not continue.
+with open("journal", "rb") as earlier:
+    stored = earlier.read()
+if stored and not stored.endswith(b"\n"):
+    os.ftruncate(journal, stored.rfind(b"\n") + 1)
 
 
 class Handler(http.server.BaseHTTPRequestHandler):
