@@ -106,6 +106,18 @@ class FailpointTest {
     }
 
     @Test
+    void anInterruptedThreadSleepsWhileItIsHeldAndStaysInterrupted() throws IOException {
+        subjects.build("$JDK/javac -nowarn --release 8 -d classes Interrupted.java");
+        run(Verdict.PASS, (c, _) -> {
+            ServiceNode node = subjects.start(c, "$JDK/java -cp classes Interrupted");
+            node.delayAt("Interrupted.shutDown", Duration.ofMillis(100));
+            Subjects.awaitMore(node, "after");
+            c.check("thread.does-not-spin", Subjects.count(node, "spun"), is(0));
+            c.check("interrupt.is-kept", Subjects.count(node, "lost the interrupt"), is(0));
+        });
+    }
+
+    @Test
     void aRareFunctionIsLearnedFromItsActivityAndThenDrawn() throws IOException {
         subjects.build("gcc -o server rare.c");
         run(Verdict.PASS, (c, _) -> {

@@ -53,9 +53,17 @@ public final class Hook {
         if (isArmed(function, SharedFiles.FOR_SIMULATOR)) EntryReports.entered(function, followedGeneration());
         int generation = control.getInt(SharedFiles.GENERATION);
         if (!isArmed(function, SharedFiles.FOR_BREAKPOINT) || !isLastCall()) return;
-        if (!report("hit " + function + " " + generation + "\n")) return;
-        for (long nanos = POLL_NANOS; control.getInt(SharedFiles.GENERATION) == generation; nanos += POLL_NANOS)
+        if (report("hit " + function + " " + generation + "\n")) awaitRelease(generation);
+    }
+
+    /** An interrupted thread does not park. It would spin without a system call, which ends a simulation. */
+    private static void awaitRelease(int generation) {
+        boolean interrupted = false;
+        for (long nanos = POLL_NANOS; control.getInt(SharedFiles.GENERATION) == generation; nanos += POLL_NANOS) {
+            interrupted |= Thread.interrupted();
             LockSupport.parkNanos(Math.min(nanos, MAX_POLL_NANOS));
+        }
+        if (interrupted) Thread.currentThread().interrupt();
         LockSupport.unpark(Thread.currentThread()); // the wait may have consumed a permit of the server's
     }
 
