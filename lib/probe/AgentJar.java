@@ -21,8 +21,8 @@ import org.objectweb.asm.ClassReader;
 
 /** Builds the agent for Java 8 from the sources in the kit's jar, once for each version of them. */
 record AgentJar(Path root) implements Preparation {
-    private static final List<String> CLASSES =
-            List.of("Agent", "ClassStore", "EntryReports", "Hook", "InstrumentedClass", "Instrumenter", "SharedFiles");
+    private static final List<String> CLASSES = List.of(
+            "Agent", "ClassStore", "EntryReports", "Hold", "Hook", "InstrumentedClass", "Instrumenter", "SharedFiles");
 
     /** The folder gets copies, since a server may run as a user who cannot read the originals. */
     void install(Path folder) throws IOException {

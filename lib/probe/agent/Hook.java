@@ -7,15 +7,11 @@ import java.io.OutputStream;
 import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.util.concurrent.locks.LockSupport;
 
 /** Is called at the start of each instrumented method. */
 public final class Hook {
     /** Both flags of a function that was seen and is not armed. */
     private static final short QUIET = 0x0100;
-
-    private static final long POLL_NANOS = 500_000;
-    private static final long MAX_POLL_NANOS = 5_000_000;
 
     private static ByteBuffer flags;
     private static RandomAccessFile flagBlocks;
@@ -53,18 +49,7 @@ public final class Hook {
         if (isArmed(function, SharedFiles.FOR_SIMULATOR)) EntryReports.entered(function, followedGeneration());
         int generation = control.getInt(SharedFiles.GENERATION);
         if (!isArmed(function, SharedFiles.FOR_BREAKPOINT) || !isLastCall()) return;
-        if (report("hit " + function + " " + generation + "\n")) awaitRelease(generation);
-    }
-
-    /** An interrupted thread does not park. It would spin without a system call, which ends a simulation. */
-    private static void awaitRelease(int generation) {
-        boolean interrupted = false;
-        for (long nanos = POLL_NANOS; control.getInt(SharedFiles.GENERATION) == generation; nanos += POLL_NANOS) {
-            interrupted |= Thread.interrupted();
-            LockSupport.parkNanos(Math.min(nanos, MAX_POLL_NANOS));
-        }
-        if (interrupted) Thread.currentThread().interrupt();
-        LockSupport.unpark(Thread.currentThread()); // the wait may have consumed a permit of the server's
+        if (report("hit " + function + " " + generation + "\n")) new Hold(control, generation).await();
     }
 
     static int followedGeneration() {
