@@ -10,7 +10,7 @@ import org.apache.commons.lang3.StringUtils;
  *
  * @param steps those that were taken
  * @param details the messages and threads of {@link Edits#recorded}
- * @param endedWithSlowedLink whether the simulator was slowing a link for its many round trips
+ * @param endedWithSlowedLink whether a link was slowed for its many round trips since the last step or heal began
  */
 public record RunLog(List<Step> steps, List<Hold> holds, List<StoryEvent> details, boolean endedWithSlowedLink) {
     /** A step by its number in {@link Edits}. */

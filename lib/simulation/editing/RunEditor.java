@@ -33,7 +33,7 @@ public final class RunEditor {
     public RunEditor(Kernel kernel) {
         this.kernel = kernel;
         details = new RunDetails(kernel);
-        loops = new MessageLoops(kernel.get(Network.class));
+        loops = new MessageLoops(kernel.get(Network.class), kernel.clock());
 
         kernel.serve(StepGate.SERVICE, (_, verb, arguments) -> answer(verb, arguments));
     }
@@ -136,6 +136,6 @@ public final class RunEditor {
                 .toList();
         List<StoryEvent> events =
                 edits.recorded().stream().flatMap(details::events).toList();
-        return new RunLog(List.copyOf(steps), holds, events, loops.isSlowing());
+        return new RunLog(List.copyOf(steps), holds, events, loops.hasSlowed());
     }
 }

@@ -13,7 +13,7 @@ class MessageLoopsTest {
 
     private final TwoHosts hosts = new TwoHosts(1, true);
     private final TwoHosts.Pair pair = hosts.connect();
-    private final MessageLoops loops = new MessageLoops(hosts.network);
+    private final MessageLoops loops = new MessageLoops(hosts.network, hosts.clock);
 
     private Duration deliver(TcpSocket from, TcpSocket to) {
         int before = to.available();
@@ -36,12 +36,26 @@ class MessageLoopsTest {
         loops.watch("b");
         assertThat(lastOfRoundTrips(MessageLoops.MAX_ROUND_TRIPS), lessThan(MessageLoops.DELAY));
         assertThat(roundTrip(), greaterThanOrEqualTo(SLOW_ROUND_TRIP));
-        assertThat(loops.isSlowing(), is(true));
+        assertThat(loops.hasSlowed(), is(true));
 
         loops.reset();
-        assertThat(loops.isSlowing(), is(false));
+        assertThat(loops.hasSlowed(), is(false));
         assertThat(lastOfRoundTrips(MessageLoops.MAX_ROUND_TRIPS), lessThan(MessageLoops.DELAY));
         assertThat(roundTrip(), greaterThanOrEqualTo(SLOW_ROUND_TRIP));
+    }
+
+    @Test
+    void aSlowLinkRecoversAndIsSlowedAgainOnlyByAnotherLoop() {
+        loops.watch("a");
+        loops.watch("b");
+        lastOfRoundTrips(MessageLoops.MAX_ROUND_TRIPS);
+        hosts.pass(MessageLoops.SLOW_TIME.dividedBy(2));
+        assertThat(lastOfRoundTrips(2), greaterThanOrEqualTo(SLOW_ROUND_TRIP));
+
+        hosts.pass(MessageLoops.SLOW_TIME.dividedBy(2));
+        assertThat(lastOfRoundTrips(2), lessThan(MessageLoops.DELAY));
+        assertThat(loops.hasSlowed(), is(true));
+        assertThat(lastOfRoundTrips(MessageLoops.MAX_ROUND_TRIPS), greaterThanOrEqualTo(SLOW_ROUND_TRIP));
     }
 
     @Test
