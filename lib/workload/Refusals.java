@@ -66,6 +66,10 @@ public final class Refusals {
         lastErrors.put(feature, errorOf(lastAttempt));
     }
 
+    public synchronized boolean wasServed(String feature) {
+        return served.contains(feature);
+    }
+
     /** Whether the feature was neither served nor refused so far. */
     public synchronized boolean isUndecided(String feature) {
         return !served.contains(feature) && failures.getOrDefault(feature, 0) < CONCLUSIVE_FAILURES;

@@ -116,13 +116,14 @@ public final class KeyWorkload {
         public void finish(WorkloadRunner runner) {
             var reads = new FinalReads(round, runner, store, abilities, nodes);
             reads.awaitWriteOnEveryNode(() -> stopAtWrongData(reads, runner));
-            new LastWrites(round, runner, connector, reads.servingNode()).run();
+            var answers = new NodeAnswers(c, round, runner, store, abilities);
+            new LastWrites(round, runner, connector, answers, reads.servingNode()).run();
             differences = reads.readAll(new KeyOperations(older, runner.history()).writesByKey());
             // other workloads would wait in vain for the diverged node
             if (!differences.isEmpty() && !KeyChecks.isInLedger(c, "replicas.agree"))
                 throw new Inconclusive("the replicas have diverged");
             // last, since replicas are compared only on writes that came before the marker
-            new NodeAnswers(c, round, runner, store, abilities).await(nodes).forEach(reads::awaitRead);
+            answers.await(nodes).forEach(reads::awaitRead);
         }
 
         /** A node with a diverged log often never catches up. The wait for it would delay each replay by its deadline. */

@@ -11,10 +11,10 @@ import workload.Event;
 import workload.WorkloadRunner;
 
 /**
- * Repeats each kind of write that has failed and never taken effect, alone on the healed cluster. The history may not
- * decide that: a write that hangs is rarely sent, and one that changes nothing may succeed.
+ * Repeats each kind of write that has never taken effect, or whose last attempt has failed, alone on the healed cluster.
+ * The history may not decide that: a write that hangs is rarely sent, and one that changes nothing may succeed.
  */
-record LastWrites(Round round, WorkloadRunner runner, Connector<Client> connector, int node) {
+record LastWrites(Round round, WorkloadRunner runner, Connector<Client> connector, NodeAnswers answers, int node) {
     private static final int ATTEMPTS = 3;
     private static final String OLD = "old";
     private static final String NEW = "new";
@@ -34,9 +34,22 @@ record LastWrites(Round round, WorkloadRunner runner, Connector<Client> connecto
                 key -> new KeyOp.Batch(Map.of(key + "-0", NEW, key + "-1", NEW)));
     }
 
+    private <O extends KeyOp> void repeat(Class<O> type, String feature, Key.Use use, Function<Key, KeyOp> write) {
+        List<Event<O, Answer>> events = runner.history().of(type);
+        if (events.stream().allMatch(Event::ok)) return;
+        if (round.refusals().wasServed(feature) || serves(events, feature)) {
+            if (endsWithoutAnswer(events))
+                answers.awaitAnswer(
+                        node,
+                        "the operation " + events.getFirst().op().operation(),
+                        () -> write.apply(answers.newKey()));
+        } else if (round.refusals().isUndecided(feature)) {
+            decide(type, feature, use, write);
+        }
+    }
+
     /** Each attempt gets a new key, whose write shows that the node serves. */
-    private void repeat(Class<? extends KeyOp> type, String feature, Key.Use use, Function<Key, KeyOp> write) {
-        if (!round.refusals().isUndecided(feature) || !hasOnlyFailed(type, feature)) return;
+    private void decide(Class<? extends KeyOp> type, String feature, Key.Use use, Function<Key, KeyOp> write) {
         for (int attempt = 1; attempt <= ATTEMPTS; attempt++) {
             Key key = Key.of(round, use, "last" + type.getSimpleName() + attempt);
             if (!runner.send(connector, node, new KeyOp.Set(key, OLD)).ok()) return;
@@ -46,11 +59,17 @@ record LastWrites(Round round, WorkloadRunner runner, Connector<Client> connecto
         }
     }
 
-    private <O extends KeyOp> boolean hasOnlyFailed(Class<O> type, String feature) {
-        List<Event<O, Answer>> events = runner.history().of(type);
-        return !events.stream().allMatch(Event::ok)
-                && events.stream()
-                        .filter(Event::ok)
-                        .noneMatch(it -> it.op().servedFeatures(it.result()).contains(feature));
+    private static <O extends KeyOp> boolean serves(List<Event<O, Answer>> events, String feature) {
+        return events.stream()
+                .filter(Event::ok)
+                .anyMatch(it -> it.op().servedFeatures(it.result()).contains(feature));
+    }
+
+    private static boolean endsWithoutAnswer(List<? extends Event<?, ?>> events) {
+        return events.reversed().stream()
+                .filter(it -> !it.rejected())
+                .findFirst()
+                .filter(it -> !it.ok())
+                .isPresent();
     }
 }

@@ -46,15 +46,17 @@ final class NodeAnswers {
         return unread;
     }
 
-    private Key newKey() {
+    Key newKey() {
         return Key.of(round, Key.Use.REGISTER, "answer" + ++keys);
     }
 
-    private <O extends KeyOp> Event<O, Answer> awaitAnswer(int node, String what, Supplier<O> request) {
+    <O extends KeyOp> Event<O, Answer> awaitAnswer(int node, String what, Supplier<O> request) {
         return round.await("node " + node + " answers " + what + " after the faults", () -> {
             Event<O, Answer> sent = runner.send(store.connector(), node, request.get());
-            boolean inTime = sent.returnNanos() - sent.callNanos() < prompt.toNanos();
-            return sent.ok() || sent.rejected() || inTime ? Seen.done(sent) : Seen.notYet(sent.error());
+            Duration took = Duration.ofNanos(sent.returnNanos() - sent.callNanos());
+            if (sent.ok() || sent.rejected() || took.compareTo(prompt) < 0) return Seen.done(sent);
+            return Seen.notYet(sent.error() + " (after " + prompt.toMillis()
+                    + " ms, an error counts as an answer only if the driver reports it as not taken)");
         });
     }
 }

@@ -18,6 +18,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiPredicate;
 import kit.Result;
 import kit.TestCase;
 import kit.Verdict;
@@ -32,14 +34,15 @@ class NodeAnswersTest {
     @TempDir
     private Path folder;
 
-    /** Node 3 has all data and serves local reads. It fails these other requests after a while. */
-    private record BadFollower(FlawedStore store, Set<String> failing, Duration after) implements KeyAccess {
+    /** Each node has all data and serves local reads. Some methods of some nodes fail after a while. */
+    private record BadNodes(FlawedStore store, BiPredicate<Integer, String> failing, Duration after)
+            implements KeyAccess {
         @Override
         public <A> A ask(int node, Request<A> request) throws Exception {
             Client sound = store.ask(node, client -> client);
             return request.send(Reflection.newProxy(Client.class, (_, method, arguments) -> {
                 if (method.getName().equals("getVersioned")) throw new UnsupportedOperationException();
-                if (node == 3 && failing.contains(method.getName())) {
+                if (failing.test(node, method.getName())) {
                     Thread.sleep(after);
                     throw new IOException("no result");
                 }
@@ -53,7 +56,11 @@ class NodeAnswersTest {
     }
 
     private Result run(Set<String> failing, Duration after) {
-        var store = new BadFollower(new FlawedStore("none"), failing, after);
+        return run((node, method) -> node == 3 && failing.contains(method), after, "round operations=set", "wait 300");
+    }
+
+    private Result run(BiPredicate<Integer, String> failing, Duration after, String... steps) {
+        var store = new BadNodes(new FlawedStore("none"), failing, after);
         return TestCase.run(
                 folder,
                 List.of("--time-scale", "0.1", "--seed", "1"),
@@ -62,8 +69,7 @@ class NodeAnswersTest {
                             Deployment cluster = MemoryCluster.start(c, 3);
                             return SimpleTarget.of(cluster, new KeyWorkload(c, cluster, List.of(1, 2, 3), store)::run);
                         }),
-                        "round operations=set",
-                        "wait 300"));
+                        steps));
     }
 
     @ParameterizedTest
@@ -73,6 +79,17 @@ class NodeAnswersTest {
                 run(Set.of(method), Duration.ofSeconds(3)).checksWith(Verdict.FAIL);
         assertThat(failed.stream().map(Result.CheckResult::id).toList(), contains("999/cluster.answers-in-time"));
         assertThat(failed.toString(), containsString("node 3 answers " + request));
+    }
+
+    @Test
+    void aKindOfWriteThatBeginsToHangFails() {
+        var appends = new AtomicInteger();
+        Result result = run(
+                (_, method) -> method.equals("append") && appends.incrementAndGet() > 10,
+                Duration.ofSeconds(3),
+                "round operations=set,append",
+                "wait 2000");
+        assertThat(result.checksWith(Verdict.FAIL).toString(), containsString("answers the operation append"));
     }
 
     @Test
