@@ -70,7 +70,10 @@ public interface KeyValueServer extends Server {
         return false;
     }
 
-    /** Optional, with {@link #addMember} and {@link #removeMember}: the ids of the voters that this node knows. */
+    /**
+     * Optional, with {@link #addMember} and {@link #removeMember}: the ids of the voters that this node knows. If only a
+     * leader can tell, throw at the other nodes; an empty set means that the node has lost its configuration.
+     */
     default Set<Integer> members(Place node) throws Exception {
         throw new UnsupportedOperationException("members()");
     }

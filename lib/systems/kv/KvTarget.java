@@ -36,6 +36,7 @@ final class KvTarget implements Target {
     private final KeyWorkload keys;
     private final RevisionWorkloads revisions;
     private final Map<String, AdminAction> actions;
+    private final Optional<VoterAgreement> voterAgreement;
     private final Map<Integer, OptionalInt> claimedTerms = new ConcurrentHashMap<>();
     private volatile boolean hasBegunMemberChange;
 
@@ -48,6 +49,7 @@ final class KvTarget implements Target {
         access = driver.keyAccess();
         keys = new KeyWorkload(cluster.c, cluster.deployment(), nodes, access);
         revisions = new RevisionWorkloads(cluster.c, nodes, access);
+        voterAgreement = driver.reconfiguration().map(voters -> new VoterAgreement(voters, nodes));
         actions = new TreeMap<>(driver.actions());
         if (cluster.deployment().site().isLocal())
             driver.reconfiguration().ifPresent(voters -> {
@@ -69,13 +71,14 @@ final class KvTarget implements Target {
         List<Workload> workloads = new ArrayList<>(List.of(keys.in(round)));
         workloads.addAll(revisions.in(round));
         backups.flatMap(it -> it.in(round, access)).ifPresent(workloads::add);
+        boolean hasFirstChange =
+                !hasBegunMemberChange && round.faults().stream().anyMatch(ActionNames::changesMembers);
+        if (hasFirstChange && voterAgreement.isPresent()) voterAgreement.get().countVoters();
         round.run(workloads);
         var leaders = new LogHistory(List.of(), List.of(), sampler.all(), Map.of(), Map.of(), Map.of(), Map.of());
         if (driver.tellsTerms() && round.damagedNodes().isEmpty())
             cluster.c.check("k23.one-leader-per-term", LogRule.R1.violations(leaders), safety(empty()));
-        if (hasBegunMemberChange)
-            driver.reconfiguration()
-                    .ifPresent(voters -> new VoterAgreement(voters, List.copyOf(cluster.ids())).check(round));
+        if (hasBegunMemberChange) voterAgreement.orElseThrow().check(round);
     }
 
     @Override

@@ -2,46 +2,90 @@ package systems.kv;
 
 import cluster.Wait;
 import cluster.Wait.Seen;
+import com.google.common.collect.HashMultiset;
+import com.google.common.collect.Multiset;
 import hunt.Round;
+import java.io.InterruptedIOException;
+import java.net.http.HttpTimeoutException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
 import kit.SetupError;
 import kit.verdict.KitFailure;
+import org.apache.commons.lang3.exception.ExceptionUtils;
 
 /**
- * The nodes of a healed cluster must come to list the same voters. A wrong list hides until its node leads, and then
- * gives it a wrong quorum.
+ * The nodes of a healed cluster must come to list the same voters, and no fewer than before the changes of members. A
+ * wrong list hides until its node leads, and then gives it a wrong quorum.
  */
-record VoterAgreement(Reconfiguration cluster, List<Integer> nodes) {
+final class VoterAgreement {
     private static final String CHECK = "cluster.voters-agree-in-time";
     private static final Duration POLL = Duration.ofMillis(100);
+    /** Some servers answer only at their leader. But a request may also fail on a connection that a fault has broken. */
+    private static final int REFUSALS_TO_EXEMPT = 3;
+
+    private final Reconfiguration cluster;
+    private final List<Integer> nodes;
+    private final Map<Integer, Set<String>> lists = new TreeMap<>();
+    private final Multiset<Integer> refusals = HashMultiset.create();
+    private int votersBefore;
+
+    VoterAgreement(Reconfiguration cluster, List<Integer> nodes) {
+        this.cluster = cluster;
+        this.nodes = nodes;
+    }
+
+    /** Must precede the first change of members. Not every node need be a voter. */
+    void countVoters() throws InterruptedException {
+        for (int node : nodes) if (lists.isEmpty()) ask(node);
+        votersBefore = lists.values().stream().mapToInt(Set::size).findFirst().orElse(0);
+    }
 
     /** A node's last list counts until it gives another one. */
     void check(Round round) {
-        Map<Integer, Set<String>> lists = new TreeMap<>();
+        lists.clear();
+        refusals.clear();
+        List<Integer> intact = nodes.stream()
+                .filter(node -> !round.damagedNodes().contains(node))
+                .toList();
         Wait.Server blamed = message -> SetupError.ofServer(CHECK, message, "");
         Wait.until("all nodes list the same voters", round.recoveryLimit(), POLL, blamed, () -> {
-            for (int node : nodes)
-                if (!round.damagedNodes().contains(node))
-                    ask(node).ifPresent(voters -> lists.put(node, new TreeSet<>(voters)));
-            return Seen.when(Set.copyOf(lists.values()).size() <= 1, "the voters by node are " + lists);
+            for (int node : intact) ask(node);
+            return compare(intact);
         });
         round.checked("lists of voters compared between nodes", lists.size() > 1 ? lists.size() : 0);
     }
 
-    /** Some servers answer only at their leader. */
-    private Optional<Set<String>> ask(int node) throws InterruptedException {
+    private Seen<Boolean> compare(List<Integer> intact) {
+        String state = "the voters by node are " + lists;
+        if (Set.copyOf(lists.values()).size() > 1) return Seen.notYet(state);
+        for (int node : intact)
+            if (!lists.containsKey(node) && refusals.count(node) < REFUSALS_TO_EXEMPT)
+                return Seen.notYet(state + ", and node " + node + " does not answer");
+        // a server may drop a damaged member by itself
+        int least = votersBefore - (nodes.size() - intact.size());
+        return Seen.when(
+                lists.values().stream().allMatch(voters -> voters.size() >= least),
+                state + ", but there were " + votersBefore + " before members were replaced");
+    }
+
+    private void ask(int node) throws InterruptedException {
         try {
-            return Optional.of(cluster.voters(node));
+            lists.put(node, new TreeSet<>(cluster.voters(node)));
         } catch (KitFailure | InterruptedException e) {
             throw e;
-        } catch (Exception _) {
-            return Optional.empty();
+        } catch (Exception e) {
+            if (!isTimeout(e)) refusals.add(node);
         }
+    }
+
+    private static boolean isTimeout(Exception error) {
+        return Stream.of(TimeoutException.class, InterruptedIOException.class, HttpTimeoutException.class)
+                .anyMatch(type -> ExceptionUtils.indexOfType(error, type) >= 0);
     }
 }

@@ -232,7 +232,7 @@ public final class OwnKeyValue extends OwnNodes implements Driver {
         return Optional.of(new Reconfiguration() {
             @Override
             public Set<String> voters(int via) throws Exception {
-                return look(() -> server.members(place(via))).stream()
+                return request(() -> server.members(place(via))).stream()
                         .map(String::valueOf)
                         .collect(Collectors.toSet());
             }

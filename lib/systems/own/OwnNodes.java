@@ -282,7 +282,17 @@ public class OwnNodes extends DeployedDriver {
 
     /** What the driver learns of a node in a moment. */
     <T> T look(Callable<T> question) throws Exception {
-        long limitNanos = (long) (LOOK * Processors.stretched(own.request(c)).toNanos());
+        return within(LOOK, question);
+    }
+
+    /** As {@link #look}, with the whole timeout of a request. */
+    <T> T request(Callable<T> question) throws Exception {
+        return within(1, question);
+    }
+
+    private <T> T within(double shareOfTimeout, Callable<T> question) throws Exception {
+        long limitNanos =
+                (long) (shareOfTimeout * Processors.stretched(own.request(c)).toNanos());
         try {
             return Clients.within(looks, System.nanoTime() + limitNanos, question);
         } catch (ExecutionException e) {

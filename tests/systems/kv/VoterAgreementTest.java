@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import kit.Result;
 import kit.TestCase;
@@ -31,11 +32,10 @@ class VoterAgreementTest {
     @TempDir
     private Path folder;
 
-    /** Nodes 1 and 2 list all voters. */
-    private record Lists(Callable<Set<String>> ofThird) implements Reconfiguration {
+    private record Lists(Callable<Set<String>> ofOthers, Callable<Set<String>> ofThird) implements Reconfiguration {
         @Override
         public Set<String> voters(int via) throws Exception {
-            return via == 3 ? ofThird.call() : ALL;
+            return via == 3 ? ofThird.call() : ofOthers.call();
         }
 
         @Override
@@ -50,7 +50,11 @@ class VoterAgreementTest {
     }
 
     private Result run(Callable<Set<String>> ofThird) {
-        var agreement = new VoterAgreement(new Lists(ofThird), List.of(1, 2, 3));
+        return run(() -> ALL, ofThird);
+    }
+
+    private Result run(Callable<Set<String>> ofOthers, Callable<Set<String>> ofThird) {
+        var agreement = new VoterAgreement(new Lists(ofOthers, ofThird), List.of(1, 2, 3));
         return TestCase.run(
                 folder,
                 List.of("--time-scale", "0.02", "--seed", "1"),
@@ -58,6 +62,7 @@ class VoterAgreementTest {
                         c -> Hunt.run(
                                 c,
                                 _ -> SimpleTarget.of(MemoryCluster.start(c, 3), round -> {
+                                    agreement.countVoters();
                                     round.applyFaults();
                                     c.check("round.has-run", round.name(), is("r1"));
                                     agreement.check(round);
@@ -81,6 +86,37 @@ class VoterAgreementTest {
             return STALE;
         });
         assertThat(result.verdict(), is(Verdict.FAIL));
+    }
+
+    @Test
+    void aNodeWhoseFirstRequestsFailIsStillCompared() {
+        var questions = new AtomicInteger();
+        Result result = run(() -> {
+            if (questions.incrementAndGet() <= 2) throw new IOException("connection reset");
+            return STALE;
+        });
+        assertThat(result.checksWith(Verdict.FAIL).toString(), containsString("3=[2, 3]"));
+    }
+
+    @Test
+    void aNodeThatNeverAnswersFails() {
+        Result result = run(() -> {
+            throw new TimeoutException();
+        });
+        assertThat(result.checksWith(Verdict.FAIL).toString(), containsString("node 3 does not answer"));
+    }
+
+    @Test
+    void aVoterThatAllNodesHaveLostFails() {
+        var questions = new AtomicInteger();
+        Result result = run(() -> questions.incrementAndGet() == 1 ? ALL : STALE, () -> STALE);
+        assertThat(result.checksWith(Verdict.FAIL).toString(), containsString("there were 3 before"));
+    }
+
+    @Test
+    void aNodeNeedNotBeAVoter() {
+        Result result = run(() -> STALE, () -> STALE);
+        assertThat(result.reason(), result.verdict(), is(Verdict.PASS));
     }
 
     @Test
