@@ -5,6 +5,7 @@ import cluster.Wait.Seen;
 import hunt.Target;
 import hunt.coverage.Requests;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicLong;
@@ -49,16 +50,29 @@ public record Liveness(Case c, ClusterControl cluster, Awaits awaits) {
         boolean tested = false;
         for (int node : cluster.deployment.ids()) {
             var task = new ActionRunner.Task(action, node);
-            if (!awaits.write()) break; // it may need new data, as a compaction does
+            if (!prepareAction()) break;
             if (actions.isKnownToWork(task)) {
                 int before = actions.successes(task);
                 await("cluster.action-works-in-time", task + " works again", RETRY, () -> retry(task));
                 tested |= actions.successes(task) > before;
-            } else if (actions.attempt(task).isEmpty() && !actions.isRepeatable(action) && awaits.write()) {
+            } else if (actions.attempt(task).isEmpty() && !actions.isRepeatable(action) && prepareAction()) {
                 var _ = actions.attempt(task);
             }
         }
         return tested;
+    }
+
+    /** A compaction needs new data. A transfer needs the current leader, which the last one has just changed. */
+    private boolean prepareAction() {
+        if (!awaits.write()) return false;
+        if (!cluster.target.hasLeader()) return true;
+        Leadership leadership = cluster.leadership;
+        List<Integer> nodes =
+                cluster.deployment.ids().stream().filter(leadership::answers).toList();
+        long since = System.nanoTime();
+        nodes.forEach(leadership::request);
+        awaits.until(STATUS.toMillis(), () -> nodes.stream().allMatch(id -> leadership.hasAnsweredSince(id, since)));
+        return true;
     }
 
     /** The node's role may have changed since the first attempt. */

@@ -201,7 +201,9 @@ record Episodes(StepWriter out, Dice dice) {
     /** An installed snapshot must be durable, and complete enough for its node to lead. */
     void afterCatchUp() {
         snapshot();
-        out.fault(oneOf(Role.ALL, Role.FOLLOWERS, Role.LEADER));
+        // a power loss tests the snapshot only on the node that has received it
+        if (out.mainFaultIs(Trait.LOSES_POWER)) out.fault(oneOf(Role.ALL, Role.FOLLOWERS));
+        else out.fault(oneOf(Role.ALL, Role.FOLLOWERS, Role.LEADER));
         out.add("await write");
     }
 
@@ -301,11 +303,16 @@ record Episodes(StepWriter out, Dice dice) {
 
     /** The action waits in vain for a node that is away and behind, and has to clean up after its timeout. */
     void actionOnAbsentNode() {
+        String action = out.kinds.action().orElseThrow();
+        // a minute in real time seldom has another episode that retries this action
+        boolean retries = !out.scene.style().simulated();
+        if (retries) out.add("await catch-up", "expect action " + action);
         out.faultNow(out.mainFault(), Role.FOLLOWER);
         out.awaitWrites(2, 10);
-        out.faultNow(out.kinds.action().orElseThrow(), Role.SAME);
+        out.faultNow(action, Role.SAME);
         out.pause(100, 150);
         out.add("recover", "await catch-up");
+        if (retries) out.add("expect action " + action);
     }
 
     /** An action is broken off, or cannot complete for a node that is away. */

@@ -3,14 +3,15 @@ package hunt.planning;
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.both;
 import static org.hamcrest.Matchers.contains;
-import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.empty;
 import static org.hamcrest.Matchers.everyItem;
 import static org.hamcrest.Matchers.greaterThan;
 import static org.hamcrest.Matchers.in;
 import static org.hamcrest.Matchers.is;
 import static org.hamcrest.Matchers.lessThan;
+import static org.hamcrest.Matchers.matchesPattern;
 import static org.hamcrest.Matchers.not;
+import static org.hamcrest.Matchers.stringContainsInOrder;
 
 import hunt.FakeHunt;
 import hunt.FakeReplicas;
@@ -138,7 +139,10 @@ class MixesTest {
             assertThat(
                     next.stream().map(Episode::situation).toList(),
                     contains(Situation.CRASH_AFTER_CATCH_UP, Situation.ACTION_ON_ABSENT_NODE));
-            assertThat(next.getLast().steps().toString(), containsString("compact same"));
+            assertThat(next.getFirst().steps().toString(), matchesPattern(".*catch-up, power-loss (all|followers).*"));
+            assertThat(
+                    next.getLast().steps().toString(),
+                    stringContainsInOrder("expect action compact", "compact same", "recover", "expect action compact"));
         }
     }
 
