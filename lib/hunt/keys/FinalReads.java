@@ -49,6 +49,7 @@ final class FinalReads {
     private final List<Integer> readable = new ArrayList<>();
     private final List<Map<String, Answer>> scans = new CopyOnWriteArrayList<>();
     private final List<Counterexample> differences = new CopyOnWriteArrayList<>();
+    private final AtomicInteger markers = new AtomicInteger();
     private volatile int serving;
 
     FinalReads(Round round, WorkloadRunner runner, KeyAccess store, Abilities abilities, List<Integer> nodes) {
@@ -63,9 +64,9 @@ final class FinalReads {
 
     /** The action runs before a long wait for a node that lags. */
     void awaitWriteOnEveryNode(Runnable onLag) {
-        var attempts = new AtomicInteger();
+        readable.clear();
         Key key = atAnyNode("a write is acknowledged", node -> {
-                    var marker = new Key(Key.prefix(round) + "marker-" + attempts.incrementAndGet(), Key.Use.REGISTER);
+                    var marker = new Key(Key.prefix(round) + "marker-" + markers.incrementAndGet(), Key.Use.REGISTER);
                     return runner.send(store.connector(), node, new KeyOp.Set(marker, "healed"));
                 })
                 .key();

@@ -117,7 +117,8 @@ public final class KeyWorkload {
             var reads = new FinalReads(round, runner, store, abilities, nodes);
             reads.awaitWriteOnEveryNode(() -> stopAtWrongData(reads, runner));
             var answers = new NodeAnswers(c, round, runner, store, abilities);
-            new LastWrites(round, runner, connector, answers, reads.servingNode()).run();
+            boolean hasWritten = new LastWrites(round, runner, connector, answers, reads.servingNode()).run();
+            if (hasWritten) reads.awaitWriteOnEveryNode(() -> stopAtWrongData(reads, runner));
             differences = reads.readAll(new KeyOperations(older, runner.history()).writesByKey());
             // other workloads would wait in vain for the diverged node
             if (!differences.isEmpty() && !KeyChecks.isInLedger(c, "replicas.agree"))

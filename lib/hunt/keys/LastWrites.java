@@ -19,7 +19,9 @@ record LastWrites(Round round, WorkloadRunner runner, Connector<Client> connecto
     private static final String OLD = "old";
     private static final String NEW = "new";
 
-    void run() {
+    /** Returns whether it has sent any. */
+    boolean run() {
+        int before = runner.history().events().size();
         repeat(KeyOp.Delete.class, KeyOp.Delete.OF_VALUE, Key.Use.UNIQUE, KeyOp.Delete::new);
         repeat(KeyOp.Cas.class, KeyOp.Cas.MATCHING, Key.Use.REGISTER, key -> new KeyOp.Cas(key, OLD, NEW));
         repeat(
@@ -32,6 +34,7 @@ record LastWrites(Round round, WorkloadRunner runner, Connector<Client> connecto
                 "batch",
                 Key.Use.REGISTER,
                 key -> new KeyOp.Batch(Map.of(key + "-0", NEW, key + "-1", NEW)));
+        return runner.history().events().size() > before;
     }
 
     private <O extends KeyOp> void repeat(Class<O> type, String feature, Key.Use use, Function<Key, KeyOp> write) {

@@ -14,9 +14,11 @@ import hunt.MemoryCluster;
 import hunt.SimpleTarget;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiPredicate;
@@ -46,21 +48,60 @@ class NodeAnswersTest {
                     Thread.sleep(after);
                     throw new IOException("no result");
                 }
-                try {
-                    return method.invoke(sound, arguments);
-                } catch (InvocationTargetException e) {
-                    throw e.getCause();
-                }
+                return forward(sound, method, arguments);
             }));
         }
     }
 
-    private Result run(Set<String> failing, Duration after) {
-        return run((node, method) -> node == 3 && failing.contains(method), after, "round operations=set", "wait 300");
+    /** Appends fail after the first few, until the heal. Node 3 applies the one after that only with the next write. */
+    private static final class LaggingFollower implements KeyAccess {
+        private final FlawedStore store = new FlawedStore("none");
+        private final AtomicInteger appends = new AtomicInteger();
+        private volatile boolean hasLagged;
+        private volatile String unapplied = "";
+
+        @Override
+        public <A> A ask(int node, Request<A> request) throws Exception {
+            Client sound = store.ask(node, client -> client);
+            return request.send(Reflection.newProxy(Client.class, (_, method, arguments) -> {
+                switch (method.getName()) {
+                    case "getVersioned", "scanLocally" -> throw new UnsupportedOperationException();
+                    case "append" -> beforeAppend((String) arguments[0]);
+                    case "set" -> unapplied = "";
+                    case "getLocally" -> {
+                        if (node == 3 && unapplied.equals(arguments[0])) return Optional.empty();
+                    }
+                    default -> {}
+                }
+                return forward(sound, method, arguments);
+            }));
+        }
+
+        private void beforeAppend(String key) throws IOException {
+            if (key.contains("answer")) {
+                unapplied = key;
+                hasLagged = true;
+            } else if (appends.incrementAndGet() > 10) {
+                throw new IOException("no result");
+            }
+        }
     }
 
-    private Result run(BiPredicate<Integer, String> failing, Duration after, String... steps) {
-        var store = new BadNodes(new FlawedStore("none"), failing, after);
+    private static Object forward(Client client, Method method, Object[] arguments) throws Throwable {
+        try {
+            return method.invoke(client, arguments);
+        } catch (InvocationTargetException e) {
+            throw e.getCause();
+        }
+    }
+
+    private Result run(Set<String> failing, Duration after) {
+        var store =
+                new BadNodes(new FlawedStore("none"), (node, method) -> node == 3 && failing.contains(method), after);
+        return run(store, "round operations=set", "wait 300");
+    }
+
+    private Result run(KeyAccess store, String... steps) {
         return TestCase.run(
                 folder,
                 List.of("--time-scale", "0.1", "--seed", "1"),
@@ -84,12 +125,20 @@ class NodeAnswersTest {
     @Test
     void aKindOfWriteThatBeginsToHangFails() {
         var appends = new AtomicInteger();
-        Result result = run(
+        var store = new BadNodes(
+                new FlawedStore("none"),
                 (_, method) -> method.equals("append") && appends.incrementAndGet() > 10,
-                Duration.ofSeconds(3),
-                "round operations=set,append",
-                "wait 2000");
+                Duration.ofSeconds(3));
+        Result result = run(store, "round operations=set,append", "wait 2000");
         assertThat(result.checksWith(Verdict.FAIL).toString(), containsString("answers the operation append"));
+    }
+
+    @Test
+    void aFollowerMayLagBehindARepeatedWrite() {
+        var store = new LaggingFollower();
+        Result result = run(store, "round operations=set,append", "wait 2000");
+        assertThat(result.reason(), result.verdict(), is(Verdict.PASS));
+        assertThat(store.hasLagged, is(true));
     }
 
     @Test
