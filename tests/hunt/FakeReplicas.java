@@ -10,6 +10,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import kit.Case;
@@ -30,6 +31,7 @@ public final class FakeReplicas implements Target {
     private final Defect defect;
     private final Set<Integer> wasDown = new HashSet<>();
     private final Set<Integer> compacted = new HashSet<>();
+    private final Map<String, AdminAction> actions = new TreeMap<>();
     private int leader = 1;
     private int term;
     private long applied;
@@ -40,12 +42,28 @@ public final class FakeReplicas implements Target {
         this.c = c;
         this.defect = defect;
         deployment = MemoryCluster.start(c, nodes);
+        actions.put("compact", (node, _) -> compact(node));
     }
 
     /** An election then outlasts so many attempts to write. An instant one may end before the kill has returned. */
     public FakeReplicas electingAfter(int ticks) {
         electionTicks = ticks;
         return this;
+    }
+
+    /** Adds the action {@code transfer-leader}. The list gets whether each request went to the current leader. */
+    public FakeReplicas transferring(List<Boolean> reachedLeader) {
+        actions.put(
+                "transfer-leader",
+                AdminAction.transfer(deployment.ids(), (to, from) -> reachedLeader.add(transfer(from, to))));
+        return this;
+    }
+
+    private synchronized boolean transfer(int from, int to) {
+        if (from != leader) return false;
+        leader = to;
+        term++;
+        return true;
     }
 
     public static Case.Body hunt(Defect defect) {
@@ -93,7 +111,7 @@ public final class FakeReplicas implements Target {
 
     @Override
     public Map<String, AdminAction> actions() {
-        return Map.of("compact", (node, _) -> compact(node));
+        return actions;
     }
 
     @Override

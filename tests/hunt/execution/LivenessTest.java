@@ -14,6 +14,7 @@ import hunt.Round;
 import hunt.SimpleTarget;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import kit.Case;
@@ -65,6 +66,15 @@ class LivenessTest {
         Result result = replay(defect, steps);
         assertThat(result.reason(), result.verdict(), is(Verdict.INCONCLUSIVE));
         assertThat(result.checksWith(Verdict.FAIL), is(empty()));
+    }
+
+    @Test
+    void eachTransferGoesToTheLeaderThatTheLastOneMade() {
+        List<Boolean> reachedLeader = new CopyOnWriteArrayList<>();
+        Case.Body body =
+                c -> Hunt.run(c, _ -> new FakeReplicas(c, 3, FakeReplicas.Defect.NONE).transferring(reachedLeader));
+        hunt.run("", Idle.replaying(body, "expect action transfer-leader"));
+        assertThat(reachedLeader.subList(0, 4), is(List.of(true, true, true, true)));
     }
 
     @Test
