@@ -86,6 +86,11 @@ public interface KeyValueServer extends Server {
         throw new UnsupportedOperationException("addMember()");
     }
 
+    /** Whether a new member is started before {@link #addMember}, for a server that first lets it catch up. */
+    default boolean addsRunningMembers() {
+        return false;
+    }
+
     /** Removes a voter by way of another one. The call is repeated until it returns. */
     default void removeMember(Place via, Place removed) throws Exception {
         throw new UnsupportedOperationException("removeMember()");

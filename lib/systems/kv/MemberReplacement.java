@@ -54,8 +54,13 @@ record MemberReplacement(KvCluster cluster, Reconfiguration voters, int count, R
     }
 
     private void add(int id, List<Integer> others) {
-        KvNode node = cluster.node(id);
+        if (voters.addsRunningMembers()) start(id);
         repeat("node " + id + " is added", id, others, voters::add);
+        if (!voters.addsRunningMembers()) start(id);
+    }
+
+    private void start(int id) {
+        KvNode node = cluster.node(id);
         Wait.until("node " + id + " joins", cluster.bounds().joined(), RETRY, () -> {}, () -> {
             if (!node.runs()) { // a node may give up if it reaches no member
                 node.process().start();

@@ -95,9 +95,11 @@ public final class Members {
     public void bringIn(int id, Runnable meanwhile) {
         int leader = cluster.waitForLeader(cluster.bounds().failover());
         Status before = cluster.node(leader).status();
+        boolean startsFirst = driver.reconfiguration().filter(Reconfiguration::addsRunningMembers).isPresent();
+        if (startsFirst) cluster.node(id).restart();
         waiting.setUp("member-added-in-time", Duration.ofSeconds(30), () -> driver.announce(id, leader).seen());
         meanwhile.run();
-        cluster.node(id).restart();
+        if (!startsFirst) cluster.node(id).restart();
         if (!driver.foundsItself() && !cluster.has(Capability.AUTO_JOIN)) cluster.client().addLearner(id);
         Set<Integer> voters = new TreeSet<>(before.voters());
         Set<Integer> learners = new TreeSet<>(before.learners());

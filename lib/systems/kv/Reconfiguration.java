@@ -11,6 +11,10 @@ public interface Reconfiguration {
 
     void remove(int via, int node) throws Exception;
 
-    /** The node is down, and is started afterwards. */
+    default boolean addsRunningMembers() {
+        return false;
+    }
+
+    /** The node is down, and is started afterwards, unless {@link #addsRunningMembers}. */
     void add(int via, int node) throws Exception;
 }

@@ -243,6 +243,11 @@ public final class OwnKeyValue extends OwnNodes implements Driver {
             }
 
             @Override
+            public boolean addsRunningMembers() {
+                return server.addsRunningMembers();
+            }
+
+            @Override
             public void add(int via, int node) throws Exception {
                 call(() -> server.addMember(place(via), place(node)));
             }
