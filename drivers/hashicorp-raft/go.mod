@@ -20,4 +20,7 @@ require (
 	github.com/mattn/go-colorable v0.1.12 // indirect
 	github.com/mattn/go-isatty v0.0.14 // indirect
 	golang.org/x/sys v0.29.0 // indirect
+	store v0.0.0
 )
+
+replace store => ../nodes/store

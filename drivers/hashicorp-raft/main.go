@@ -2,18 +2,16 @@
 package main
 
 import (
-	"context"
 	"errors"
 	"flag"
 	"fmt"
 	"log"
-	"net"
 	"os"
-	"os/signal"
-	"syscall"
 	"time"
 
 	"github.com/hashicorp/raft"
+
+	"store"
 )
 
 const (
@@ -67,30 +65,16 @@ func run(opts options) error {
 	if opts.folder == "" || opts.listen == "" || opts.peers[opts.raft.LocalID] == "" {
 		return errors.New("--id, --data, --listen and a --peer with that id are required")
 	}
-	stopped, cancel := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
-	defer cancel()
-
-	state := newStore()
-	node, err := startRaft(opts, state)
+	table := store.NewTable()
+	node, err := startRaft(opts, &machine{table: table})
 	if err != nil {
 		return err
 	}
-	listener, err := net.Listen("tcp", opts.listen)
-	if err != nil {
-		return err
-	}
-	front := &server{id: opts.raft.LocalID, raft: node, store: state}
-	failed := make(chan error, 1)
-	go func() { failed <- front.serve(listener) }()
-	select {
-	case <-stopped.Done():
-		return nil
-	case err := <-failed:
-		return err
-	}
+	front := &server{id: opts.raft.LocalID, raft: node, table: table}
+	return front.service().ServeUntilStopped(opts.listen)
 }
 
-func startRaft(opts options, state *store) (*raft.Raft, error) {
+func startRaft(opts options, state *machine) (*raft.Raft, error) {
 	transport, err := raft.NewTCPTransportWithConfig(opts.peers[opts.raft.LocalID], nil, &raft.NetworkTransportConfig{
 		ServerAddressProvider: opts.peers,
 		MaxPool:               pooledConnections,

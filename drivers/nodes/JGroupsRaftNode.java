@@ -1,13 +1,9 @@
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.DataInput;
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
-import java.net.Socket;
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.jgroups.JChannel;
 import org.jgroups.protocols.raft.RAFT;
@@ -21,7 +17,6 @@ public final class JGroupsRaftNode extends ReplicatedStateMachine<String, String
     private static final Logger LOG = Logger.getLogger("node");
     private static final int REQUEST_TIMEOUT_MS = 4000;
     private static final int REJOIN_PAUSE_MS = 200;
-    private static final int BACKLOG = 512;
 
     private final RAFT protocol;
 
@@ -39,7 +34,7 @@ public final class JGroupsRaftNode extends ReplicatedStateMachine<String, String
         try {
             JGroupsRaftNode node = join(Path.of(args[0]));
             Runtime.getRuntime().addShutdownHook(new Thread(node.channel()::close));
-            node.listen(InetAddress.getByName(args[1]), Integer.parseInt(args[2]));
+            WordSocket.serve(new InetSocketAddress(args[1], Integer.parseInt(args[2])), node::answer);
         } catch (Exception e) {
             Thread main = Thread.currentThread();
             main.getUncaughtExceptionHandler().uncaughtException(main, e);
@@ -78,23 +73,6 @@ public final class JGroupsRaftNode extends ReplicatedStateMachine<String, String
         if (protocol.commitIndex() + 1 < first)
             throw new IllegalStateException(
                     "commit index " + protocol.commitIndex() + " is before the log, which begins at " + first);
-    }
-
-    private void listen(InetAddress host, int port) throws IOException {
-        try (var listener = new ServerSocket(port, BACKLOG, host)) {
-            while (true) {
-                Socket client = listener.accept();
-                Thread.ofVirtual().start(() -> serve(client));
-            }
-        }
-    }
-
-    private void serve(Socket client) {
-        try (var socket = new WordSocket(client)) {
-            while (true) socket.send(answer(socket.receive()));
-        } catch (IOException e) {
-            LOG.log(Level.FINE, "a client has left", e);
-        }
     }
 
     private List<String> answer(List<String> request) {

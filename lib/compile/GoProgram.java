@@ -17,8 +17,8 @@ import kit.os.OperatingSystem;
 import kit.simulated.Preparation;
 
 /**
- * Builds a Go module of {@code drivers/}, once for each version of its files. Other modules are not built, since their
- * sources may lie anywhere, and a stale build would test the wrong code.
+ * Builds a Go module of {@code drivers/}, once for each version of its files and of {@code drivers/nodes}. Other
+ * modules are not built, since their sources may lie anywhere, and a stale build would test the wrong code.
  */
 public record GoProgram(Path root, Path module) implements Preparation {
     private static final String SOURCE_NAME = "go\\.(mod|sum)|[^.].*\\.go";
@@ -42,7 +42,9 @@ public record GoProgram(Path root, Path module) implements Preparation {
 
     private String digestOfSources() throws IOException {
         var listing = new StringBuilder();
-        try (Stream<Path> files = Files.walk(module)) {
+        Path shared = module.resolveSibling("nodes");
+        try (Stream<Path> files =
+                Stream.concat(Files.walk(module), Files.isDirectory(shared) ? Files.walk(shared) : Stream.empty())) {
             for (Path file : files.sorted().toList())
                 if (file.getFileName().toString().matches(SOURCE_NAME))
                     listing.append(root.relativize(file)).append(Digests.sha256(Files.readAllBytes(file)));

@@ -3,6 +3,7 @@ package compile;
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.containsString;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -37,7 +38,12 @@ class GoProgramTest {
         Files.writeString(module.resolve("go.mod"), "module store\n");
         Files.writeString(module.resolve("store.go"), "package store\n");
         Files.writeString(build().orElseThrow(), "kept");
-        assertEquals("kept", Files.readString(build().orElseThrow()));
+        Path first = build().orElseThrow();
+        assertEquals("kept", Files.readString(first));
+
+        Path shared = Files.createDirectories(root.resolve("drivers/nodes"));
+        Files.writeString(shared.resolve("shared.go"), "package shared\n");
+        assertNotEquals(first, build().orElseThrow());
 
         Files.writeString(module.resolve("store.go"), "package store\nvar size = misspelt\n");
         assertThat(assertThrows(SetupError.class, this::build).getMessage(), containsString("undefined: misspelt"));

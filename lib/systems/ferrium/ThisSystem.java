@@ -28,11 +28,17 @@ public final class ThisSystem implements TestedSystem {
     private static final String ZOOKEEPER = "zookeeper-kv";
     private static final String JGROUPS_RAFT = "jgroups-raft";
     private static final String HASHICORP_RAFT = "hashicorp-raft";
+    private static final String DRAGONBOAT = "dragonboat";
+    private static final String MICRORAFT = "microraft";
+    private static final String SOFA_JRAFT = "sofa-jraft";
     private static final Map<String, String> DRIVERS = Map.of(
             MONGODB, "MongoReplicaSet",
             ZOOKEEPER, "ApacheZooKeeper",
             JGROUPS_RAFT, "JGroupsRaft",
-            HASHICORP_RAFT, "HashicorpRaft");
+            HASHICORP_RAFT, "HashicorpRaft",
+            DRAGONBOAT, "Dragonboat",
+            MICRORAFT, "MicroRaft",
+            SOFA_JRAFT, "SofaJRaft");
     /** Targets whose nodes read a configuration file. */
     static final Set<String> HAVE_FILES = Set.of(REFERENCE, FERRIUM);
 
@@ -81,7 +87,17 @@ public final class ThisSystem implements TestedSystem {
 
     @Override
     public List<String> targets(Repository repository) {
-        return List.of(REFERENCE, FERRIUM, ETCD, MONGODB, ZOOKEEPER, JGROUPS_RAFT, HASHICORP_RAFT);
+        return List.of(
+                REFERENCE,
+                FERRIUM,
+                ETCD,
+                MONGODB,
+                ZOOKEEPER,
+                JGROUPS_RAFT,
+                HASHICORP_RAFT,
+                DRAGONBOAT,
+                MICRORAFT,
+                SOFA_JRAFT);
     }
 
     @Override
@@ -106,7 +122,7 @@ public final class ThisSystem implements TestedSystem {
 
     @Override
     public boolean hasVersions(String target) {
-        return Set.of(ETCD, ZOOKEEPER, JGROUPS_RAFT).contains(target);
+        return Set.of(ETCD, ZOOKEEPER, JGROUPS_RAFT, MICRORAFT, SOFA_JRAFT).contains(target);
     }
 
     @Override

@@ -1,19 +1,25 @@
-package main
+package store
 
 import (
+	"bytes"
 	"encoding/binary"
 	"io"
 	"strings"
 )
 
-// encodeWords gives the format of requests, replies and log entries: a count, then each string after its length.
-func encodeWords(words []string) []byte {
+// EncodeWords gives the format of requests, replies and log entries: a count, then each string after its length.
+func EncodeWords(words []string) []byte {
 	data := binary.BigEndian.AppendUint32(nil, uint32(len(words)))
 	for _, word := range words {
 		data = binary.BigEndian.AppendUint32(data, uint32(len(word)))
 		data = append(data, word...)
 	}
 	return data
+}
+
+// DecodeWords reverses EncodeWords.
+func DecodeWords(data []byte) ([]string, error) {
+	return readWords(bytes.NewReader(data))
 }
 
 // readWords allocates as the bytes arrive, so a wrong length cannot exhaust the memory.
