@@ -57,6 +57,7 @@ public class Lucene implements Engine {
     private static final String KEY = "key";
     private static final String VALUE = "value";
     private static final String DELETED = "deleted";
+    private static final String ORDER = "order";
 
     private SnapshotDeletionPolicy commits;
     private Directory directory;
@@ -64,6 +65,7 @@ public class Lucene implements Engine {
     private SearcherManager searchers;
     private boolean usesDocValues;
     private boolean deletesSoftly;
+    private boolean sorted;
 
     @Override
     public Map<String, String> environment(Place node) {
@@ -89,8 +91,9 @@ public class Lucene implements Engine {
         usesDocValues = settings.choose("values", "doc-values", "stored").equals("doc-values");
         deletesSoftly = settings.choose("deletes", "hard", "soft").equals("soft");
         if (deletesSoftly) config.setSoftDeletesField(DELETED);
-        if (settings.choose("index-sort", "off", "on").equals("on"))
-            config.setIndexSort(new Sort(new SortField(KEY, SortField.Type.STRING)))
+        sorted = settings.choose("index-sort", "off", "on").equals("on");
+        if (sorted)
+            config.setIndexSort(new Sort(new SortField(ORDER, SortField.Type.STRING)))
                     .setParentField("parent");
         writer = new IndexWriter(directory, config);
         writer.commit();
@@ -139,6 +142,8 @@ public class Lucene implements Engine {
         batch.forEach((key, value) -> {
             if (value != null) documents.add(document(key, value));
         });
+        if (sorted && documents.size() > 1)
+            documents.add(parent(documents.getFirst().get(KEY)));
         Term[] keys = batch.keySet().stream().map(key -> new Term(KEY, key)).toArray(Term[]::new);
         if (documents.isEmpty()) writer.deleteDocuments(keys);
         else writer.updateDocuments(anyOf(batch.keySet()), documents);
@@ -205,10 +210,20 @@ public class Lucene implements Engine {
     private Document document(String key, String value) {
         var document = new Document();
         document.add(new StringField(KEY, key, Field.Store.YES));
-        document.add(new SortedDocValuesField(KEY, new BytesRef(key)));
+        document.add(new SortedDocValuesField(ORDER, new BytesRef(key)));
         if (usesDocValues) document.add(new BinaryDocValuesField(VALUE, new BytesRef(value)));
         else document.add(new StoredField(VALUE, value));
         return document;
+    }
+
+    /**
+     * A sorted index orders each block by its last document, and its merges fail if that is deleted before the others.
+     * This one has no key, so no read finds it and no write deletes it.
+     */
+    private static Document parent(String order) {
+        var parent = new Document();
+        parent.add(new SortedDocValuesField(ORDER, new BytesRef(order)));
+        return parent;
     }
 
     /** The index as one reader sees it. */
