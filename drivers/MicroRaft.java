@@ -1,6 +1,6 @@
 //DESCRIPTION An example store on MicroRaft: ./jbang run_all.java hunt --target microraft --simulate
 //DEPS io.microraft:microraft-store-sqlite:0.9
-//DEPS org.slf4j:slf4j-api:2.0.17
+//DEPS org.slf4j:slf4j-api:2.0.18
 //DEPS org.slf4j:slf4j-simple:2.0.17
 //SOURCES nodes/ExampleStore.java nodes/ExampleNode.java nodes/ExampleTable.java nodes/WordSocket.java
 //SOURCES nodes/MicroRaftNode.java nodes/MicroRaftSerializer.java nodes/MicroRaftTransport.java

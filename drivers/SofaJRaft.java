@@ -1,6 +1,6 @@
 //DESCRIPTION An example store on SOFAJRaft: ./jbang run_all.java hunt --target sofa-jraft --simulate
 //DEPS com.alipay.sofa:jraft-core:1.4.1
-//DEPS org.slf4j:slf4j-api:2.0.17
+//DEPS org.slf4j:slf4j-api:2.0.18
 //DEPS org.slf4j:slf4j-simple:2.0.17
 //SOURCES nodes/ExampleStore.java nodes/ExampleNode.java nodes/ExampleTable.java nodes/WordSocket.java
 //SOURCES nodes/SofaJRaftNode.java nodes/SofaJRaftMachine.java

@@ -1,7 +1,7 @@
 package probe.agent;
 
 import java.io.File;
-import java.util.HashMap;
+import java.util.Arrays;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -9,10 +9,13 @@ import java.util.TreeMap;
 final class EntryReports {
     /** The gap between two reports grows by one after so many calls, which keeps a frequent function cheap. */
     private static final int CALLS_PER_STEP = 16;
+    /** A thread that spins through a function must keep reporting, so that the simulator lets time pass. */
+    private static final int MAX_GAP = 16_384;
     /** The keys are the ids of their first functions. */
     private static final TreeMap<Integer, byte[]> EVENTS_OF_CLASSES = new TreeMap<>();
 
-    private static final Map<Integer, EntryReports> OF_FUNCTIONS = new HashMap<>();
+    /** By function id. A map would box the id, and the garbage collector's calls would hide a spin. */
+    private static EntryReports[] ofFunctions = new EntryReports[0];
 
     private final File path;
     private final int generation;
@@ -42,13 +45,14 @@ final class EntryReports {
 
     /** Returns null if this call is not reported. */
     private static synchronized File count(int function, int generation) {
-        EntryReports reports = OF_FUNCTIONS.get(function);
+        if (function >= ofFunctions.length) ofFunctions = Arrays.copyOf(ofFunctions, 2 * function + 1);
+        EntryReports reports = ofFunctions[function];
         if (reports == null || reports.generation != generation) {
             reports = new EntryReports(function, generation);
-            OF_FUNCTIONS.put(function, reports);
+            ofFunctions[function] = reports;
         }
         if (reports.calls++ < reports.nextReport) return null;
-        reports.nextReport = reports.calls + reports.calls / CALLS_PER_STEP;
+        reports.nextReport = reports.calls + Math.min(reports.calls / CALLS_PER_STEP, MAX_GAP);
         return reports.path;
     }
 }

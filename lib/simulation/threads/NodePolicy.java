@@ -36,6 +36,7 @@ final class NodePolicy implements ThreadPolicy {
     }
 
     void enteredInJvm(SimThread thread, String function) {
+        EntryLoop.noteReport(thread, clock);
         for (Interference fault : active)
             if (fault instanceof EntryPreemptions preemptions) preemptions.enteredInJvm(thread, function);
     }

@@ -4,6 +4,7 @@
 #include <sched.h>
 #include <stdio.h>
 #include <string.h>
+#include <sys/stat.h>
 #include <sys/utsname.h>
 #include <time.h>
 #include <unistd.h>
@@ -48,8 +49,24 @@ static void tick(void) {
     if (millis() - before > LONG_GAP_MILLIS) printf("a gap of %ld0 ms\n", (millis() - before) / 10);
 }
 
+// One thread sleeps. The other waits for it in a loop through a function whose entries a JVM's agent reports.
+static void report_entries(long self) {
+    if (self) {
+        usleep(ROUNDS * PAUSE_MICROS);
+        turn = 1;
+        return;
+    }
+    int reports = 0;
+    for (; !turn; reports++) mkdir("/dev/null/casebook-entry/Queue.poll", 0);
+    printf("%d\n", reports);
+}
+
 static void *work(void *self) {
     pthread_setname_np(pthread_self(), "teller");
+    if (is("reports")) {
+        report_entries((long)self);
+        return NULL;
+    }
     for (int i = 0; i < ROUNDS; i++) {
         if (is("turns")) take_turn((long)self);
         else if (is("ticks")) tick();

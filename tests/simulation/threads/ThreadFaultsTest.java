@@ -7,6 +7,7 @@ import static org.hamcrest.Matchers.everyItem;
 import static org.hamcrest.Matchers.hasItem;
 import static org.hamcrest.Matchers.hasSize;
 import static org.hamcrest.Matchers.is;
+import static org.hamcrest.Matchers.lessThan;
 import static org.hamcrest.Matchers.not;
 
 import java.time.Duration;
@@ -101,6 +102,12 @@ class ThreadFaultsTest {
         Programs.Run first = Programs.simulate(simulation);
         assertThat(first.successfulOutput(), containsString("consumed"));
         assertThat(Programs.simulate(simulation), is(first));
+    }
+
+    /** At a microsecond for each call, the wait would take 100,000 reports. */
+    @Test
+    void aSpinThroughAFollowedJavaFunctionLetsTimePass() {
+        assertThat(Integer.parseInt(output(races("reports"))), lessThan(1000));
     }
 
     @Test
