@@ -23,7 +23,7 @@ import org.apache.commons.lang3.exception.ExceptionUtils;
  * The nodes of a healed cluster must come to list the same voters, and no fewer than before the changes of members. A
  * wrong list hides until its node leads, and then gives it a wrong quorum.
  */
-final class VoterAgreement {
+public final class VoterAgreement {
     private static final String CHECK = "cluster.voters-agree-in-time";
     private static final Duration POLL = Duration.ofMillis(100);
     /** Some servers answer only at their leader. But a request may also fail on a connection that a fault has broken. */
@@ -84,7 +84,8 @@ final class VoterAgreement {
         }
     }
 
-    private static boolean isTimeout(Exception error) {
+    /** Whether a node gave no answer, as opposed to a refusal. */
+    public static boolean isTimeout(Exception error) {
         return Stream.of(TimeoutException.class, InterruptedIOException.class, HttpTimeoutException.class)
                 .anyMatch(type -> ExceptionUtils.indexOfType(error, type) >= 0);
     }

@@ -60,6 +60,7 @@ public final class OwnKeyValue extends OwnNodes implements Driver {
     private final Keys keys;
     private final boolean cuttable;
     private final boolean changesMembers;
+    private final VoterLists voterLists;
 
     /** By the file of {@code --driver}, once it has been checked. @param wanted how many nodes the case counts on */
     public static OwnKeyValue of(Case c, Deployment deployment, KvConfig config, int wanted) {
@@ -110,6 +111,7 @@ public final class OwnKeyValue extends OwnNodes implements Driver {
         this.cuttable = cuttable;
         server = own.server();
         changesMembers = own.overrides("addMember");
+        voterLists = new VoterLists(id -> look(() -> server.members(place(id))), c::note);
         for (int id : config.all())
             clients.put(id, c.closeAtEnd(new Clients<>(c.trail(), () -> server.connect(place(id)), process(id))));
         keys = c.closeAtEnd(
@@ -156,8 +158,7 @@ public final class OwnKeyValue extends OwnNodes implements Driver {
     public Status status(int id) {
         Status told = super.status(id);
         if (config.later().isEmpty() || !told.view().answered()) return told;
-        Set<Integer> voters =
-                Unchecked.orElse(Set.of(), RuntimeException.class, () -> look(() -> server.members(place(id))));
+        Set<Integer> voters = voterLists.of(told.view());
         return new Status(
                 told.view(), told.state(), voters, Set.of(), false, told.lastLog(), told.applied(), told.snapshot());
     }
