@@ -41,15 +41,19 @@ public record GoProgram(Path root, Path module) implements Preparation {
     }
 
     private String digestOfSources() throws IOException {
+        String listing = listSources(module) + listSources(module.resolveSibling("nodes"));
+        return Digests.sha256(listing.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private String listSources(Path folder) throws IOException {
+        if (!Files.isDirectory(folder)) return "";
         var listing = new StringBuilder();
-        Path shared = module.resolveSibling("nodes");
-        try (Stream<Path> files =
-                Stream.concat(Files.walk(module), Files.isDirectory(shared) ? Files.walk(shared) : Stream.empty())) {
+        try (Stream<Path> files = Files.walk(folder)) {
             for (Path file : files.sorted().toList())
                 if (file.getFileName().toString().matches(SOURCE_NAME))
                     listing.append(root.relativize(file)).append(Digests.sha256(Files.readAllBytes(file)));
         }
-        return Digests.sha256(listing.toString().getBytes(StandardCharsets.UTF_8));
+        return listing.toString();
     }
 
     private void build(Path executable) {

@@ -79,8 +79,9 @@ public interface KeyValueServer extends Server {
     }
 
     /**
-     * Adds a voter by way of a member. The new one is down, and is started afterwards. It may have been removed before, and
-     * still have its files. The call is repeated until it returns, so it must accept a node that is a member already.
+     * Adds a voter by way of a member. The new one is down, and is started afterwards, unless
+     * {@link #addsRunningMembers}. It may have been removed before, and still have its files. The call is repeated
+     * until it returns, so it must accept a node that is a member already.
      */
     default void addMember(Place via, Place added) throws Exception {
         throw new UnsupportedOperationException("addMember()");

@@ -76,7 +76,9 @@ public class MicroRaftAbandonedTransfer {
     private static boolean showsBug(Path folder, int receivedChunks) throws Exception {
         for (Member member : Member.values()) NODES.put(member, create(member, folder));
         for (RaftNode node : NODES.values()) node.start().get();
-        await("a first commit", () -> NODES.values().stream().allMatch(node -> log(node).getCommitIndex() > 0));
+        await(
+                "a first commit",
+                () -> NODES.values().stream().allMatch(node -> log(node).getCommitIndex() > 0));
         RaftNode leader = NODES.get(NODES.get(Member.A).getTerm().getLeaderEndpoint());
         List<RaftEndpoint> followers = new ArrayList<>(NODES.keySet());
         followers.remove(leader.getLocalEndpoint());
@@ -85,7 +87,9 @@ public class MicroRaftAbandonedTransfer {
         leaveBehind(leader, follower);
         transferOnly(receivedChunks);
         leader.transferLeadership(followers.getLast()).get();
-        await("the follower's end or snapshot", () -> hasEnded(follower) || log(follower).getLastSnapshotIndex() > 0);
+        await(
+                "the follower's end or snapshot",
+                () -> hasEnded(follower) || log(follower).getLastSnapshotIndex() > 0);
         System.out.println("the follower is " + follower.getStatus());
         return hasEnded(follower);
     }
@@ -95,7 +99,8 @@ public class MicroRaftAbandonedTransfer {
         RaftEndpoint address = follower.getLocalEndpoint();
         writeUpTo(leader, LAG);
         await("the follower's first entries", () -> log(follower).getCommitIndex() == LAG);
-        BiPredicate<RaftEndpoint, RaftMessage> outbound = (_, message) -> message.getSender().equals(address);
+        BiPredicate<RaftEndpoint, RaftMessage> outbound =
+                (_, message) -> message.getSender().equals(address);
         BiPredicate<RaftEndpoint, RaftMessage> bothWays = outbound.or((receiver, _) -> receiver.equals(address));
         isLost = bothWays;
         writeUpTo(leader, SNAPSHOT_INDEX - LAG);

@@ -52,7 +52,8 @@ public class MicroRaftCloseSnapshots {
         start(Member.B, new AtomicInteger());
         makeLeader(Member.A);
         for (int i = 0; i < WRITES; i++) leader.replicate(1).get();
-        leader.changeMembership(Member.LEARNER, MembershipChangeMode.ADD_LEARNER, 0).get();
+        leader.changeMembership(Member.LEARNER, MembershipChangeMode.ADD_LEARNER, 0)
+                .get();
         leader.takeSnapshot().get(); // as the leader of current followers, it keeps no entries
         makeLeader(Member.B);
         if (!isControl) leader.takeSnapshot().get(); // as a follower, it wants to keep 5000

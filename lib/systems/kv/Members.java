@@ -91,7 +91,7 @@ public final class Members {
     /** Starts a later node, by way of a member that makes it a learner, or a voter where there are none, and waits until the leader lists it. */
     public void bringIn(int id) { bringIn(id, () -> {}); }
 
-    /** As {@link #bringIn(int)}, with a step between the node's announcement and its start. */
+    /** As {@link #bringIn(int)}, with a step between the node's announcement and its start, or after both if it must run to be added. */
     public void bringIn(int id, Runnable meanwhile) {
         int leader = cluster.waitForLeader(cluster.bounds().failover());
         Status before = cluster.node(leader).status();
