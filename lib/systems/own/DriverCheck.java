@@ -105,7 +105,7 @@ final class DriverCheck {
      * Checks the driver with a simulated host per node. Returns false if the nodes form no working cluster there,
      * as when they are tied to loopback.
      *
-     * @throws SetupError if they do, and the driver fails later
+     * @throws SetupError if they do, and the driver fails later; or if it also fails without such hosts
      */
     static boolean passesOnOwnHosts(Case c, OwnServer<?> own, Trials trials) {
         var check = new DriverCheck(c, own);
@@ -118,8 +118,13 @@ final class DriverCheck {
         Trials onOwnHosts =
                 (deployment, ids, links) -> trials.of(deployment.preferPrivateNetwork(() -> true), ids, links);
         Optional<String> wrong = failureOf(() -> judge(onOwnHosts, false));
-        if (wrong.isPresent() && replicated) throw new SetupError(wrong.get());
-        return wrong.isEmpty();
+        if (wrong.isEmpty()) return true;
+        if (replicated) throw new SetupError(wrong.get());
+        // The answer is cached, so a transient cause, such as a missing program, must not count against the hosts.
+        var shared = new DriverCheck(c, own);
+        Optional<String> wrongAnyway = shared.failureOf(() -> shared.judge(trials));
+        if (wrongAnyway.isPresent()) throw new SetupError(wrongAnyway.get());
+        return false;
     }
 
     private String key() {
