@@ -91,20 +91,25 @@ public final class Members {
     /** Starts a later node, by way of a member that makes it a learner, or a voter where there are none, and waits until the leader lists it. */
     public void bringIn(int id) { bringIn(id, () -> {}); }
 
-    /** As {@link #bringIn(int)}, with a step between the node's announcement and its start, or after both if it must run to be added. */
+    /** As {@link #bringIn(int)}, with a step just before the node's start. It is announced by then, unless it must run for that. */
     public void bringIn(int id, Runnable meanwhile) {
         int leader = cluster.waitForLeader(cluster.bounds().failover());
         Status before = cluster.node(leader).status();
         boolean startsFirst = driver.reconfiguration().filter(Reconfiguration::addsRunningMembers).isPresent();
-        if (startsFirst) cluster.node(id).restart();
-        waiting.setUp("member-added-in-time", Duration.ofSeconds(30), () -> driver.announce(id, leader).seen());
+        if (!startsFirst) announce(id, leader);
         meanwhile.run();
-        if (!startsFirst) cluster.node(id).restart();
+        if (startsFirst) leader = cluster.waitForLeader(cluster.bounds().failover()); // the step may have ended it
+        cluster.node(id).restart();
+        if (startsFirst) announce(id, leader);
         if (!driver.foundsItself() && !cluster.has(Capability.AUTO_JOIN)) cluster.client().addLearner(id);
         Set<Integer> voters = new TreeSet<>(before.voters());
         Set<Integer> learners = new TreeSet<>(before.learners());
         (cluster.has(Capability.LEARNER) ? learners : voters).add(id);
         await(cluster.bounds().joined(), voters, learners);
+    }
+
+    private void announce(int id, int via) {
+        waiting.setUp("member-added-in-time", Duration.ofSeconds(30), () -> driver.announce(id, via).seen());
     }
 
     /** Founding nodes that have left. */
