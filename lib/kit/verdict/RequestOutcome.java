@@ -1,5 +1,6 @@
 package kit.verdict;
 
+import java.io.InterruptedIOException;
 import java.net.ConnectException;
 import java.util.List;
 import kit.SetupError;
@@ -37,6 +38,7 @@ public enum RequestOutcome {
 
     /** The time-out classes of the JDK and of client libraries share no supertype, only the end of their name. */
     private static boolean isTimeout(Throwable error) {
+        if (error instanceof InterruptedIOException && "timeout".equals(error.getMessage())) return true; // OkHttp
         return error instanceof SetupError setup
                 ? setup.isTimeout()
                 : error.getClass().getName().endsWith("TimeoutException");

@@ -5,19 +5,15 @@ import cluster.Wait.Seen;
 import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Multiset;
 import hunt.Round;
-import java.io.InterruptedIOException;
-import java.net.http.HttpTimeoutException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.TimeoutException;
-import java.util.stream.Stream;
 import kit.SetupError;
 import kit.verdict.KitFailure;
-import org.apache.commons.lang3.exception.ExceptionUtils;
+import kit.verdict.RequestOutcome;
 
 /**
  * The nodes of a healed cluster must come to list the same voters, and no fewer than before the changes of members. A
@@ -80,13 +76,7 @@ public final class VoterAgreement {
         } catch (KitFailure | InterruptedException e) {
             throw e;
         } catch (Exception e) {
-            if (!isTimeout(e)) refusals.add(node);
+            if (RequestOutcome.of(e) != RequestOutcome.TIMED_OUT) refusals.add(node);
         }
-    }
-
-    /** Whether a node gave no answer, as opposed to a refusal. */
-    public static boolean isTimeout(Exception error) {
-        return Stream.of(TimeoutException.class, InterruptedIOException.class, HttpTimeoutException.class)
-                .anyMatch(type -> ExceptionUtils.indexOfType(error, type) >= 0);
     }
 }

@@ -111,7 +111,10 @@ public final class OwnKeyValue extends OwnNodes implements Driver {
         this.cuttable = cuttable;
         server = own.server();
         changesMembers = own.overrides("addMember");
-        voterLists = new VoterLists(id -> look(() -> server.members(place(id))), c::note);
+        voterLists = new VoterLists(
+                id -> look(() -> server.members(place(id))),
+                id -> super.status(id).view(),
+                c::note);
         for (int id : config.all())
             clients.put(id, c.closeAtEnd(new Clients<>(c.trail(), () -> server.connect(place(id)), process(id))));
         keys = c.closeAtEnd(

@@ -3,14 +3,16 @@ package systems.own;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.IntFunction;
 import kit.Unchecked;
 import kit.verdict.KitFailure;
-import systems.kv.VoterAgreement;
+import kit.verdict.RequestOutcome;
 import systems.log.NodeView;
 
 /** Asks nodes for their voters. Where only a leader can tell, its list stands for those of its followers. */
 final class VoterLists {
     private final Question question;
+    private final IntFunction<NodeView> views;
     private final Consumer<String> notes;
     private final AtomicBoolean hasNoted = new AtomicBoolean();
     private volatile boolean followersAnswer;
@@ -20,8 +22,9 @@ final class VoterLists {
         Set<Integer> ask(int node) throws Exception;
     }
 
-    VoterLists(Question question, Consumer<String> notes) {
+    VoterLists(Question question, IntFunction<NodeView> views, Consumer<String> notes) {
         this.question = question;
+        this.views = views;
         this.notes = notes;
     }
 
@@ -34,15 +37,20 @@ final class VoterLists {
         if (node.isLeader() || node.currentLeader().isEmpty()) return question.ask(node.nodeId());
         try {
             Set<Integer> voters = question.ask(node.nodeId());
-            followersAnswer = true;
+            if (!followersAnswer && stillFollows(node)) followersAnswer = true;
             return voters;
         } catch (KitFailure | InterruptedException e) {
             throw e;
         } catch (Exception e) {
-            if (followersAnswer || VoterAgreement.isTimeout(e)) throw e;
+            if (followersAnswer || RequestOutcome.of(e) == RequestOutcome.TIMED_OUT) throw e;
             if (!hasNoted.getAndSet(true))
                 notes.accept("a follower refuses members(), so the leader's list stands for it: " + e);
             return question.ask(node.currentLeader().getAsInt());
         }
+    }
+
+    /** The node may have won an election before it answered. */
+    private boolean stillFollows(NodeView before) {
+        return views.apply(before.nodeId()).currentLeader().equals(before.currentLeader());
     }
 }

@@ -7,6 +7,8 @@ import static org.hamcrest.Matchers.empty;
 import static org.hamcrest.Matchers.is;
 
 import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.sql.SQLTimeoutException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,17 +22,22 @@ class VoterListsTest {
     private static final Set<Integer> ALL = Set.of(1, 2, 3);
 
     private final List<String> notes = new ArrayList<>();
+    private int leader = 1;
 
     private VoterLists answeredBy(Set<Integer> nodes, Exception ofOthers) {
         VoterLists.Question question = node -> {
             if (nodes.contains(node)) return ALL;
             throw ofOthers;
         };
-        return new VoterLists(question, notes::add);
+        return new VoterLists(question, id -> view(id, leader), notes::add);
     }
 
     private static NodeView followerOfFirst(int id) {
-        return new NodeView(id, true, OptionalInt.of(1), OptionalInt.empty(), Instant.EPOCH);
+        return view(id, 1);
+    }
+
+    private static NodeView view(int id, int leader) {
+        return new NodeView(id, true, OptionalInt.of(leader), OptionalInt.empty(), Instant.EPOCH);
     }
 
     @Test
@@ -42,8 +49,18 @@ class VoterListsTest {
     }
 
     @Test
+    void theAnswerOfANewLeaderDoesNotBindTheFollowers() {
+        VoterLists lists = answeredBy(Set.of(2), new IOException("not the leader"));
+        leader = 2;
+        assertThat(lists.of(followerOfFirst(2)), is(ALL));
+        assertThat(lists.of(view(3, 2)), is(ALL));
+    }
+
+    @Test
     void aHungFollowerIsNotExcused() {
-        assertThat(answeredBy(Set.of(1), new TimeoutException()).of(followerOfFirst(2)), is(empty()));
+        for (Exception timeout :
+                List.of(new TimeoutException(), new InterruptedIOException("timeout"), new SQLTimeoutException()))
+            assertThat("" + timeout, answeredBy(Set.of(1), timeout).of(followerOfFirst(2)), is(empty()));
     }
 
     @Test
