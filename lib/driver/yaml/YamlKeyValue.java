@@ -28,6 +28,7 @@ final class YamlKeyValue extends YamlServer implements KeyValueServer {
                 "compact",
                 "transfer-leader",
                 "membership",
+                "adds-running-members",
                 "transactions",
                 "ranges",
                 "past-reads",
@@ -41,6 +42,7 @@ final class YamlKeyValue extends YamlServer implements KeyValueServer {
         requireFor(
                 "transactions", "ranges", "compact-revisions", "key-watches", "recursive-watches", "one-shot-watches");
         requireFor("ranges", "past-reads", "leases");
+        requireFor("membership", "adds-running-members");
     }
 
     /** Without the needed feature, a hunt would silently leave the others out. */
@@ -78,6 +80,11 @@ final class YamlKeyValue extends YamlServer implements KeyValueServer {
     @Override
     public void addMember(Place via, Place added) throws Exception {
         about(added, "add-member", via);
+    }
+
+    @Override
+    public boolean addsRunningMembers() {
+        return has("adds-running-members");
     }
 
     @Override

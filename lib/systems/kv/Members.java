@@ -95,12 +95,16 @@ public final class Members {
     public void bringIn(int id, Runnable meanwhile) {
         int leader = cluster.waitForLeader(cluster.bounds().failover());
         Status before = cluster.node(leader).status();
-        boolean startsFirst = driver.reconfiguration().filter(Reconfiguration::addsRunningMembers).isPresent();
-        if (!startsFirst) announce(id, leader);
-        meanwhile.run();
-        if (startsFirst) leader = cluster.waitForLeader(cluster.bounds().failover()); // the step may have ended it
-        cluster.node(id).restart();
-        if (startsFirst) announce(id, leader);
+        if (driver.reconfiguration().filter(Reconfiguration::addsRunningMembers).isPresent()) {
+            meanwhile.run();
+            leader = cluster.waitForLeader(cluster.bounds().failover()); // the step may have killed it
+            cluster.node(id).restart();
+            announce(id, leader);
+        } else {
+            announce(id, leader);
+            meanwhile.run();
+            cluster.node(id).restart();
+        }
         if (!driver.foundsItself() && !cluster.has(Capability.AUTO_JOIN)) cluster.client().addLearner(id);
         Set<Integer> voters = new TreeSet<>(before.voters());
         Set<Integer> learners = new TreeSet<>(before.learners());

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import driver.EmbeddedServer;
 import driver.EmbeddedServer.Guarantee;
+import driver.KeyValueServer;
 import driver.Place;
 import driver.SqlServer;
 import java.io.IOException;
@@ -52,6 +53,22 @@ class DriverFileTest {
             default -> InvocationHandler.invokeDefault(proxy, method, arguments);
         };
         return (Place) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {Place.class}, handler);
+    }
+
+    private boolean addsRunningMembers(String features) throws IOException {
+        var store = (KeyValueServer)
+                read("{kind: key-value, command: server, client: client, features: [" + features + "]}");
+        return store.addsRunningMembers();
+    }
+
+    @Test
+    void aFeatureStartsNewMembersBeforeTheyAreAdded() throws IOException {
+        assertThat(addsRunningMembers("membership"), is(false));
+        assertThat(addsRunningMembers("membership, adds-running-members"), is(true));
+        assertThat(
+                assertThrows(IOException.class, () -> addsRunningMembers("adds-running-members"))
+                        .getMessage(),
+                containsString("needs the feature membership"));
     }
 
     @Test
