@@ -1,5 +1,6 @@
 package fault;
 
+import static org.hamcrest.Matchers.describedAs;
 import static org.hamcrest.Matchers.is;
 
 import cluster.LossyDisk;
@@ -92,7 +93,7 @@ public final class BadMoments {
     public boolean check(String id, Steps steps) {
         Optional<String> found = search(steps);
         Object shown = searchedStates.map(states -> states.illustrate(found)).orElse(found);
-        return c.<Object>check(id, shown, is(Optional.empty()));
+        return c.<Object>check(id, shown, describedAs("no crash point that fails a check", is(Optional.empty())));
     }
 
     private Optional<String> replay(SavedState state, Steps steps) {

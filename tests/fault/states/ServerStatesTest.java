@@ -124,6 +124,7 @@ class ServerStatesTest {
     void aLostAcknowledgedWriteGetsItsMissingSyncAndADrawing() {
         Result result = search(RENAME);
         assertThat(failure(result).got(), is("was <Optional[1:end fails 999/state.is-kept]>"));
+        assertThat(failure(result).expected(), is("no crash point that fails a check"));
         assertThat(failure(result).picture(), is(notNullValue()));
         assertThat(result.notes(), hasItem(containsString("would have excluded this state")));
     }
