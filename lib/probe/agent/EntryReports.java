@@ -14,7 +14,7 @@ final class EntryReports {
     /** The keys are the ids of their first functions. */
     private static final TreeMap<Integer, byte[]> EVENTS_OF_CLASSES = new TreeMap<>();
 
-    /** By function id. A map would box the id, and the garbage collector's calls would hide a spin. */
+    /** The reports by function id. A map would box the id, and the garbage collector's calls would hide a spin. */
     private static EntryReports[] ofFunctions = new EntryReports[0];
 
     private final File path;

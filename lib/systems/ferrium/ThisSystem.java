@@ -1,5 +1,6 @@
 package systems.ferrium;
 
+import com.google.common.collect.ImmutableMap;
 import driver.KeyValueServer;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -7,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import kit.ByHand;
 import kit.HuntOptions;
 import kit.KvOptions;
@@ -31,7 +33,7 @@ public final class ThisSystem implements TestedSystem {
     private static final String DRAGONBOAT = "dragonboat";
     private static final String MICRORAFT = "microraft";
     private static final String SOFA_JRAFT = "sofa-jraft";
-    private static final Map<String, String> DRIVERS = Map.of(
+    private static final ImmutableMap<String, String> DRIVERS = ImmutableMap.of(
             MONGODB, "MongoReplicaSet",
             ZOOKEEPER, "ApacheZooKeeper",
             JGROUPS_RAFT, "JGroupsRaft",
@@ -87,17 +89,8 @@ public final class ThisSystem implements TestedSystem {
 
     @Override
     public List<String> targets(Repository repository) {
-        return List.of(
-                REFERENCE,
-                FERRIUM,
-                ETCD,
-                MONGODB,
-                ZOOKEEPER,
-                JGROUPS_RAFT,
-                HASHICORP_RAFT,
-                DRAGONBOAT,
-                MICRORAFT,
-                SOFA_JRAFT);
+        return Stream.concat(Stream.of(REFERENCE, FERRIUM, ETCD), DRIVERS.keySet().stream())
+                .toList();
     }
 
     @Override

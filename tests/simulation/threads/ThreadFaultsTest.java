@@ -4,6 +4,7 @@ import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.empty;
 import static org.hamcrest.Matchers.everyItem;
+import static org.hamcrest.Matchers.greaterThan;
 import static org.hamcrest.Matchers.hasItem;
 import static org.hamcrest.Matchers.hasSize;
 import static org.hamcrest.Matchers.is;
@@ -107,7 +108,9 @@ class ThreadFaultsTest {
     /** At a microsecond for each call, the wait would take 100,000 reports. */
     @Test
     void aSpinThroughAFollowedJavaFunctionLetsTimePass() {
-        assertThat(Integer.parseInt(output(races("reports"))), lessThan(1000));
+        int reports = Integer.parseInt(output(races("reports")));
+        assertThat(reports, greaterThan(256));
+        assertThat(reports, lessThan(1000));
     }
 
     @Test
