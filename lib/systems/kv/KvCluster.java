@@ -44,6 +44,7 @@ public final class KvCluster extends ElectingCluster<KvNode> {
         history = new KvHistory(c.workspace().file(config.name() + "history.jsonl"), c.trail().failedRequests());
         readiness = new Readiness(this, driver);
         network = new LinkFaults(c, driver::links, readiness::idleLinks, waiting, config.bounds().quorumBack());
+        network.causeTrafficBy(() -> waitForWrite(bounds().quorumBack()));
         deployment.useNetwork(network);
         members = new Members(c, driver, this, readiness, waiting);
     }

@@ -29,10 +29,12 @@ public class LinkFaults extends Network {
     private static final Duration TRAFFIC_LIMIT = Duration.ofSeconds(15);
 
     private static final Duration CONNECTION_LIMIT = Duration.ofSeconds(3);
+    private static final Duration HEARTBEAT_LIMIT = Duration.ofSeconds(2);
 
     private final Supplier<String> idle;
     private final Waiting waiting;
     private final Duration healBound;
+    private Runnable replicatedRequest = () -> {};
     private boolean proven;
     private boolean connectionless;
 
@@ -57,6 +59,11 @@ public class LinkFaults extends Network {
         this.idle = idle;
         this.waiting = waiting;
         this.healBound = healBound;
+    }
+
+    /** Sets the request that makes the nodes talk if they are silent while idle, as without heartbeats. */
+    public void causeTrafficBy(Runnable request) {
+        replicatedRequest = request;
     }
 
     /** @deprecated use {@link #cutBetween}: a service's {@code cut(1, 2)} means something else */
@@ -111,12 +118,12 @@ public class LinkFaults extends Network {
         List<Link> all = links().all();
         long before = links().affectedPackets(all).orElseThrow();
         Links.Impaired counting = links().impair(all, new Impairment.Delay(1, 0));
+        Supplier<String> silence =
+                () -> links().affectedPackets(all).orElseThrow() > before ? "" : "no connection and no packet";
         try {
-            Witness.of(
-                    "links carry packets between the nodes",
-                    TRAFFIC_LIMIT,
-                    () -> links().affectedPackets(all).orElseThrow() > before ? "" : "no connection and no packet",
-                    String::isEmpty);
+            if (Patience.lastWhile(
+                    isSilent -> isSilent, HEARTBEAT_LIMIT, () -> !silence.get().isEmpty())) replicatedRequest.run();
+            Witness.of("links carry packets between the nodes", TRAFFIC_LIMIT, silence, String::isEmpty);
         } finally {
             counting.release();
         }

@@ -46,6 +46,7 @@ public class LogCluster extends ElectingCluster<LogNode> {
         topics = new Topics("t" + c.header().id() + "-", driver, config, waiting);
         clients = new Clients(driver, config, appends);
         network = new LinkFaults(c, driver::links, this::idle, waiting, bounds().healInSync());
+        network.causeTrafficBy(this::createTopic);
         deployment.useNetwork(network);
     }
 

@@ -67,9 +67,14 @@ class LinkFaultsTest {
     }
 
     private Result partition(Set<Class<? extends Impairment>> metByPackets) {
+        return partition(new Datagrams(metByPackets), () -> {});
+    }
+
+    private Result partition(Datagrams carrier, Runnable request) {
         return TestCase.run(folder, c -> {
-            Links links = Links.carriedBy(c, _ -> new Datagrams(metByPackets), List.of(link("1", "2"), link("2", "1")));
+            Links links = Links.carriedBy(c, _ -> carrier, List.of(link("1", "2"), link("2", "1")));
             var network = new LinkFaults(c, () -> links, () -> "l1_2" + LinkFaults.NO_CONNECTION, null, Duration.ZERO);
+            network.causeTrafficBy(request);
             network.isolate(1);
             network.release();
             c.check("case.ends", 1, is(1));
@@ -83,6 +88,13 @@ class LinkFaultsTest {
     @Test
     void packetsProveAPartition() {
         Result result = partition(Set.of(Impairment.Delay.class, Impairment.Refusal.class));
+        assertThat(result.reason(), result.verdict(), is(Verdict.PASS));
+    }
+
+    @Test
+    void aRequestProvesTheLinksOfNodesWithoutHeartbeats() {
+        var carrier = new Datagrams(Set.of(Impairment.Refusal.class));
+        Result result = partition(carrier, () -> carrier.packets++);
         assertThat(result.reason(), result.verdict(), is(Verdict.PASS));
     }
 
