@@ -72,7 +72,7 @@ public final class Install {
             if (gone.isEmpty())
                 throw new UsageError(
                         "nothing is installed below " + place.prefix() + "; --prefix names another folder");
-            out.println("gone: "
+            out.println("removed: "
                     + String.join(", ", gone.stream().map(Path::toString).toList()));
             return;
         }

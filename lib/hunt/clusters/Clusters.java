@@ -69,7 +69,7 @@ public final class Clusters {
         this.c = c;
         this.factory = factory;
         Optional<String> noDisks = LossyDisks.unavailable(c);
-        noDisks.ifPresent(reason -> c.announce("no disk faults: " + reason));
+        noDisks.ifPresent(reason -> c.announce("no disk faults on running nodes: " + reason));
         lossyDisks = noDisks.isEmpty();
         probes = new Probes(c);
         probed = c.options().hunt().usesProbes();
