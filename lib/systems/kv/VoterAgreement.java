@@ -30,6 +30,7 @@ public final class VoterAgreement {
     private final Map<Integer, Set<String>> lists = new TreeMap<>();
     private final Multiset<Integer> refusals = HashMultiset.create();
     private int votersBefore;
+    private boolean allAnsweredBefore;
 
     VoterAgreement(Reconfiguration cluster, List<Integer> nodes) {
         this.cluster = cluster;
@@ -38,7 +39,9 @@ public final class VoterAgreement {
 
     /** Must precede the first change of members. Not every node need be a voter. */
     void countVoters() throws InterruptedException {
-        for (int node : nodes) if (lists.isEmpty()) ask(node);
+        lists.clear();
+        for (int node : nodes) ask(node);
+        allAnsweredBefore = lists.size() == nodes.size();
         votersBefore = lists.values().stream().mapToInt(Set::size).findFirst().orElse(0);
     }
 
@@ -61,8 +64,11 @@ public final class VoterAgreement {
         String state = "the voters by node are " + lists;
         if (Set.copyOf(lists.values()).size() > 1) return Seen.notYet(state);
         for (int node : intact)
-            if (!lists.containsKey(node) && refusals.count(node) < REFUSALS_TO_EXEMPT)
+            if (!lists.containsKey(node) && (allAnsweredBefore || refusals.count(node) < REFUSALS_TO_EXEMPT))
                 return Seen.notYet(state + ", and node " + node + " does not answer");
+        // a damaged node is not asked, and may be the leader
+        if (lists.isEmpty() && votersBefore > 0 && intact.equals(nodes))
+            return Seen.notYet("no node lists the voters any more");
         // a server may drop a damaged member by itself
         int least = votersBefore - (nodes.size() - intact.size());
         return Seen.when(

@@ -92,7 +92,7 @@ class VoterAgreementTest {
     void aNodeWhoseFirstRequestsFailIsStillCompared() {
         var questions = new AtomicInteger();
         Result result = run(() -> {
-            if (questions.incrementAndGet() <= 2) throw new IOException("connection reset");
+            if (questions.incrementAndGet() <= 3) throw new IOException("connection reset");
             return STALE;
         });
         assertThat(result.checksWith(Verdict.FAIL).toString(), containsString("3=[2, 3]"));
@@ -113,6 +113,25 @@ class VoterAgreementTest {
         assertThat(result.checksWith(Verdict.FAIL).toString(), containsString("there were 3 before"));
     }
 
+    private static Callable<Set<String>> answeringOnce() {
+        var questions = new AtomicInteger();
+        return () -> {
+            if (questions.incrementAndGet() > 1) throw new IOException("the configuration is corrupt");
+            return ALL;
+        };
+    }
+
+    @Test
+    void aRefusalFailsIfAllNodesUsedToAnswer() {
+        assertThat(run(answeringOnce()).checksWith(Verdict.FAIL).toString(), containsString("node 3 does not answer"));
+    }
+
+    @Test
+    void aClusterWhoseLeaderRefusesTooFails() {
+        Callable<Set<String>> anyNode = answeringOnce();
+        assertThat(run(anyNode, anyNode).checksWith(Verdict.FAIL).toString(), containsString("no node lists"));
+    }
+
     @Test
     void aNodeNeedNotBeAVoter() {
         Result result = run(() -> STALE, () -> STALE);
@@ -127,9 +146,9 @@ class VoterAgreementTest {
     @Test
     void aListMayLag() {
         var questions = new AtomicInteger();
-        Result result = run(() -> questions.incrementAndGet() < 3 ? STALE : ALL);
+        Result result = run(() -> questions.incrementAndGet() < 4 ? STALE : ALL);
         assertThat(result.reason(), result.verdict(), is(Verdict.PASS));
-        assertThat(questions.get(), greaterThan(2));
+        assertThat(questions.get(), greaterThan(3));
     }
 
     @Test
