@@ -54,21 +54,23 @@ record MemberReplacement(KvCluster cluster, Reconfiguration voters, int count, R
     }
 
     private void add(int id, List<Integer> others) {
-        if (voters.addsRunningMembers()) start(id);
-        repeat("node " + id + " is added", id, others, voters::add);
-        if (!voters.addsRunningMembers()) start(id);
-    }
-
-    private void start(int id) {
         KvNode node = cluster.node(id);
+        repeat("node " + id + " is added", id, others, (via, _) -> {
+            if (voters.addsRunningMembers()) startIfDown(node);
+            voters.add(via, id);
+        });
         Wait.until("node " + id + " joins", cluster.bounds().joined(), RETRY, () -> {}, () -> {
-            if (!node.runs()) { // a node may give up if it reaches no member
-                node.process().start();
-                node.process().mayExit();
-            }
+            startIfDown(node);
             return Seen.when(node.isReady(), node.process().logTail());
         });
         node.process().mustRun();
+    }
+
+    /** A node may give up if it reaches no member. */
+    private static void startIfDown(KvNode node) {
+        if (node.runs()) return;
+        node.process().start();
+        node.process().mayExit();
     }
 
     private void repeat(String what, int id, List<Integer> others, Change change) {

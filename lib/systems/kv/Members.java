@@ -98,8 +98,9 @@ public final class Members {
         if (driver.reconfiguration().filter(Reconfiguration::addsRunningMembers).isPresent()) {
             meanwhile.run();
             leader = cluster.waitForLeader(cluster.bounds().failover()); // the step may have killed it
-            cluster.node(id).restart();
+            cluster.node(id).process().start();
             announce(id, leader);
+            cluster.node(id).awaitAnswer(); // it need not answer before it is a member
         } else {
             announce(id, leader);
             meanwhile.run();

@@ -7,15 +7,17 @@ import static org.hamcrest.Matchers.is;
 import deploy.remote.RemoteSite;
 import driver.KeyValueServer;
 import driver.Place;
+import driver.Told;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BooleanSupplier;
 import kit.Result;
 import kit.TestCase;
-import kit.Unchecked;
 import kit.Verdict;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,6 +36,7 @@ class NewMemberTest {
     private static final class Growing extends TinyDriver {
         private final boolean addsRunning;
         private final List<Boolean> wasRunning = new CopyOnWriteArrayList<>();
+        private BooleanSupplier newNodeRuns;
 
         Growing(boolean addsRunning) {
             super("none");
@@ -57,8 +60,14 @@ class NewMemberTest {
         }
 
         @Override
+        public Told tell(Place node) throws IOException {
+            if (node.id() == 3 && wasRunning.isEmpty()) throw new IOException("not a member yet");
+            return super.tell(node);
+        }
+
+        @Override
         public void addMember(Place via, Place added) {
-            wasRunning.add(Unchecked.orElse(false, () -> tell(added) != null));
+            wasRunning.add(newNodeRuns.getAsBoolean());
         }
     }
 
@@ -72,6 +81,7 @@ class NewMemberTest {
         Result result = TestCase.run(temp, List.of(), c -> {
             try (var cluster =
                     new KvCluster(c, new OwnKeyValue(c, RemoteSite.deployment(c), config, own, true, 2), config)) {
+                driver.newNodeRuns = cluster.node(3)::runs;
                 cluster.launch();
                 cluster.members().bringIn(3);
                 cluster.waitForWrite(cluster.bounds().failover());
