@@ -14,7 +14,10 @@ import static org.hamcrest.Matchers.*;
 import static systems.kv.Answer.ACKED;
 import static systems.kv.Answer.value;
 
+import java.util.Set;
 import kit.Case;
+import kit.Patience;
+import org.hamcrest.Matcher;
 import systems.KeyValue;
 import systems.kv.KvCluster;
 
@@ -42,5 +45,13 @@ class KvJoinBesideADeadMember {
         cluster.waitForWrite(cluster.bounds().failover()); // a new leader may count ahead of its last entry
         cluster.waitForCaughtUp(cluster.bounds().caughtUp(), LATE);
         c.check("joined.has-the-data", cluster.node(LATE).held(key).said(), is(value("kept")));
+        // a learner may refuse to list them, and a server may drop the dead one
+        Matcher<Set<Integer>> hasTheSurvivors = anyOf(
+                is(Set.<Integer>of()), hasItems(cluster.others(victim, LATE).toArray(Integer[]::new)));
+        Set<Integer> voters = Patience.lastWhile(
+                not(hasTheSurvivors)::matches,
+                cluster.bounds().caughtUp(),
+                () -> cluster.node(LATE).status().voters());
+        c.check("joined.knows-the-old-voters", voters, hasTheSurvivors);
     }
 }

@@ -98,9 +98,9 @@ public final class Members {
         if (driver.reconfiguration().filter(Reconfiguration::addsRunningMembers).isPresent()) {
             meanwhile.run();
             leader = cluster.waitForLeader(cluster.bounds().failover()); // the step may have killed it
-            cluster.node(id).process().start();
+            cluster.node(id).launch();
             announce(id, leader);
-            cluster.node(id).awaitAnswer(); // it need not answer before it is a member
+            cluster.node(id).awaitReady(); // it need not answer before it is a member
         } else {
             announce(id, leader);
             meanwhile.run();
