@@ -121,8 +121,8 @@ public class LinkFaults extends Network {
         Supplier<String> silence =
                 () -> links().affectedPackets(all).orElseThrow() > before ? "" : "no connection and no packet";
         try {
-            if (Patience.lastWhile(
-                    isSilent -> isSilent, HEARTBEAT_LIMIT, () -> !silence.get().isEmpty())) replicatedRequest.run();
+            String whileIdle = Patience.lastWhile(missing -> !missing.isEmpty(), HEARTBEAT_LIMIT, silence);
+            if (!whileIdle.isEmpty()) replicatedRequest.run();
             Witness.of("links carry packets between the nodes", TRAFFIC_LIMIT, silence, String::isEmpty);
         } finally {
             counting.release();
