@@ -19,6 +19,8 @@ public enum RequestOutcome {
     /** A deadline passed; the request may have taken effect, or may yet. */
     TIMED_OUT;
 
+    private static final List<String> OKHTTP_TIMEOUTS = List.of("timeout", "deadline reached");
+
     /** The result of a request, as a check may receive it. */
     public interface Source {
         RequestOutcome requestOutcome();
@@ -38,9 +40,9 @@ public enum RequestOutcome {
 
     /** The time-out classes of the JDK and of client libraries share no supertype, only the end of their name. */
     private static boolean isTimeout(Throwable error) {
-        if (error instanceof InterruptedIOException && "timeout".equals(error.getMessage())) return true; // OkHttp
-        return error instanceof SetupError setup
-                ? setup.isTimeout()
-                : error.getClass().getName().endsWith("TimeoutException");
+        if (error instanceof SetupError setup) return setup.isTimeout();
+        for (Class<?> type = error.getClass(); type != null; type = type.getSuperclass())
+            if (type.getName().endsWith("TimeoutException")) return true;
+        return error instanceof InterruptedIOException && OKHTTP_TIMEOUTS.contains(String.valueOf(error.getMessage()));
     }
 }
