@@ -19,6 +19,7 @@ import kit.Case;
 import kit.Patience;
 import org.hamcrest.Matcher;
 import systems.KeyValue;
+import systems.kv.Capability;
 import systems.kv.KvCluster;
 
 class KvJoinBesideADeadMember {
@@ -45,9 +46,10 @@ class KvJoinBesideADeadMember {
         cluster.waitForWrite(cluster.bounds().failover()); // a new leader may count ahead of its last entry
         cluster.waitForCaughtUp(cluster.bounds().caughtUp(), LATE);
         c.check("joined.has-the-data", cluster.node(LATE).held(key).said(), is(value("kept")));
-        // a learner may refuse to list them, and a server may drop the dead one
-        Matcher<Set<Integer>> hasTheSurvivors = anyOf(
-                is(Set.<Integer>of()), hasItems(cluster.others(victim, LATE).toArray(Integer[]::new)));
+        // a server may drop the dead one, and a learner may refuse to list any
+        Matcher<Iterable<Integer>> hasTheSurvivors =
+                hasItems(cluster.others(victim, LATE).toArray(Integer[]::new));
+        if (cluster.has(Capability.LEARNER)) hasTheSurvivors = anyOf(hasTheSurvivors, emptyIterable());
         Set<Integer> voters = Patience.lastWhile(
                 not(hasTheSurvivors)::matches,
                 cluster.bounds().caughtUp(),

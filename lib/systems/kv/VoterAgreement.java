@@ -19,8 +19,9 @@ import kit.verdict.RequestOutcome;
  * The nodes of a healed cluster must come to list the same voters, and no fewer than before the changes of members. A
  * wrong list hides until its node leads, and then gives it a wrong quorum.
  */
-public final class VoterAgreement {
+final class VoterAgreement {
     private static final String CHECK = "cluster.voters-agree-in-time";
+    private static final String EVIDENCE = "lists of voters";
     private static final Duration POLL = Duration.ofMillis(100);
     /** Some servers answer only at their leader. But a request may also fail on a connection that a fault has broken. */
     private static final int REFUSALS_TO_EXEMPT = 3;
@@ -31,6 +32,7 @@ public final class VoterAgreement {
     private final Multiset<Integer> refusals = HashMultiset.create();
     private int votersBefore;
     private boolean allAnsweredBefore;
+    private String lastRefusal = "";
 
     VoterAgreement(Reconfiguration cluster, List<Integer> nodes) {
         this.cluster = cluster;
@@ -57,7 +59,9 @@ public final class VoterAgreement {
             for (int node : intact) ask(node);
             return compare(intact);
         });
-        round.checked("lists of voters compared between nodes", lists.size() > 1 ? lists.size() : 0);
+        round.checked(EVIDENCE, lists.size());
+        if (intact.equals(nodes))
+            round.requireEvidence(EVIDENCE, "members were changed, but no node has listed the voters: " + lastRefusal);
     }
 
     private Seen<Boolean> compare(List<Integer> intact) {
@@ -82,7 +86,9 @@ public final class VoterAgreement {
         } catch (KitFailure | InterruptedException e) {
             throw e;
         } catch (Exception e) {
-            if (RequestOutcome.of(e) != RequestOutcome.TIMED_OUT) refusals.add(node);
+            if (RequestOutcome.of(e) == RequestOutcome.TIMED_OUT) return;
+            refusals.add(node);
+            lastRefusal = e.toString();
         }
     }
 }

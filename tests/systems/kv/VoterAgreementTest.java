@@ -133,6 +133,16 @@ class VoterAgreementTest {
     }
 
     @Test
+    void aHuntInWhichNoNodeEverListsTheVotersIsUndecided() {
+        Callable<Set<String>> refusing = () -> {
+            throw new IOException("no such endpoint");
+        };
+        Result result = run(refusing, refusing);
+        assertThat(result.verdict(), is(Verdict.INCONCLUSIVE));
+        assertThat(result.reason(), containsString("no node has listed the voters"));
+    }
+
+    @Test
     void aNodeNeedNotBeAVoter() {
         Result result = run(() -> STALE, () -> STALE);
         assertThat(result.reason(), result.verdict(), is(Verdict.PASS));
