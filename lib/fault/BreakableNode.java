@@ -214,6 +214,11 @@ public class BreakableNode {
         return Node.STOP_LIMIT;
     }
 
+    /** Until its next start, it may exit or restart its own processes, as on a disk that fails. */
+    public void mayCrash() {
+        process.mayExit();
+    }
+
     /** Injects a fault that ends its process, and lasts until a new one answers. */
     protected void endBy(Fault fault) {
         Injected end = fault.in(c);

@@ -32,7 +32,7 @@ final class DiskErrorKind extends DiskKind {
     @Override
     public FaultHandle apply(Case c, Deployment deployment, ScheduleStep step) {
         BreakableNode node = deployment.node(step.number(0));
-        node.process().mayExit();
+        node.mayCrash();
         Injected armed = new DiskError(disk(deployment, step), call).in(c);
         return FaultHandle.of(armed, () -> {
             armed.undo();

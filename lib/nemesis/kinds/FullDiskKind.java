@@ -18,8 +18,8 @@ final class FullDiskKind extends DiskKind {
     @Override
     public FaultHandle apply(Case c, Deployment deployment, ScheduleStep step) {
         BreakableNode node = deployment.node(step.number(0));
+        node.mayCrash();
         Injected full = node.fillDisk();
-        node.process().mayExit();
         return FaultHandle.of(full, () -> {
             full.undo();
             node.launch();

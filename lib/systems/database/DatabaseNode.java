@@ -10,6 +10,7 @@ final class DatabaseNode extends BreakableNode {
     private final Server server;
     private final DamageWatch damage;
     private final Duration startLimit;
+    private volatile boolean isWatched = true;
 
     DatabaseNode(Case c, Server server, DamageWatch damage, Duration startLimit) {
         super(c, server.process().orElseThrow(), server::answers);
@@ -20,9 +21,25 @@ final class DatabaseNode extends BreakableNode {
 
     @Override
     protected void endBy(Fault fault) {
+        stopWatching();
+        super.endBy(fault);
+    }
+
+    @Override
+    public void mayCrash() {
+        stopWatching();
+        super.mayCrash();
+    }
+
+    private void stopWatching() {
         damage.checkForCrashes();
         damage.forget(process);
-        super.endBy(fault);
+        isWatched = false;
+    }
+
+    @Override
+    public boolean returns() {
+        return !isWatched && runs();
     }
 
     /** After SIGTERM, PostgreSQL waits until all clients have left. SIGINT is its fast shutdown. */
@@ -41,6 +58,8 @@ final class DatabaseNode extends BreakableNode {
     public void isBack() {
         boolean restarted = returns();
         super.isBack();
-        if (restarted) damage.started(server);
+        if (!restarted) return;
+        damage.started(server);
+        isWatched = true;
     }
 }
