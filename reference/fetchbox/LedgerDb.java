@@ -23,6 +23,8 @@ final class LedgerDb implements AutoCloseable {
 
     interface Row<T> { T of(ResultSet row) throws SQLException; }
 
+    /** With DELETE, each commit allocates space and syncs, so that any disk fault hits it. */
+    private static final String JOURNAL_MODE = System.getProperty("ledger.journal", "WAL");
     private static final List<String> SCHEMA = List.of("""
         CREATE TABLE IF NOT EXISTS jobs (id TEXT PRIMARY KEY, type TEXT NOT NULL, state INTEGER NOT NULL, accepted INTEGER NOT NULL, idempotency TEXT, created_at TEXT NOT NULL,
         updated_at TEXT NOT NULL, total INTEGER NOT NULL, completed INTEGER NOT NULL, failed INTEGER NOT NULL, manifest_key TEXT NOT NULL, log_partition INTEGER NOT NULL,
@@ -41,7 +43,7 @@ final class LedgerDb implements AutoCloseable {
             config.setBusyTimeout(5000);
             connection = JDBC.createConnection("jdbc:sqlite:" + folder.resolve("ledger.sqlite3"), config.toProperties());
             try (var statement = connection.createStatement()) {
-                statement.execute("PRAGMA journal_mode=WAL");
+                statement.execute("PRAGMA journal_mode=" + JOURNAL_MODE);
                 statement.execute("PRAGMA synchronous=NORMAL");
                 for (var sql : SCHEMA) statement.execute(sql);
             }

@@ -42,10 +42,11 @@ final class EveryFault {
                         is(true));
             else if (!List.of(excused).contains(kind.name())
                     && !kind.has(Trait.DAMAGES_NODE)
-                    && !kind.has(Trait.NEEDS_PROBE))
-                c.step(
-                        kind.name(),
-                        () -> c.check(kind.name() + ".hits", hit(c, cluster.deployment(), kind), is("hit")));
+                    && !kind.has(Trait.NEEDS_PROBE)) apply(c, cluster, kind);
+    }
+
+    static void apply(Case c, Deployed cluster, FaultKind kind) {
+        c.step(kind.name(), () -> c.check(kind.name() + ".hits", hit(c, cluster.deployment(), kind), is("hit")));
     }
 
     private static String hit(Case c, Deployment deployment, FaultKind kind) {

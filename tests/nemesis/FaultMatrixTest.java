@@ -25,6 +25,7 @@ import nemesis.kinds.FaultKinds;
 import nemesis.kinds.Trait;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -52,7 +53,7 @@ class FaultMatrixTest {
     /** A server without peers has only the link from its clients. */
     private static final String NO_PEERS = "cut-one-way";
 
-    @TempDir
+    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path folder;
 
     private void run(String system, List<String> flags, Case.Body body) {
@@ -62,11 +63,12 @@ class FaultMatrixTest {
     }
 
     /** Two releases of a JBang script, which differ in a system property. */
-    private List<String> twoReleases(String script) throws IOException {
+    private List<String> twoReleases(String script, String... jvmOptions) throws IOException {
         List<String> words = new ArrayList<>(Script.of(script, Repository.find(), Map.of()).command().stream()
                 .map(word -> "'" + word + "'")
                 .toList());
         words.add(1, "-Drelease=\"$0\"");
+        words.addAll(1, List.of(jvmOptions));
         return EveryFault.twoReleases(
                 folder,
                 Files.writeString(
@@ -84,7 +86,10 @@ class FaultMatrixTest {
                     .upgradable()
                     .start();
             try (var _ = BlobClients.on(c, cluster)) {
-                EveryFault.apply(c, cluster);
+                EveryFault.apply(c, cluster, "clock-skew");
+                // the first request after a start loads SQLite, whose driver runs uname: a short-lived program
+                cluster.node(1).blobs().put(cluster.path("first"), c.bytes(1));
+                EveryFault.apply(c, cluster, FaultKinds.named("clock-skew"));
             }
         });
     }
@@ -123,7 +128,7 @@ class FaultMatrixTest {
 
     @Test
     void pipeline() throws IOException {
-        run("fetchbox", twoReleases("reference/fetchbox.java"), c -> {
+        run("fetchbox", twoReleases("reference/fetchbox.java", "-Dledger.journal=DELETE"), c -> {
             var box = FetchBox.pipeline(c).links().onLossyDisks().upgradable().start();
             var jobs = ManyJobs.on(c, box);
             try (var poster = Executors.newSingleThreadScheduledExecutor()) {
