@@ -58,8 +58,11 @@ public class EtcdPanicsAtRemoval {
                     .replaceAll("(?s).*\"member_id\": ?\"(\\d+)\".*", "$1");
             String compaction = "{\"revision\":" + REVISIONS + ",\"physical\":" + physical + "}";
             var reply =
-                    HTTP.sendAsync(second.request("kv/compaction", compaction), HttpResponse.BodyHandlers.discarding());
+                    HTTP.sendAsync(second.request("kv/compaction", compaction), HttpResponse.BodyHandlers.ofString());
             Thread.sleep(300); // the compaction has begun, and takes seconds
+            if (physical && reply.isDone())
+                throw new IllegalStateException("the compaction ended before the removal: "
+                        + reply.get().body());
             first.post("cluster/member/remove", "{\"ID\":\"" + id + "\"}");
             if (!second.process.waitFor(20, TimeUnit.SECONDS)) throw new TimeoutException("the removed member runs on");
             reply.cancel(true);
