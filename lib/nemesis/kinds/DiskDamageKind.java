@@ -51,7 +51,7 @@ final class DiskDamageKind extends DiskKind {
                 new DiskDamage(disk(deployment, step), type, step.numbers().getLast()).in(c);
         return FaultHandle.of(damage, () -> {
             node.launch();
-            node.process().mayExit();
+            node.mayCrash();
         });
     }
 }

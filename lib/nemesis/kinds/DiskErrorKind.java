@@ -48,7 +48,6 @@ final class DiskErrorKind extends DiskKind {
         node.process().stopWithin(Duration.ZERO); // it may be exiting just now
         whileDown.run();
         node.launch();
-        if (has(Trait.DAMAGES_NODE) && deployment.ids().size() >= 3)
-            node.process().mayExit();
+        if (has(Trait.DAMAGES_NODE) && deployment.ids().size() >= 3) node.mayCrash();
     }
 }
