@@ -88,7 +88,8 @@ class FaultMatrixTest {
             try (var _ = BlobClients.on(c, cluster)) {
                 EveryFault.apply(c, cluster, "clock-skew");
                 // the first request after a start loads SQLite, whose driver runs uname: a short-lived program
-                cluster.node(1).blobs().put(cluster.path("first"), c.bytes(1));
+                var first = cluster.node(1).blobs().put(cluster.path("first"), c.bytes(1));
+                c.require("put.answers-201", first.status(), is(201));
                 EveryFault.apply(c, cluster, FaultKinds.named("clock-skew"));
             }
         });
