@@ -21,6 +21,7 @@ import kit.TextFile;
 import kit.Unchecked;
 import kit.UsageError;
 import kit.cli.Commands;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -32,6 +33,7 @@ import runner.Selector;
 import suite.TestCommand;
 
 /** Each command line in a help text or in the manual parses, and names cases that exist. */
+@Tag("long")
 class ShownCommandsTest {
     private static final Repository REPOSITORY = Repository.find();
     private static final List<CaseFile> CASES = CaseFile.all(REPOSITORY);

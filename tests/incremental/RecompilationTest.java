@@ -9,11 +9,13 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Each way in which an edit reaches files that were not edited. */
+@Tag("long")
 class RecompilationTest {
     /** A title with the number of recompiled files or "error", the classes before, and after "+" the edited ones. */
     private static final String SCENARIOS = """

@@ -23,6 +23,7 @@ import toxiproxy.EmbeddedToxiproxy;
 import toxiproxy.ProxySpec;
 
 /** Released members that no case calls still work for the programs of users. */
+@Tag("long")
 class ReleasedMembersTest {
     @TempDir
     private Path temp;
@@ -99,7 +100,6 @@ class ReleasedMembersTest {
         }
     }
 
-    @Tag("long")
     @Test
     void aBrokerTellsWhereItRuns() {
         var result = TestCase.run(temp, c -> {

@@ -11,10 +11,12 @@ import java.util.List;
 import java.util.Map;
 import kit.Result;
 import kit.cli.Commands;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import simulation.site.SavedRun;
 
 /** Cases without a server under {@code --simulate}. */
+@Tag("long")
 class SimulatedCaseTest {
     private static final String NAME = "001_waits";
     private static final String WAITS_AND_READS = """

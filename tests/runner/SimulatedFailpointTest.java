@@ -4,12 +4,14 @@ import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.is;
 
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import simulation.Programs;
 import simulation.failpoint.LedgerScenario;
 import simulation.threads.BankScenario;
 
 /** A case's side of the simulated probes and disks. */
+@Tag("long")
 class SimulatedFailpointTest {
     private static final String NAME = "001_ledger";
 

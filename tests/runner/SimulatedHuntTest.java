@@ -12,10 +12,12 @@ import java.util.stream.Collectors;
 import kit.Repository;
 import kit.Result;
 import kit.text.Json;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import simulation.site.SavedRun;
 
 /** Simulated hunts of one run each, on an idle process whose workload is faked. */
+@Tag("long")
 class SimulatedHuntTest {
     private static final String NAME = "001_hunts";
     private static final String UNTAGGED = "//TIMEOUT 900";

@@ -25,11 +25,13 @@ import java.util.concurrent.atomic.AtomicInteger;
 import kit.ChildProcess;
 import kit.Verdict;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Tag("long")
 class CommandRunTest {
     private static final FolderCheck NOT_EMPTY = (folder, _) -> Files.size(folder.resolve("f")) > 0;
 

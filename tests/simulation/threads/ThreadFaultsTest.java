@@ -16,12 +16,14 @@ import java.util.List;
 import kit.ChildProcess;
 import kit.os.ClassPath;
 import kit.simulated.Simulator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import probe.ProbeService;
 import simulation.Programs;
 import simulation.Simulation;
 import simulation.kernel.Kernel;
 
+@Tag("long")
 class ThreadFaultsTest {
     /** The catalog has the first number. */
     private static final String PROBE = "2";

@@ -24,6 +24,7 @@ import kit.Result;
 import kit.TestCase;
 import kit.Unchecked;
 import kit.Verdict;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,6 +35,7 @@ import workload.Op;
 import workload.OpHistory;
 import workload.Workload;
 
+@Tag("long")
 class ServiceHuntTest {
     @TempDir
     private Path folder;
