@@ -609,3 +609,14 @@ bugs:
       check: 'recovery\.keeps-synced-writes|integrity\.check-passes|requests\.succeed'
       text: 'missing write|X0X62|X0Y55|restoreLongRecordFromSlot'
       steps: '(?s)(compress-in-place|truncate-end).*power-(loss|off)'
+
+  h2-stale-chunk-copy:
+    product: h2
+    summary: After a kill during a compaction, the next commit overwrites a live chunk.
+    affected: 2.4.240
+    also: "2.3.232"
+    report: no report found
+    symptom:
+      check: 'recovery\.keeps-synced-writes'
+      text: 'after an earlier crash'
+      steps: 'crash-state \S+ compact-file: [^\n]*truncate'
