@@ -18,8 +18,15 @@ final class FileWarnings {
 
     private FileWarnings() {}
 
-    /** Returns lines to append to a counterexample, with paths relative to the data folder. */
-    static String in(List<Path> logs, Path dataFolder) {
+    /** Each counterexample gets the warnings, because a ledger judges each on its own. */
+    static List<String> appendTo(List<String> counterexamples, List<Path> logs, Path dataFolder) {
+        if (counterexamples.isEmpty()) return counterexamples;
+        String warnings = in(logs, dataFolder);
+        return counterexamples.stream().map(text -> text + warnings).toList();
+    }
+
+    /** Returns the lines to append, with paths relative to the data folder. */
+    private static String in(List<Path> logs, Path dataFolder) {
         String prefix = dataFolder + "/";
         return logs.stream()
                 .flatMap(log -> TextFile.tail(log, TAIL_BYTES).stream())

@@ -10,7 +10,6 @@ import driver.NotTaken;
 import driver.QueueServer.Feature;
 import hunt.Counterexamples;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -207,8 +206,7 @@ final class QueueWorkload implements Workload {
     }
 
     void checkDrained(Case c) {
-        List<String> lost = new ArrayList<>(history.lostOutside(keepsBacklog ? Set.of(BACKLOG) : Set.of()));
-        if (!lost.isEmpty()) lost.set(0, lost.getFirst() + queues.fileWarnings());
+        List<String> lost = queues.withFileWarnings(history.lostOutside(keepsBacklog ? Set.of(BACKLOG) : Set.of()));
         var delivered = none("each confirmed message reaches a consumer");
         c.check(
                 "history.none-lost",

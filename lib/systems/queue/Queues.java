@@ -134,9 +134,9 @@ public final class Queues extends DrivenCluster<QueueServer, QueueClient> {
         });
     }
 
-    String fileWarnings() {
+    List<String> withFileWarnings(List<String> losses) {
         List<Path> logs = processes.nodes().stream().map(Node::log).toList();
-        return FileWarnings.in(logs, c.workspace().dataFolder());
+        return FileWarnings.appendTo(losses, logs, c.workspace().dataFolder());
     }
 
     /** Arguments for messages that two consumers had at once; faults may cause that, so a quiet case asks. */

@@ -23,19 +23,21 @@ class ArtemisPagingTest {
     @TempDir
     Path folder;
 
-    private boolean excusesLossAfter(String line) throws IOException {
+    private long excusedLossesAfter(String line) throws IOException {
         Path log = Files.writeString(folder.resolve("n1.log"), "INFO using " + folder + "/n1\n" + line + "\n");
-        String got = "lost message of backlog:" + FileWarnings.in(List.of(log), folder);
+        List<String> losses = List.of("lost message of backlog: m1", "lost message of backlog: m2");
         Ledger.Row row = Ledger.of(Repository.find(), "Artemis").rows().get("717/history.none-lost");
-        return row.got().stream().anyMatch(known -> known.is(got));
+        return FileWarnings.appendTo(losses, List.of(log), folder).stream()
+                .filter(got -> row.got().stream().anyMatch(known -> known.is(got)))
+                .count();
     }
 
     @Test
-    void theLedgerExcusesALossOnlyAfterTheWarningOfItsCause() throws IOException {
+    void theLedgerExcusesEachLossOnlyAfterTheWarningOfItsCause() throws IOException {
         String paging = folder + "/n1/data/paging/1";
-        assertThat(excusesLossAfter("[main] WARN AMQ222285: File address.txt at " + paging + " is empty."), is(true));
-        assertThat(excusesLossAfter("[main] WARN cannot read " + paging), is(false));
-        assertThat(excusesLossAfter(""), is(false));
+        assertThat(excusedLossesAfter("[main] WARN AMQ222285: File address.txt at " + paging + " is empty."), is(2L));
+        assertThat(excusedLossesAfter("[main] WARN cannot read " + paging), is(0L));
+        assertThat(excusedLossesAfter(""), is(0L));
     }
 
     @Test
