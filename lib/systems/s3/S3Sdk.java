@@ -76,7 +76,7 @@ public final class S3Sdk implements AutoCloseable {
         keys = server.sessionToken().isEmpty()
                 ? AwsBasicCredentials.create(server.accessKeyId(), server.secretAccessKey())
                 : AwsSessionCredentials.create(server.accessKeyId(), server.secretAccessKey(), server.sessionToken());
-        exchanges = new RecordingHttpClient(name, client(server), listener);
+        exchanges = new RecordingHttpClient(name, new CoalescingHttpClient(client(server)), listener);
         client = settled(framed)
                 .endpointOverride(URI.create(server.endpoint()))
                 .region(Region.of(server.region()))
