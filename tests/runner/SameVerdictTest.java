@@ -93,14 +93,18 @@ class SameVerdictTest {
             assertThat(said.text(), containsString("org.postgresql:postgresql:42.7.3 has no effect"));
     }
 
+    /** This confirms the expected values. In the gate, WrapperKitTest checks the handover to JBang. */
     @Test
-    void eachWayAgreesWithStockJbang() throws IOException {
+    @Tag("nightly")
+    void stockJbangGivesTheExpectedValues() throws IOException {
+        for (String file : writeCases()) assertPasses("yes", Stream.of("run", file));
+    }
+
+    @Test
+    void eachOfOurWaysGivesTheExpectedValues() throws IOException {
         List<String> files = writeCases();
         try {
-            for (String file : files) {
-                assertPasses("yes", Stream.of("run", file));
-                assertPasses("yes", Stream.of(file));
-            }
+            for (String file : files) assertPasses("yes", Stream.of(file));
             for (String runner : List.of("/run_all.java", "/casebook.java"))
                 assertPasses(
                         "yes",

@@ -37,7 +37,9 @@ class ExamplesTest {
     @TempDir
     Path folder;
 
+    /** In the gate, ServiceTest applies these faults, and HuntCommandTest finds and fixes one of the bugs. */
     @Test
+    @Tag("nightly")
     void eachCaseFindsTheBugAndNothingElse() throws Exception {
         for (String program : List.of("python3", "node"))
             assumeTrue(OperatingSystem.onPath(program).isPresent(), "no " + program + " on the PATH");
