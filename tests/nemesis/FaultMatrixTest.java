@@ -202,7 +202,9 @@ class FaultMatrixTest {
         run("coordination", List.of("--target", "zookeeper@3.9.4,3.9.5"), c -> {
             var cluster = Coordination.start(c, Need.LINKS, Need.LOSSY_DISKS, Need.TWO_RELEASES);
             cluster.work();
-            EveryFault.apply(c, cluster, "full-disk");
+            EveryFault.apply(c, cluster, "full-disk", "kill", "stop");
+            // after the power losses: ZooKeeper leaves the log of an ended process unsynced (servers.md)
+            for (String end : List.of("kill", "stop")) EveryFault.apply(c, cluster, FaultKinds.named(end));
             // without a restart: ZooKeeper may refuse the log that it wrote on a full disk
             cluster.node(1).process().mayExit();
             try (var _ = cluster.node(1).fillDisk()) {
