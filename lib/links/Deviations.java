@@ -69,24 +69,9 @@ final class Deviations {
         Duration least = least(impairments, link.question().bytes(paddingBytes).length);
         Probe probe = Probe.of(link.listen(), link.question(), paddingBytes, ANSWER_LIMIT.plus(least.multipliedBy(2)));
         if (probe.answersAfter(least) || hungUpFor(link, probe)) return null;
-        if (probe.outcome() == Outcome.ANSWERS && answersUnasked(link)) return null;
+        if (probe.outcome() == Outcome.ANSWERS && GreetingProbe.isNeededFor(link)
+            && !GreetingProbe.reactsWithin(link, paddingBytes, least)) return null;
         return link + ": " + probe + ", though it should answer" + (least.isZero() ? "" : " after " + least.toMillis() + " ms");
-    }
-
-    /** A greeting that passes for an answer does not wait for the question, so its time says nothing of the link. */
-    private static boolean answersUnasked(Link link) {
-        Question unsent = new Question() {
-            @Override
-            public byte[] bytes(int paddingBytes) {
-                return new byte[0];
-            }
-
-            @Override
-            public boolean isAnsweredBy(byte[] soFar) {
-                return link.question().isAnsweredBy(soFar);
-            }
-        };
-        return Probe.of(link.upstream(), unsent, 0, SILENCE).outcome() == Outcome.ANSWERS;
     }
 
     /** Delays add up; the time that a throttled question takes is part of them. */
