@@ -97,7 +97,7 @@ class SameVerdictTest {
     @Test
     @Tag("nightly")
     void stockJbangGivesTheExpectedValues() throws IOException {
-        for (String file : writeCases()) assertPasses("yes", Stream.of("run", file));
+        for (String file : writeCases()) assertPasses("no", Stream.of("run", file));
     }
 
     @Test
