@@ -22,7 +22,7 @@ public class H2OverwritesMovedChunk {
     private static final int STORES = 100;
     private static final int COMMITS = 19;
 
-    /** What a kill before each truncation would leave. */
+    /** A copy of the file from before each truncation, as a kill would leave it. */
     private static final List<byte[]> beforeTruncations = new ArrayList<>();
 
     public static void main(String[] args) throws IOException {
