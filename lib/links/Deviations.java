@@ -61,6 +61,8 @@ final class Deviations {
         if (due.isEmpty()) return ofAnswer(link, impairments);
         Probe probe = Probe.of(link.listen(), link.question(), 0, due.contains(Outcome.SILENT) ? SILENCE.plus(least(impairments, 0)) : ANSWER_LIMIT);
         if (due.contains(probe.outcome()) || !due.contains(Outcome.REFUSED) && hungUpFor(link, probe)) return null;
+        // A silent link drops the greeting of a server that then hangs up, but passes the close on.
+        if (due.contains(Outcome.SILENT) && probe.outcome() == Outcome.CLOSED && GreetingProbe.speaksFirst(link, probe)) return null;
         return link + ": " + probe + ", though it should be so that it " + due.getFirst();
     }
 
@@ -69,7 +71,7 @@ final class Deviations {
         Duration least = least(impairments, link.question().bytes(paddingBytes).length);
         Probe probe = Probe.of(link.listen(), link.question(), paddingBytes, ANSWER_LIMIT.plus(least.multipliedBy(2)));
         if (probe.answersAfter(least) || hungUpFor(link, probe)) return null;
-        if (probe.outcome() == Outcome.ANSWERS && GreetingProbe.isNeededFor(link)
+        if (probe.outcome() == Outcome.ANSWERS && GreetingProbe.speaksFirst(link, probe)
             && !GreetingProbe.reactsWithin(link, paddingBytes, least)) return null;
         return link + ": " + probe + ", though it should answer" + (least.isZero() ? "" : " after " + least.toMillis() + " ms");
     }

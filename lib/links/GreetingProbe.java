@@ -13,14 +13,14 @@ import kit.os.Sockets;
 final class GreetingProbe {
     private static final Duration GREETING_LIMIT = Duration.ofSeconds(1);
     /** For the rest of a greeting that comes in several writes. */
-    private static final Duration GREETING_TIME = Duration.ofMillis(200);
+    private static final Duration GREETING_TIME = Duration.ofMillis(400);
 
-    private static final Duration SCHEDULING_MARGIN = Duration.ofMillis(300);
+    private static final Duration SCHEDULING_MARGIN = Duration.ofMillis(200);
 
     private GreetingProbe() {}
 
-    /** Whether the server seems to answer the link's question before it was sent. */
-    static boolean isNeededFor(Link link) {
+    /** Whether the server seems to answer before it is asked. A slow server gets more time, as the probe shows. */
+    static boolean speaksFirst(Link link, Probe probe) {
         Question unsent = new Question() {
             @Override
             public byte[] bytes(int paddingBytes) {
@@ -32,26 +32,25 @@ final class GreetingProbe {
                 return link.question().isAnsweredBy(soFar);
             }
         };
-        return Probe.of(link.upstream(), unsent, 0, GREETING_LIMIT).outcome() == Outcome.ANSWERS;
+        Duration limit = GREETING_LIMIT.plusNanos(2 * probe.tookNanos());
+        return Probe.of(link.upstream(), unsent, 0, limit).outcome() == Outcome.ANSWERS;
     }
 
-    /** A second connection that asks nothing tells a reaction from a heartbeat or an idle timeout. */
+    /** A second connection asks nothing, and listens earlier and longer. What it hears, too, was no reaction. */
     static boolean reactsWithin(Link link, int paddingBytes, Duration limit) {
-        Optional<Duration> reaction = timeReaction(link, link.question().bytes(paddingBytes), limit);
-        return reaction.isPresent()
-                && timeReaction(
-                                link,
-                                new byte[0],
-                                reaction.get().multipliedBy(2).plus(SCHEDULING_MARGIN))
-                        .isEmpty();
+        byte[] question = link.question().bytes(paddingBytes);
+        Optional<Duration> reaction = timeReaction(link, GREETING_TIME.plus(SCHEDULING_MARGIN), question, limit);
+        if (reaction.isEmpty()) return false;
+        Duration window = reaction.get().plus(SCHEDULING_MARGIN).multipliedBy(2);
+        return timeReaction(link, GREETING_TIME, new byte[0], window).isEmpty();
     }
 
     /** The time from a request after the greeting to the next byte or the connection's end, if it is below the limit. */
-    private static Optional<Duration> timeReaction(Link link, byte[] request, Duration limit) {
+    private static Optional<Duration> timeReaction(Link link, Duration greetingTime, byte[] request, Duration limit) {
         long start = System.nanoTime();
         try (Socket socket = Sockets.connect(link.listen(), (int) Deviations.ANSWER_LIMIT.toMillis())) {
             socket.setTcpNoDelay(true);
-            skipGreeting(socket);
+            skipGreeting(socket, greetingTime);
             socket.setSoTimeout((int) limit.toMillis());
             start = System.nanoTime();
             socket.getOutputStream().write(request);
@@ -64,11 +63,11 @@ final class GreetingProbe {
         return Optional.of(Duration.ofNanos(System.nanoTime() - start)).filter(took -> took.compareTo(limit) < 0);
     }
 
-    private static void skipGreeting(Socket socket) throws IOException {
+    private static void skipGreeting(Socket socket, Duration greetingTime) throws IOException {
         socket.setSoTimeout((int) Deviations.ANSWER_LIMIT.toMillis());
         InputStream in = socket.getInputStream();
         if (in.read() < 0) return;
-        Unchecked.await(() -> Thread.sleep(GREETING_TIME));
+        Unchecked.await(() -> Thread.sleep(greetingTime));
         in.skipNBytes(in.available());
     }
 }

@@ -14,18 +14,23 @@ import java.util.List;
 import kit.TestCase;
 import kit.Unchecked;
 import kit.Verdict;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import toxiproxy.Powerless;
 
 /** Some servers speak before they are asked, as NATS and MySQL do. */
+@Tag("long")
 class GreetingServerTest {
     @TempDir
     private Path folder;
 
-    enum AfterGreeting {
+    enum Behavior {
         ECHOES,
+        GREETS_LATE,
+        GREETS_IN_TWO_PARTS,
         CLOSES_WHEN_ASKED,
         CLOSES_AT_ONCE,
         SENDS_HEARTBEATS,
@@ -34,17 +39,23 @@ class GreetingServerTest {
 
     @ParameterizedTest
     @EnumSource
-    void itsLinkCanBeDelayed(AfterGreeting behavior) throws IOException {
-        delay(behavior, true);
+    void itsLinkCanBeDelayed(Behavior behavior) throws IOException {
+        impair(behavior, new Impairment.Delay(behavior == Behavior.GREETS_LATE ? 1500 : 500, 0), true);
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"ECHOES", "CLOSES_WHEN_ASKED"})
-    void aDelayWithoutEffectIsReported(AfterGreeting behavior) throws IOException {
-        delay(behavior, false);
+    @EnumSource(names = {"ECHOES", "GREETS_IN_TWO_PARTS", "CLOSES_WHEN_ASKED"})
+    void aDelayWithoutEffectIsReported(Behavior behavior) throws IOException {
+        impair(behavior, new Impairment.Delay(2000, 0), false);
     }
 
-    private void delay(AfterGreeting behavior, boolean effective) throws IOException {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void silenceIsVerifiedThoughTheServerHangsUp(boolean effective) throws IOException {
+        impair(Behavior.CLOSES_AT_ONCE, new Impairment.Silence(), effective);
+    }
+
+    private void impair(Behavior behavior, Impairment impairment, boolean effective) throws IOException {
         try (var server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
             Thread.ofVirtual().start(() -> Unchecked.quietly(() -> serve(server, behavior)));
             var result = TestCase.run(folder, List.of(), c -> {
@@ -53,28 +64,34 @@ class GreetingServerTest {
                 Link link =
                         Link.of("1", "2", "peer", front.address(), "127.0.0.1:" + server.getLocalPort(), Question.HTTP);
                 Links links = Links.open(c, List.of(link));
-                var delayed = links.impair(List.of(link), new Impairment.Delay(500, 0));
+                var impaired = links.impair(List.of(link), impairment);
                 if (!effective) Powerless.toxics(links.server(), link.name());
                 c.check("deviations.are-reported", links.deviations(), hasSize(effective ? 0 : 1));
-                delayed.release();
+                impaired.release();
             });
             assertEquals(Verdict.PASS, result.verdict(), result.reason());
         }
     }
 
-    private static void serve(ServerSocket server, AfterGreeting behavior) throws IOException {
+    private static void serve(ServerSocket server, Behavior behavior) throws IOException {
         while (true) {
             Socket client = server.accept();
             Thread.ofVirtual().start(() -> Unchecked.quietly(() -> greet(client, behavior)));
         }
     }
 
-    private static void greet(Socket client, AfterGreeting behavior) throws IOException, InterruptedException {
+    private static void greet(Socket client, Behavior behavior) throws IOException, InterruptedException {
         try (client) {
             OutputStream out = client.getOutputStream();
+            if (behavior == Behavior.GREETS_LATE) Thread.sleep(1100);
             out.write('!');
             switch (behavior) {
-                case ECHOES -> client.getInputStream().transferTo(out);
+                case GREETS_IN_TWO_PARTS -> {
+                    Thread.sleep(100);
+                    out.write('!');
+                    client.getInputStream().transferTo(out);
+                }
+                case ECHOES, GREETS_LATE -> client.getInputStream().transferTo(out);
                 case CLOSES_WHEN_ASKED -> client.getInputStream().read();
                 case CLOSES_AT_ONCE -> {
                     client.shutdownOutput();
