@@ -1,19 +1,29 @@
 package systems.queue;
 
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import kit.TextFile;
+import kit.Unchecked;
 import kit.text.Secrets;
 import org.apache.commons.lang3.StringUtils;
 
 /** Finds the warnings of brokers about their own files. They often explain a loss, and a ledger row can name them. */
 final class FileWarnings {
     private static final Pattern WARNING = Pattern.compile("(?i)\\b(warn|warning|wrn|error|err)\\b.*");
-    private static final int TAIL_BYTES = 1 << 20;
-    private static final int MAX_LINES = 3;
+    /** Numbers and UUIDs. Digits that end a word, as in a message code, are not among them. */
+    private static final Pattern NUMBER = Pattern.compile("\\b\\p{XDigit}+\\b");
+
+    private static final int MAX_LINES = 10;
     private static final int MAX_LINE_CHARS = 200;
 
     private FileWarnings() {}
@@ -25,18 +35,29 @@ final class FileWarnings {
         return counterexamples.stream().map(text -> text + warnings).toList();
     }
 
-    /** Returns the lines to append, with paths relative to the data folder. */
+    /** Returns the lines to append: one of each kind, so that a warning about many files hides no other. */
     private static String in(List<Path> logs, Path dataFolder) {
-        String prefix = dataFolder + "/";
-        return logs.stream()
-                .flatMap(log -> TextFile.tail(log, TAIL_BYTES).stream())
-                .filter(line -> line.contains(prefix))
-                .map(line -> WARNING.matcher(TextFile.plain(line).replace(prefix, "")))
-                .filter(Matcher::find)
-                .map(warning ->
-                        "\n  A node logged: " + StringUtils.abbreviate(Secrets.mask(warning.group()), MAX_LINE_CHARS))
-                .distinct()
+        Map<String, String> byKind = new LinkedHashMap<>();
+        for (Path log : logs)
+            for (String warning : Unchecked.orElse(List.<String>of(), () -> read(log, dataFolder + "/")))
+                byKind.putIfAbsent(NUMBER.matcher(warning).replaceAll("#"), warning);
+        return byKind.values().stream()
                 .limit(MAX_LINES)
+                .map(warning -> "\n  A node logged: " + StringUtils.abbreviate(Secrets.mask(warning), MAX_LINE_CHARS))
                 .collect(Collectors.joining());
+    }
+
+    /** Returns the warnings that name a path with the prefix, without that prefix. A log need not be valid UTF-8. */
+    private static List<String> read(Path log, String prefix) throws IOException {
+        try (var reader =
+                new BufferedReader(new InputStreamReader(Files.newInputStream(log), StandardCharsets.UTF_8))) {
+            return reader.lines()
+                    .filter(line -> line.contains(prefix))
+                    .map(line -> WARNING.matcher(TextFile.plain(line).replace(prefix, "")))
+                    .filter(Matcher::find)
+                    .map(Matcher::group)
+                    .distinct()
+                    .toList();
+        }
     }
 }

@@ -41,6 +41,16 @@ class ArtemisPagingTest {
     }
 
     @Test
+    void neitherOtherWarningsNorALongLogHideTheCause() throws IOException {
+        String cause = "WARN AMQ222285: File address.txt at " + folder + "/n1/data/paging/1 is empty.\n";
+        var others = new StringBuilder();
+        for (int file = 0; file < 50; file++)
+            others.append("WARN %s/n1/journal/%s.amq is truncated\n".formatted(folder, file));
+        assertThat(excusedLossesAfter(others + cause), is(2L));
+        assertThat(excusedLossesAfter(cause + "INFO client connected\n".repeat(100_000)), is(2L));
+    }
+
+    @Test
     void theFirstClusterOfAHuntPagesASmallBacklog() {
         List<String> files = new ArrayList<>();
         var result = TestCase.runOn("queue", folder, List.of("--nodes", "1", "--timeout", "600"), c -> {
