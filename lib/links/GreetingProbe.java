@@ -36,10 +36,13 @@ final class GreetingProbe {
         return Probe.of(link.upstream(), unsent, 0, limit).outcome() == Outcome.ANSWERS;
     }
 
-    /** A second connection asks nothing, and listens earlier and longer. What it hears, too, was no reaction. */
+    /** A last connection asks nothing, and listens earlier and longer. What it hears, too, was no reaction. */
     static boolean reactsWithin(Link link, int paddingBytes, Duration limit) {
         byte[] question = link.question().bytes(paddingBytes);
-        Optional<Duration> reaction = timeReaction(link, GREETING_TIME.plus(SCHEDULING_MARGIN), question, limit);
+        Duration askAfter = GREETING_TIME.plus(SCHEDULING_MARGIN);
+        if (timeReaction(link, askAfter, question, limit).isEmpty()) return false;
+        // That may have been a heartbeat from a shared timer. If so, the next two connections both begin at a tick.
+        Optional<Duration> reaction = timeReaction(link, askAfter, question, limit);
         if (reaction.isEmpty()) return false;
         Duration window = reaction.get().plus(SCHEDULING_MARGIN).multipliedBy(2);
         return timeReaction(link, GREETING_TIME, new byte[0], window).isEmpty();

@@ -2,6 +2,7 @@ package links;
 
 import static org.hamcrest.Matchers.hasSize;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import cluster.Port;
 import java.io.IOException;
@@ -10,11 +11,17 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import kit.TestCase;
 import kit.Unchecked;
 import kit.Verdict;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -53,6 +60,30 @@ class GreetingServerTest {
     @ValueSource(booleans = {true, false})
     void silenceIsVerifiedThoughTheServerHangsUp(boolean effective) throws IOException {
         impair(Behavior.CLOSES_AT_ONCE, new Impairment.Silence(), effective);
+    }
+
+    @Test
+    void aHeartbeatFromASharedTimerIsNoReaction() throws IOException {
+        try (var server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+                var timer = Executors.newSingleThreadScheduledExecutor()) {
+            Thread.ofVirtual().start(() -> Unchecked.quietly(() -> serveWithSharedTimer(server, timer)));
+            String address = "127.0.0.1:" + server.getLocalPort();
+            Link link = Link.of("1", "2", "peer", address, address, Question.HTTP);
+            assertFalse(GreetingProbe.reactsWithin(link, 0, Duration.ofMillis(500)));
+        }
+    }
+
+    /** It never replies. The first heartbeat comes just after the first client's question. */
+    private static void serveWithSharedTimer(ServerSocket server, ScheduledExecutorService timer) throws IOException {
+        List<Socket> clients = new CopyOnWriteArrayList<>();
+        Runnable heartbeat = () -> clients.forEach(
+                client -> Unchecked.quietly(() -> client.getOutputStream().write('.')));
+        while (true) {
+            Socket client = server.accept();
+            if (clients.isEmpty()) timer.scheduleAtFixedRate(heartbeat, 800, 10_000, TimeUnit.MILLISECONDS);
+            clients.add(client);
+            Thread.ofVirtual().start(() -> Unchecked.quietly(() -> greet(client, Behavior.STAYS_SILENT)));
+        }
     }
 
     private void impair(Behavior behavior, Impairment impairment, boolean effective) throws IOException {
