@@ -20,8 +20,8 @@ import org.apache.commons.lang3.StringUtils;
 /** Finds the warnings of brokers about their own files. They often explain a loss, and a ledger row can name them. */
 final class FileWarnings {
     private static final Pattern WARNING = Pattern.compile("(?i)\\b(warn|warning|wrn|error|err)\\b.*");
-    /** Numbers and UUIDs. Digits that end a word, as in a message code, are not among them. */
-    private static final Pattern NUMBER = Pattern.compile("\\b\\p{XDigit}+\\b");
+    /** Numbers, UUIDs and numbered folders, such as a node's. Digits that end a message code are not among them. */
+    private static final Pattern NUMBER = Pattern.compile("\\b\\p{Alpha}+\\d+/|\\b\\p{XDigit}+\\b");
 
     private static final int MAX_LINES = 10;
     private static final int MAX_LINE_CHARS = 200;

@@ -51,6 +51,16 @@ class ArtemisPagingTest {
     }
 
     @Test
+    void theSameWarningOnManyNodesDoesNotHideTheCause() throws IOException {
+        var log = new StringBuilder();
+        for (int node = 1; node <= 3; node++)
+            for (String problem : List.of("is truncated", "has a wrong checksum", "was renamed", "is locked"))
+                log.append("WARN %s/n%s/journal/1.amq %s\n".formatted(folder, node, problem));
+        log.append("WARN AMQ222285: File address.txt at " + folder + "/n3/data/paging/1 is empty.");
+        assertThat(excusedLossesAfter(log.toString()), is(2L));
+    }
+
+    @Test
     void theFirstClusterOfAHuntPagesASmallBacklog() {
         List<String> files = new ArrayList<>();
         var result = TestCase.runOn("queue", folder, List.of("--nodes", "1", "--timeout", "600"), c -> {
