@@ -94,8 +94,21 @@ final class LedgerDb implements AutoCloseable {
         try {
             return work.run();
         } catch (SQLException e) {
+            discardStatements(e);
             throw new IllegalStateException("ledger: " + e.getMessage(), e);
         }
+    }
+
+    /** The driver finalizes a statement that fails with a disk error, and each later use of it would fail, too. */
+    private void discardStatements(SQLException cause) {
+        for (var statement : statements.values()) {
+            try {
+                statement.close();
+            } catch (SQLException e) {
+                cause.addSuppressed(e);
+            }
+        }
+        statements.clear();
     }
 
     <T> List<T> query(Row<T> row, String sql, Object... arguments) throws SQLException {

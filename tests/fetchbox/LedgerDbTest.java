@@ -23,4 +23,15 @@ class LedgerDbTest {
             assertThat(db.write(() -> db.update("DELETE FROM jobs")), is(0));
         }
     }
+
+    @Test void itWritesAgainAfterAFullDisk() throws SQLException {
+        try (var db = new LedgerDb(folder)) {
+            LedgerDb.Work<Integer> insert = () -> db.update("INSERT INTO resources VALUES ('job', ?, 0)", "r".repeat(100_000));
+            db.first(row -> row.getInt(1), "PRAGMA max_page_count = 1");
+            var full = assertThrows(IllegalStateException.class, () -> db.write(insert));
+            assertThat(full.getMessage(), containsString("disk is full"));
+            db.first(row -> row.getInt(1), "PRAGMA max_page_count = 1000");
+            assertThat(db.write(insert), is(1));
+        }
+    }
 }
