@@ -5,6 +5,7 @@ import static org.hamcrest.Matchers.is;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import cluster.Script;
+import fault.DiskError;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -134,6 +135,8 @@ class FaultMatrixTest {
             var jobs = ManyJobs.on(c, box);
             try (var poster = Executors.newSingleThreadScheduledExecutor()) {
                 poster.scheduleWithFixedDelay(() -> jobs.post(1), 0, 300, TimeUnit.MILLISECONDS);
+                // bounds the backlog: on a slow machine, the retries of all jobs since a restart overload the server
+                poster.scheduleWithFixedDelay(jobs::answers, 3, 3, TimeUnit.SECONDS);
                 EveryFault.apply(c, box);
             }
         });
@@ -202,11 +205,15 @@ class FaultMatrixTest {
         run("coordination", List.of("--target", "zookeeper@3.9.4,3.9.5"), c -> {
             var cluster = Coordination.start(c, Need.LINKS, Need.LOSSY_DISKS, Need.TWO_RELEASES);
             cluster.work();
-            EveryFault.apply(c, cluster, "full-disk", "kill", "stop");
+            EveryFault.apply(c, cluster, "full-disk", "fail-write", "kill", "stop");
             // after the power losses: ZooKeeper leaves the log of an ended process unsynced (servers.md)
             for (String end : List.of("kill", "stop")) EveryFault.apply(c, cluster, FaultKinds.named(end));
-            // without a restart: ZooKeeper may refuse the log that it wrote on a full disk
-            cluster.node(1).process().mayExit();
+            // without a restart: ZooKeeper may refuse the log that it wrote after a disk error (servers.md)
+            cluster.node(2).mayCrash();
+            try (var _ = new DiskError(cluster.node(2).findLossyDisk().orElseThrow(), "write").in(c)) {
+                cluster.pass(Duration.ofSeconds(5));
+            }
+            cluster.node(1).mayCrash();
             try (var _ = cluster.node(1).fillDisk()) {
                 cluster.pass(Duration.ofSeconds(5));
             }
