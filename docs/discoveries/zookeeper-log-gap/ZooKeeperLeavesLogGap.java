@@ -103,11 +103,12 @@ public class ZooKeeperLeavesLogGap {
         static Server start(Disk disk, int flushDelayMs) throws Exception {
             int port = freePort();
             Path config = Files.writeString(disk.image().resolveSibling("zoo.cfg"), """
-                    dataDir=%s
-                    clientPortAddress=127.0.0.1
-                    clientPort=%s
-                    admin.enableServer=false
-                    """.formatted(disk.root().resolve("data"), port));
+                dataDir=%s
+                clientPortAddress=127.0.0.1
+                clientPort=%s
+                admin.enableServer=false
+                """.formatted(
+                            disk.root().resolve("data"), port));
             Process process = new ProcessBuilder(
                             System.getProperty("java.home") + "/bin/java",
                             "-Dzookeeper.flushDelay=" + flushDelayMs,
@@ -137,7 +138,8 @@ public class ZooKeeperLeavesLogGap {
 
         void sendCreate(String path) {
             StringCallback ignored = (_, _, _, _) -> {};
-            client.create(path, new byte[VALUE_BYTES], ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT, ignored, null);
+            client.create(
+                    path, new byte[VALUE_BYTES], ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT, ignored, null);
         }
 
         @Override
