@@ -70,7 +70,9 @@ final class RaftNode {
         var properties = new RaftSettings(config, defects).properties();
         GrpcConfigKeys.Server.setHost(properties, wanted.host());
         GrpcConfigKeys.Server.setPort(properties, wanted.port());
+        var guard = SnapshotGuard.addTo(parameters);
         var server = server(config, properties, parameters, defects);
+        guard.protect(server);
         try {
             server.start();
         } catch (IOException | RuntimeException e) {
