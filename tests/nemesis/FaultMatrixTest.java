@@ -210,9 +210,10 @@ class FaultMatrixTest {
             for (String end : List.of("kill", "stop")) EveryFault.apply(c, cluster, FaultKinds.named(end));
             // without a restart: ZooKeeper may refuse the log that it wrote after a disk error (servers.md)
             cluster.node(2).mayCrash();
-            try (var _ = new DiskError(cluster.node(2).findLossyDisk().orElseThrow(), "write").in(c)) {
-                cluster.pass(Duration.ofSeconds(5));
-            }
+            var error = new DiskError(cluster.node(2).findLossyDisk().orElseThrow(), "write").in(c);
+            cluster.pass(Duration.ofSeconds(5));
+            error.undo();
+            c.check("fail-write.hits", error.miss(), is(Optional.empty()));
             cluster.node(1).mayCrash();
             try (var _ = cluster.node(1).fillDisk()) {
                 cluster.pass(Duration.ofSeconds(5));
