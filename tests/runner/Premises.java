@@ -22,22 +22,33 @@ import kit.cleanup.Lifeline;
  * computes, 1.2 s are the start of its JVM, the first look at its options and the first words of its compiler. Used by one test at a time.
  */
 final class Premises {
-    /** The last one that was left comes first: its JVM is the one that has run before. */
-    private static final Deque<Premises> FREE = new ConcurrentLinkedDeque<>();
+    /** Premises whose JVMs are started alike. */
+    static final class Pool {
+        /** The last one that was left comes first: its JVM is the one that has run before. */
+        private final Deque<Premises> free = new ConcurrentLinkedDeque<>();
+
+        private final String folderPrefix;
+
+        Pool(String folderPrefix) {
+            this.folderPrefix = folderPrefix;
+        }
+
+        Premises take() throws IOException {
+            Premises used = free.poll();
+            return used == null ? new Premises(this) : used;
+        }
+    }
 
     final Path root;
+    private final Pool pool;
     private Process jvm;
     private PrintWriter orders;
     private BufferedReader answers;
 
-    private Premises() throws IOException {
-        root = Lifeline.get().newFolder("casebook-synthetic-").toRealPath();
+    private Premises(Pool pool) throws IOException {
+        this.pool = pool;
+        root = Lifeline.get().newFolder(pool.folderPrefix).toRealPath();
         Runtime.getRuntime().addShutdownHook(new Thread(this::endJvm));
-    }
-
-    static Premises take() throws IOException {
-        Premises free = FREE.poll();
-        return free == null ? new Premises() : free;
     }
 
     /** Leaves them empty to the next test. */
@@ -47,7 +58,7 @@ final class Premises {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        FREE.push(this);
+        pool.free.push(this);
     }
 
     /** Returns the exit code. @param start of the JVM, if there is none */

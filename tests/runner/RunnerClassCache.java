@@ -26,12 +26,15 @@ final class RunnerClassCache {
             .resolve("synthetic/run_all")
             .resolve(Digests.sha256((ClassPath.OWN + Runtime.version()).getBytes(StandardCharsets.UTF_8)));
 
+    /** It exists once the training runs are done. */
+    static final Path FILE = FOLDER.resolve("runner.jsa");
+
     private RunnerClassCache() {}
 
     /** For one JVM with the class path of the tests. */
     static List<String> options() {
         Unchecked.run(RunnerClassCache::createFolder);
-        var cache = new ClassCache(FOLDER.resolve("runner.jsa"));
+        var cache = new ClassCache(FILE);
         List<String> options = new ArrayList<>(List.of(NATIVE_ACCESS, "-Dcasebook.image=" + cache.file()));
         List<String> program = ChildProcess.java(NATIVE_ACCESS, "-cp", ClassPath.OWN, RunAllProcess.class.getName());
         options.addAll(Unchecked.get(() -> cache.use(program, TRAINING_RUNS)));

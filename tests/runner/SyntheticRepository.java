@@ -20,7 +20,8 @@ import kit.text.ResultFile;
 /** A checkout in a temporary folder with cases that need no server, and run_all on it outside the JVM of the test. */
 public final class SyntheticRepository implements AutoCloseable {
     private static final int RUN_LIMIT_SECONDS = 300; // for a run that hangs, not for a slow machine
-    private final Premises premises = Premises.take();
+    private static final Premises.Pool POOL = new Premises.Pool("casebook-synthetic-");
+    private final Premises premises = POOL.take();
     public final Path root = premises.root;
 
     /** What a run of run_all came to. */
@@ -80,7 +81,7 @@ public final class SyntheticRepository implements AutoCloseable {
     Process startAlone(String name, String... arguments) throws IOException { return java(List.of(), Map.of(), "cases/" + name + ".java", arguments); }
 
     /** What runs keep to start faster is the same for all of these checkouts: whoever is the first to need it makes it. */
-    private void shareCaches() throws IOException {
+    static void shareCaches(Path root) throws IOException {
         Path own = Files.createDirectories(root.resolve(".cache"));
         for (String part : List.of("cases", "worker"))
             if (!Files.exists(own.resolve(part))) Files.createSymbolicLink(own.resolve(part), Files.createDirectories(Repository.find().cache().resolve("synthetic").resolve(part)));
@@ -104,7 +105,7 @@ public final class SyntheticRepository implements AutoCloseable {
     }
 
     private ProcessBuilder jvm(List<String> options, String main, String... arguments) throws IOException {
-        shareCaches();
+        shareCaches(root);
         var builder = new ProcessBuilder(Interruptible.command(line(options, main, arguments))).directory(root.toFile());
         builder.environment().put("CASEBOOK_HOME", root.toString());
         builder.environment().keySet().removeIf(k -> k.startsWith("RIMIO_") || k.equals("GITHUB_STEP_SUMMARY"));

@@ -63,7 +63,20 @@ class WarmJvmTest {
         Path boot = Files.createDirectories(root.resolve("boot"));
         Files.writeString(boot.resolve("cp"), JAVA + "/release"); // JBang is there, and not needed
         build();
+        shareCaches();
         withCase("");
+    }
+
+    /** Without them, each of the many JVMs here loads the kit from its jars, and compiles the same case. */
+    private void shareCaches() throws IOException {
+        SyntheticRepository.shareCaches(root);
+        if (!Files.exists(RunnerClassCache.FILE)) return;
+        Files.createDirectories(archive().getParent());
+        Files.createSymbolicLink(archive(), RunnerClassCache.FILE);
+    }
+
+    private Path archive() {
+        return root.resolve(".cache/start/kit.cache/kit.jsa");
     }
 
     /** What the wrapper keeps of a build of the kit. */
@@ -103,8 +116,13 @@ class WarmJvmTest {
     }
 
     @AfterEach
-    void end() throws Exception {
-        run(Map.of("CASEBOOK_WARM", "no"), "./jbang", "cases/001_a.java", "--help");
+    void endDaemon() throws Exception {
+        String jvm = waiting();
+        if (!jvm.isEmpty()) {
+            ProcessHandle.of(Long.parseLong(jvm)).ifPresent(ProcessHandle::destroyForcibly);
+            assertEnded(jvm);
+        }
+        Leftovers.deleteTree(root.resolve(".cache")); // JUnit would warn of each link in it
     }
 
     private Process start(Map<String, String> environment, String... command) throws IOException {
@@ -300,7 +318,8 @@ class WarmJvmTest {
     @Test
     void aJvmThatWaitsWritesTheArchiveWithWhichLaterOnesBegin() throws Exception {
         Map<String, String> environment = withoutNice();
-        Path archive = root.resolve(".cache/start/kit.cache/kit.jsa");
+        Path archive = archive();
+        Files.deleteIfExists(archive);
         String first = "";
         for (int i = 0; i < 3; i++)
             first = run(environment, "./jbang", "cases/001_a.java").jvm();
@@ -324,8 +343,8 @@ class WarmJvmTest {
 
     @Test
     void theCompilerIsReadyForAnEdit() throws Exception {
-        runCase();
-        run(Map.of("CASEBOOK_WARM", "no"), "./jbang", "cases/001_a.java", "--help");
+        run(Map.of("CASEBOOK_WARM", "no"), "./jbang", "cases/001_a.java");
+        Files.deleteIfExists(archive()); // a JVM without it lists the classes that it loads
         Said second = runCase();
         assertThat("what is compiled is not compiled again", second.exitCode(), is(0));
         Path loaded = root.resolve(".cache/start/kit.cache/pid" + second.jvm() + ".classes");
