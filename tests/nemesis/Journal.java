@@ -2,6 +2,7 @@ package nemesis;
 
 import deploy.Deployed;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -15,6 +16,9 @@ import systems.service.ServiceCluster;
 /** The service of journal.py, with its workload. */
 public final class Journal {
     static final Path SCRIPT = Repository.find().root().resolve("tests/nemesis/journal.py");
+
+    /** Before each write, so that the clients do not take the cores from the tests beside them. */
+    private static final Duration PAUSE = Duration.ofMillis(20);
 
     private Journal() {}
 
@@ -30,8 +34,10 @@ public final class Journal {
     /** Clients write while the faults are applied; no acknowledged value may be lost. */
     public static void check(Case c, ServiceCluster cluster, Consumer<Deployed> faults) throws Exception {
         var values = SentValues.of(c);
-        ServiceClients.Turn write =
-                (node, _) -> values.send(node, value -> node.put("/", value).status() == 200);
+        ServiceClients.Turn write = (node, _) -> {
+            Thread.sleep(PAUSE);
+            values.send(node, value -> node.put("/", value).status() == 200);
+        };
         write.take(cluster.node(1), 0);
         cluster.clients(cluster.nodes().size(), write);
         faults.accept(cluster);

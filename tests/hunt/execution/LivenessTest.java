@@ -33,6 +33,9 @@ import systems.service.ServiceCluster;
 
 @Tag("long")
 class LivenessTest {
+    /** A search for leaks awaits thousands of writes, and reading the server's log for each one is expensive. */
+    private static final int WRITES_PER_BATCH = 15;
+
     private final FakeHunt hunt;
 
     LivenessTest(@TempDir Path folder) {
@@ -125,10 +128,11 @@ class LivenessTest {
                     c.faults().stream().filter(fault -> fault.untilMs() != null).count();
             String log =
                     Unchecked.get(() -> TextFile.of(cluster.node(1).process().log()));
-            round.count("write", true, began, StringUtils.countMatches(log, "resumed") >= pauses);
+            boolean resumed = StringUtils.countMatches(log, "resumed") >= pauses;
+            for (int i = 0; i < WRITES_PER_BATCH; i++) round.count("write", true, began, resumed);
         };
         try (var writer = Executors.newSingleThreadScheduledExecutor()) {
-            var _ = writer.scheduleAtFixedRate(write, 0, 1, TimeUnit.MILLISECONDS);
+            var _ = writer.scheduleWithFixedDelay(write, 0, 10, TimeUnit.MILLISECONDS);
             round.applyFaults();
         }
     }
