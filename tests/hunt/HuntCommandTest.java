@@ -20,34 +20,31 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import kit.Leftovers;
-import kit.Repository;
 import kit.Result;
 import kit.TextFile;
 import kit.Verdict;
 import org.apache.commons.lang3.StringUtils;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import runner.UserFolder;
+import runner.WarmUserFolder;
 
 /** The manual's example, by the runner in a folder of the user's. */
 @Tag("long")
 class HuntCommandTest {
-    private static final Path ROOT = Repository.find().root();
     private static final String CASE = "orders_hunt.java";
 
-    @TempDir
-    private Path folder;
+    @AutoClose
+    private final WarmUserFolder user = WarmUserFolder.take();
+
+    private final Path folder = user.path();
 
     @BeforeEach
     void copyTheExample() throws IOException {
-        for (String name : List.of(CASE, "orders.py"))
-            Files.copy(ROOT.resolve("docs/examples").resolve(name), folder.resolve(name));
-    }
-
-    private String run(String words, int exitCode) throws IOException {
-        return new UserFolder(folder).run(words, exitCode);
+        user.copy("docs/examples", CASE, "orders.py");
     }
 
     /** It has two bugs, and a hunt may find either: it reuses ids after a restart, and it never calls fsync. */
@@ -66,25 +63,24 @@ class HuntCommandTest {
     @Test
     void aFindingBecomesACaseThatIsRedUntilTheFix() throws IOException {
         assertThat(
-                run(CASE + " --shrink-minutes 0.3", 1),
+                user.run(CASE + " --shrink-minutes 0.3", 1),
                 allOf(containsString("found after"), containsString("shrunk from")));
         assertThat(
                 Files.readString(folder.resolve("runs/latest/report.html")),
                 containsString("Throughput over the hunt"));
         String found = "found_orders_are_all_there.java";
         Files.copy(folder.resolve("runs/latest/orders_hunt").resolve(found), folder.resolve(found));
-        assertThat(run(found, 1), containsString("is missing"));
+        assertThat(user.run(found, 1), containsString("is missing"));
         fixTheServer();
-        assertThat(run(found + " --runs 1", 0), containsString("1 PASS"));
+        assertThat(user.run(found + " --runs 1", 0), containsString("1 PASS"));
     }
 
     @Test
     void theArchiveOfAFindingReplaysElsewhereAndHasNoSecret(@TempDir Path elsewhere) throws IOException {
         String secret = "very-secret-value";
-        new UserFolder(folder)
-                .edit("orders.py", "last_id = 0", "last_id = 0; print('WARN <i>" + secret + "', flush=True)");
+        user.edit("orders.py", "last_id = 0", "last_id = 0; print('WARN <i>" + secret + "', flush=True)");
         assertThat(
-                run(CASE + " --shrink-minutes 0 --faults kill --s3-secret-key " + secret, 1),
+                user.run(CASE + " --shrink-minutes 0 --faults kill --s3-secret-key " + secret, 1),
                 containsString("finding.md"));
         assertThat(
                 Files.readString(folder.resolve("runs/latest/report.html")),
@@ -105,7 +101,7 @@ class HuntCommandTest {
 
     @Test
     void jobsAndShardsHaveTheirOwnSeeds() throws IOException {
-        run(CASE + " --shrink-minutes 0 --jobs 2 --shard 2/3 --seed 5", 1);
+        user.run(CASE + " --shrink-minutes 0 --jobs 2 --shard 2/3 --seed 5", 1);
         List<Long> seeds = Stream.of(".", "round-2")
                 .map(round -> Result.read(folder.resolve("runs/latest/" + round + "/orders_hunt/result.json"))
                         .seed())
@@ -116,8 +112,7 @@ class HuntCommandTest {
     @Test
     void anInterruptGivesTheVerdictSoFar() throws Exception {
         fixTheServer();
-        Process hunt = new UserFolder(folder)
-                .command(CASE + " --minutes 5 --faults kill")
+        Process hunt = user.command(CASE + " --minutes 5 --faults kill")
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                 .start();
         Path results = folder.resolve("runs/latest/orders_hunt");

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import runner.UserFolder;
+import runner.WarmUserFolder;
 
 @Tag("long")
 class HuntCorpusTest {
@@ -142,16 +142,18 @@ class HuntCorpusTest {
 
     @Test
     void shardsMergeAndASeededRunHasNoCorpus() throws IOException {
-        var user = new UserFolder(hunt.folder());
-        user.copy("docs/examples", "orders_hunt.java", "orders.py");
-        String command = "orders_hunt.java --shrink-minutes 0 ";
-        user.run(command + "--seed 5", 1);
-        assertThat(Files.exists(hunt.folder().resolve("hunt-corpus")), is(false));
-        for (int shard = 1; shard <= 2; shard++)
-            user.run(command + "--shard " + shard + "/2 --corpus shards/" + shard, 1);
-        assertThat(
-                user.run("--merge shards", 1), stringContainsInOrder("merged: 2", "### New", "orders.are-all-there"));
-        assertThat(user.run(command, 1), stringContainsInOrder("found before the search", ": known"));
-        assertThat(user.run("--merge nowhere", 2), containsString("no corpus"));
+        try (var user = WarmUserFolder.take()) {
+            user.copy("docs/examples", "orders_hunt.java", "orders.py");
+            String command = "orders_hunt.java --shrink-minutes 0 ";
+            user.run(command + "--seed 5", 1);
+            assertThat(Files.exists(user.path().resolve("hunt-corpus")), is(false));
+            for (int shard = 1; shard <= 2; shard++)
+                user.run(command + "--shard " + shard + "/2 --corpus shards/" + shard, 1);
+            assertThat(
+                    user.run("--merge shards", 1),
+                    stringContainsInOrder("merged: 2", "### New", "orders.are-all-there"));
+            assertThat(user.run(command, 1), stringContainsInOrder("found before the search", ": known"));
+            assertThat(user.run("--merge nowhere", 2), containsString("no corpus"));
+        }
     }
 }

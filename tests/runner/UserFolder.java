@@ -12,13 +12,24 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import kit.ChildProcess;
+import kit.ChildProcess.Said;
 import kit.Repository;
 import org.apache.commons.lang3.ArrayUtils;
 import org.apache.commons.lang3.StringUtils;
 
-/** A folder outside the checkout, in which a test types commands as a user would. */
-public record UserFolder(Path path) {
+/** A folder outside the checkout, in which a test types commands as a user would. Each starts a new runner. */
+public sealed class UserFolder permits WarmUserFolder {
     private static final Path ROOT = Repository.find().root();
+
+    private final Path path;
+
+    public UserFolder(Path path) {
+        this.path = path;
+    }
+
+    public Path path() {
+        return path;
+    }
 
     public void copy(String from, String... names) throws IOException {
         for (String name : names) Files.copy(ROOT.resolve(from).resolve(name), path.resolve(name));
@@ -37,15 +48,22 @@ public record UserFolder(Path path) {
 
     /** The runner with these arguments. */
     public ProcessBuilder command(String words) {
-        var builder = new ProcessBuilder(
-                SyntheticRepository.line(List.of(), "runner.RunAllProcess", StringUtils.split(words)));
+        return jvm(RunAllProcess.class, StringUtils.split(words)).redirectErrorStream(true);
+    }
+
+    ProcessBuilder jvm(Class<?> main, String... arguments) {
+        var builder = new ProcessBuilder(SyntheticRepository.line(List.of(), main.getName(), arguments));
         builder.environment().putAll(Map.of("CASEBOOK_HOME", ROOT.toString(), "CASEBOOK_FOLDER", path.toString()));
-        return builder.directory(path.toFile()).redirectErrorStream(true);
+        return builder.directory(path.toFile());
+    }
+
+    public Said execute(String words) throws IOException {
+        return ChildProcess.run(command(words));
     }
 
     /** Returns the runner's output, which must end with this exit code. */
     public String run(String words, int exitCode) throws IOException {
-        var said = ChildProcess.run(command(words));
+        Said said = execute(words);
         assertThat(said.text(), said.exitCode(), is(exitCode));
         return said.text();
     }

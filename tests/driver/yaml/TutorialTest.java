@@ -7,21 +7,20 @@ import static org.hamcrest.Matchers.not;
 
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import runner.UserFolder;
+import runner.WarmUserFolder;
 
 /** The store of docs/tutorial.md with the generated client. */
 @Tag("long")
 class TutorialTest {
-    private UserFolder user;
+    @AutoClose
+    private final WarmUserFolder user = WarmUserFolder.take();
 
     @BeforeEach
-    void copyTheExample(@TempDir Path folder) throws IOException {
-        user = new UserFolder(folder.resolve("my store"));
+    void copyTheExample() throws IOException {
         user.newDriver("store.yaml", "--lang", "python");
         Files.delete(user.path().resolve("store.yaml"));
         user.copy("docs/examples", "store.py", "store.yaml");

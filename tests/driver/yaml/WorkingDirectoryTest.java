@@ -6,23 +6,22 @@ import static org.hamcrest.Matchers.is;
 
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
-import org.junit.jupiter.api.io.TempDir;
-import runner.UserFolder;
+import runner.WarmUserFolder;
 
 /** Nodes that write to their working directory. */
 @Tag("long")
 class WorkingDirectoryTest {
-    private UserFolder user;
+    @AutoClose
+    private final WarmUserFolder user = WarmUserFolder.take();
 
     @BeforeEach
-    void writeDriver(@TempDir Path folder) throws IOException {
-        user = new UserFolder(folder.resolve("my log"));
+    void writeDriver() throws IOException {
         user.newDriver("own.yaml", "--lang", "python", "--log");
         user.copy("tests/driver/yaml", "memory.py");
         Files.writeString(user.path().resolve("own.yaml"), """

@@ -31,6 +31,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import runner.UserFolder;
+import runner.WarmUserFolder;
 import systems.KeyValue;
 
 /** Hunts the manual's bank, and the generated counter with a client that plays the server. */
@@ -92,12 +93,14 @@ class CustomHuntTest {
 
     @Test
     void theJavaExampleFindsTheBanksBug() throws IOException {
-        UserFolder user = bank();
-        user.copy("docs/examples/bank", "bank_hunt.java");
-        String hunt = "bank_hunt.java --seed 1 --minutes 0.01 --shrink-minutes 0 --faults kill --choose disk-mode=real";
-        assertThat(user.run(hunt, 0), containsString("operations against the model"));
-        user.edit("bank.py", "if BUG:", "if True:");
-        assertThat(user.run(hunt.replace("0.01", "1"), 1), containsString("contradictory answers"));
+        try (var user = WarmUserFolder.take()) {
+            user.copy("docs/examples/bank", "bank.py", "bank_hunt.java");
+            String hunt =
+                    "bank_hunt.java --seed 1 --minutes 0.01 --shrink-minutes 0 --faults kill --choose disk-mode=real";
+            assertThat(user.run(hunt, 0), containsString("operations against the model"));
+            user.edit("bank.py", "if BUG:", "if True:");
+            assertThat(user.run(hunt.replace("0.01", "1"), 1), containsString("contradictory answers"));
+        }
     }
 
     @Test
