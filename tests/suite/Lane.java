@@ -14,13 +14,6 @@ import kit.ChildProcess;
 
 /** A {@link TestJvm} as whoever started it sees it. Used by one thread. */
 final class Lane implements AutoCloseable {
-    /**
-     * A lane loads and compiles most of the kit and its libraries. With the defaults of a JVM without the optimizing
-     * compiler, it keeps collecting its whole heap, and discards compiled code that the next class needs.
-     */
-    private static final List<String> ROOM_FOR_CODE =
-            List.of("-XX:ReservedCodeCacheSize=512m", "-XX:MetaspaceSize=512m");
-
     private final List<String> names;
     private Process process;
     private PrintWriter classes;
@@ -60,7 +53,6 @@ final class Lane implements AutoCloseable {
         ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
                 .filter(option -> !option.contains("Archive"))
                 .forEach(line::add);
-        line.addAll(ROOM_FOR_CODE);
         line.addAll(List.of("-cp", System.getProperty("java.class.path"), TestJvm.class.getName()));
         line.addAll(names);
         process = ChildProcess.of(line)
