@@ -25,8 +25,7 @@ final class CallSender extends Sender {
             long dueNanos = paced ? plan.schedule.dueNanos(number) : clock.nanos();
             awaitDue(dueNanos);
             if (clock.isStopped() || dueNanos >= clock.endNanos()) return;
-            perform(number, dueNanos, freeNanos);
-            freeNanos = clock.nanos();
+            freeNanos = perform(number, dueNanos, freeNanos);
         }
     }
 
@@ -38,13 +37,14 @@ final class CallSender extends Sender {
         }
     }
 
-    private void perform(long number, long dueNanos, long freeNanos) {
+    /** Returns when the call ended. Waiting for the shared tally comes after that, so it counts as lag. */
+    private long perform(long number, long dueNanos, long freeNanos) {
         SplittableRandom random = plan.random(number);
         int operation = plan.operation(random);
         long now = clock.nanos();
         if (now > clock.endNanos() + timeoutNanos) {
             tally.ended(operation, dueNanos, now, now, 0, NOT_SENT);
-            return;
+            return now;
         }
         tally.sent(now);
         String error;
@@ -56,5 +56,6 @@ final class CallSender extends Sender {
         long done = clock.nanos();
         idleNanos += done - now; // it is the client that waits
         tally.ended(operation, dueNanos, now, done, now - Math.max(dueNanos, freeNanos), error);
+        return done;
     }
 }

@@ -19,7 +19,7 @@ final class Clock {
     /** Brings the end forward to this time, which is not over yet. */
     void endAt(long nanos) { endNanos = Math.min(endNanos, nanos); }
 
-    /** Ends the load before its time. */
+    /** Ends the load, also before its time. */
     void stop() { stopped = true; }
 
     boolean isStopped() { return stopped; }

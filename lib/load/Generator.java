@@ -66,7 +66,7 @@ public record Generator(long planned, long inTime, Histogram lag, double cpuSeco
     boolean starves() { return machine.slowdown() > STARVED; }
 
     @Override public String toString() {
-        return String.format(Locale.ROOT, "sent %d of %d in time (rate error %.2f %%), lag p99 %.2f max %.2f ms, %.2f CPU s in %.1f s, busiest thread %.0f %% of a core, idle %.0f %%, GC %d × %d ms, %d connections; %s",
+        return String.format(Locale.ROOT, "sent %d of %d in time (rate error %.2f %%), lag p99 %.2f max %.2f ms, %.2f CPU s in %.1f s, busiest thread %.0f %% of a core, idle %.0f %%, %d GCs in %d ms, %d connections; %s",
             inTime, planned, 100 * rateError(), lagMs(99), lagMs(100), cpuSeconds, wallSeconds, 100 * busiest, 100 * idle, gcCount, gcMs, connections, machine);
     }
 }

@@ -138,7 +138,9 @@ public final class Load {
     private List<Sender> senders(Plan plan, Clock clock, Phases phases) {
         if (operations.getFirst().call() != null) {
             var next = new AtomicLong();
-            return IntStream.range(0, connections).mapToObj(i -> (Sender) new CallSender(plan, clock, tally(phases, clock), next, timeout)).toList();
+            Tally shared = tally(phases, clock);
+            return IntStream.range(0, connections)
+                .mapToObj(i -> (Sender) new CallSender(plan, clock, shared, next, timeout)).toList();
         }
         return IntStream.range(0, threads).mapToObj(i ->
             (Sender) new HttpLoop(plan, clock, tally(phases, clock), addresses, connections / threads + (i < connections % threads ? 1 : 0), timeout, i, threads)).toList();

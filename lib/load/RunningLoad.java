@@ -23,7 +23,8 @@ public final class RunningLoad implements AutoCloseable {
     private final Phases phases;
     private final Clock clock;
     private final List<Sender> senders;
-    private final Generator.Usage before = Generator.Usage.now();
+    private final List<Tally> tallies;
+    private final Generator.Usage before;
     private final ExecutorService threads;
     /** By sender: how long it had a processor. */
     private final List<Future<Long>> busyNanos;
@@ -36,7 +37,10 @@ public final class RunningLoad implements AutoCloseable {
         this.phases = phases;
         this.clock = clock;
         this.senders = senders;
-        progress = new Progress(load.name, clock, senders.stream().map(sender -> sender.tally).toList()).shown();
+        tallies = senders.stream().map(sender -> sender.tally).distinct().toList();
+        EarlierGarbage.collectBefore(clock);
+        before = Generator.Usage.now();
+        progress = new Progress(load.name, clock, tallies).shown();
         var named = Thread.ofPlatform().daemon().name("load-" + load.name + "-", 0).factory();
         threads = Executors.newFixedThreadPool(senders.size(), named);
         clock.start();
@@ -78,6 +82,7 @@ public final class RunningLoad implements AutoCloseable {
     public LoadResult finish() {
         if (result != null) return result;
         await(Long.MAX_VALUE);
+        clock.stop();
         progress.end();
         busyNanos.stream().filter(sent -> sent.state() == Future.State.FAILED).findFirst().ifPresent(sent -> {
             throw new IllegalStateException("the load " + load.name + " broke", sent.exceptionNow());
@@ -94,24 +99,23 @@ public final class RunningLoad implements AutoCloseable {
     private LoadResult gather() {
         var after = Generator.Usage.now();
         double wall = clock.nanos() / 1e9;
-        List<Tally> tallies = senders.stream().map(sender -> sender.tally).toList();
         var lag = new Histogram(Latencies.HIGHEST_NANOS, 3);
         var slices = new Slices();
         long inTime = 0;
         for (Tally t : tallies) {
             lag.add(t.lag);
             slices.add(t.slices);
-            inTime += t.sent.get() - t.lateSent;
+            inTime += t.sent.get() - t.lateSent.get();
         }
         Schedule schedule = plan.schedule.until(clock.endNanos());
         long planned = schedule.paced() ? schedule.requests() : inTime;
         double idle = senders.stream().mapToLong(sender -> sender.idleNanos).min().orElse(0) / (wall * 1e9);
         long busiest = busyNanos.stream().mapToLong(Future::resultNow).max().orElse(0);
         var generator = new Generator(planned, inTime, lag, (after.cpuNanos() - before.cpuNanos()) / 1e9, wall, busiest / 1e9 / wall, idle, after.gcMs() - before.gcMs(), after.gcCount() - before.gcCount(), load.connections, new Machine(Generator.slowdown(after.machine().since(before.machine()))));
-        return new LoadResult(load.name, schedule, plan.hash(load.connections), phases.all(), parts(tallies), slices.atLeast(REQUESTS_PER_SLICE), generator, load.maxLagMs);
+        return new LoadResult(load.name, schedule, plan.hash(load.connections), phases.all(), parts(), slices.atLeast(REQUESTS_PER_SLICE), generator, load.maxLagMs);
     }
 
-    private Map<String, Part> parts(List<Tally> tallies) {
+    private Map<String, Part> parts() {
         Map<String, Part> parts = new LinkedHashMap<>();
         List<Phase> all = phases.all();
         for (int phase = 0; phase < all.size(); phase++) {

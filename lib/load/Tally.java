@@ -8,7 +8,10 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.HdrHistogram.Histogram;
 import org.HdrHistogram.SingleWriterRecorder;
 
-/** What one sender saw. Only its thread writes, without locks; others read the live numbers, and all of it when the sender has ended. */
+/**
+ * The results of one HTTP loop, or of all threads that make calls. These share one, since its histograms take 750 KB
+ * for each operation and phase. Other threads read the live numbers, and the rest once the senders have ended.
+ */
 final class Tally {
     private final Phases phases;
     private final int operations;
@@ -18,14 +21,14 @@ final class Tally {
     private final Map<Integer, Long> answered = new HashMap<>();
     final Histogram lag = new Histogram(Latencies.HIGHEST_NANOS, 3);
     final SingleWriterRecorder live = new SingleWriterRecorder(Latencies.HIGHEST_NANOS, 2);
-    /** Set lazily: the live line need not be up to date to the request. */
     final AtomicLong sent = new AtomicLong();
+    /** Set lazily: the live line need not be up to date to the request. */
     final AtomicLong ended = new AtomicLong();
     final AtomicLong errors = new AtomicLong();
     private final Clock clock;
     private final long countsFromNanos;
     /** Requests that were sent only after the schedule's end. */
-    long lateSent;
+    final AtomicLong lateSent = new AtomicLong();
 
     /** @param countsFromNanos when the warm-up is over */
     Tally(Phases phases, int operations, Clock clock, long countsFromNanos) {
@@ -37,8 +40,8 @@ final class Tally {
 
     /** A request was sent at this time. */
     void sent(long nowNanos) {
-        sent.lazySet(sent.getPlain() + 1);
-        if (nowNanos > clock.endNanos()) lateSent++;
+        sent.incrementAndGet();
+        if (nowNanos > clock.endNanos()) lateSent.incrementAndGet();
     }
 
     /**
@@ -47,7 +50,7 @@ final class Tally {
      * @param lateNanos for how long, at most, the sender itself kept the request and its answer waiting
      * @param error null for a right answer
      */
-    void ended(int operation, long dueNanos, long sentNanos, long doneNanos, long lateNanos, String error) {
+    synchronized void ended(int operation, long dueNanos, long sentNanos, long doneNanos, long lateNanos, String error) {
         if (dueNanos >= countsFromNanos) lag.recordValue(Latencies.bounded(lateNanos));
         Latencies cell = cell(phases.of(dueNanos, doneNanos), operation);
         if (error == null) {
