@@ -18,7 +18,6 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import kit.Patience;
 import kit.Unchecked;
-import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftPeer;
@@ -42,9 +41,7 @@ class LearnerTest {
     private RaftNode learner;
 
     private RaftNode node(int id) throws IOException {
-        Path data = Files.createDirectories(temp.resolve("data" + id));
-        String text = DefaultConfig.TEXT.replace("./data", data.toString()).replace("id = 1", "id = " + id);
-        return RaftNode.start(Config.of(Toml.parse(text, Defects.NONE)), new Parameters(), Defects.NONE);
+        return RaftNodes.start(id, Files.createDirectories(temp.resolve("data" + id)));
     }
 
     private static List<RaftPeer> peer(RaftNode node, RaftPeerRole role) {

@@ -8,12 +8,12 @@ import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import kit.Patience;
-import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
@@ -29,6 +29,7 @@ import org.apache.ratis.proto.RaftProtos.StateMachineLogEntryProto;
 import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
@@ -47,12 +48,12 @@ class SnapshotGuardTest {
     @TempDir
     private Path data;
 
+    private final CompletableFuture<Boolean> slowDisk = new CompletableFuture<>();
     private RaftNode follower;
     private ManagedChannel channel;
 
     private void start() throws IOException {
-        String text = DefaultConfig.TEXT.replace("./data", data.toString());
-        follower = RaftNode.start(Config.of(Toml.parse(text, Defects.NONE)), new Parameters(), Defects.NONE);
+        follower = RaftNodes.start(1, data);
         follower.found(List.of());
         channel = NettyChannelBuilder.forTarget(follower.address().toString())
                 .usePlaintext()
@@ -61,6 +62,7 @@ class SnapshotGuardTest {
 
     @AfterEach
     void stop() throws IOException {
+        slowDisk.complete(true);
         CodeInjectionForTesting.remove(LOG_WRITER_STARTS);
         channel.shutdownNow();
         follower.stop();
@@ -70,22 +72,30 @@ class SnapshotGuardTest {
     void aLogThatReachesBeyondTheSnapshotIsKept() throws Exception {
         start();
         assertThat(append(0, 9, 0).get().getResult(), is(AppendResult.SUCCESS));
-        install(5).get();
+        assertThat(install(5).get().getResult(), is(InstallSnapshotResult.ALREADY_INSTALLED));
         assertGoesOnAt(10);
     }
 
     @Test
     void aSnapshotWaitsForQueuedWrites() throws Exception {
-        var slowDisk = new CompletableFuture<Boolean>();
         CodeInjectionForTesting.put(LOG_WRITER_STARTS, (_, _, _) -> slowDisk.join());
         start();
         var _ = append(0, 9, 0);
-        Patience.lastWhile(
-                next -> next < 10, LIMIT, () -> follower.division().getRaftLog().getNextIndex());
+        RaftLog log = follower.division().getRaftLog();
+        assertThat(Patience.lastWhile(next -> next < 10, LIMIT, log::getNextIndex), is(10L));
         var installed = install(20);
-        slowDisk.completeOnTimeout(true, 2, TimeUnit.SECONDS);
+        assertThat("the snapshot waits", Patience.lastWhile(waits -> !waits, LIMIT, this::guardAwaitsFlush), is(true));
+        assertThat("all entries are still queued", log.getFlushIndex(), is(RaftLog.INVALID_LOG_INDEX));
+        slowDisk.complete(true);
         assertThat(installed.get().getResult(), is(InstallSnapshotResult.SUCCESS));
         assertGoesOnAt(21);
+    }
+
+    private boolean guardAwaitsFlush() {
+        return Thread.getAllStackTraces().values().stream()
+                .flatMap(Arrays::stream)
+                .anyMatch(frame -> frame.getClassName().equals(SnapshotGuard.class.getName())
+                        && frame.getMethodName().equals("awaitFlush"));
     }
 
     private void assertGoesOnAt(int index) throws Exception {

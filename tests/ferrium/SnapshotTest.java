@@ -12,7 +12,6 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import kit.Patience;
-import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.protocol.RaftPeer;
@@ -33,8 +32,7 @@ class SnapshotTest {
     private RaftPeer self;
 
     private void start() throws IOException {
-        String text = DefaultConfig.TEXT.replace("./data", data.toString());
-        node = RaftNode.start(Config.of(Toml.parse(text, Defects.NONE)), new Parameters(), Defects.NONE);
+        node = RaftNodes.start(1, data);
     }
 
     @BeforeEach

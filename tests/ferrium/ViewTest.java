@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.protocol.RaftPeer;
 import org.junit.jupiter.api.Test;
@@ -22,7 +21,7 @@ class ViewTest {
 
     private RaftNode node(int round) throws Exception {
         Path data = Files.createDirectories(temp.resolve("data" + round));
-        return RaftNode.start(Config.of(Toml.parse(DefaultConfig.TEXT.replace("./data", data.toString()), Defects.NONE)), new Parameters(), Defects.NONE);
+        return RaftNodes.start(1, data);
     }
 
     private static void found(RaftNode node) {
