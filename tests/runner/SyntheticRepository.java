@@ -83,8 +83,8 @@ public final class SyntheticRepository implements AutoCloseable {
     /** What runs keep to start faster is the same for all of these checkouts: whoever is the first to need it makes it. */
     static void shareCaches(Path root) throws IOException {
         Path own = Files.createDirectories(root.resolve(".cache"));
-        for (String part : List.of("cases", "worker"))
-            if (!Files.exists(own.resolve(part))) Files.createSymbolicLink(own.resolve(part), Files.createDirectories(Repository.find().cache().resolve("synthetic").resolve(part)));
+        Path shared = Files.createDirectories(Repository.find().cache().resolve("synthetic/cases"));
+        if (!Files.exists(own.resolve("cases"))) Files.createSymbolicLink(own.resolve("cases"), shared);
     }
 
     /** @param options of the JVM; @param main a class, or a source file */
