@@ -23,9 +23,10 @@ final class CallSender extends Sender {
             long number = next.getAndIncrement();
             if (number >= plan.schedule.requests()) return;
             long dueNanos = paced ? plan.schedule.dueNanos(number) : clock.nanos();
+            long earlierGcMs = Generator.Usage.gcMsNow();
             awaitDue(dueNanos);
             if (clock.isStopped() || dueNanos >= clock.endNanos()) return;
-            freeNanos = perform(number, dueNanos, freeNanos);
+            freeNanos = perform(number, dueNanos, freeNanos, earlierGcMs);
         }
     }
 
@@ -38,7 +39,7 @@ final class CallSender extends Sender {
     }
 
     /** Returns when the call ended. Waiting for the shared tally comes after that, so it counts as lag. */
-    private long perform(long number, long dueNanos, long freeNanos) {
+    private long perform(long number, long dueNanos, long freeNanos, long earlierGcMs) {
         SplittableRandom random = plan.random(number);
         int operation = plan.operation(random);
         long now = clock.nanos();
@@ -47,15 +48,11 @@ final class CallSender extends Sender {
             return now;
         }
         tally.sent(now);
-        String error;
-        try {
-            error = plan.operations.get(operation).call().perform(random);
-        } catch (Exception e) {
-            error = e.getClass().getSimpleName();
-        }
+        CallOutcome outcome = CallOutcome.of(plan.operations.get(operation).call(), random);
         long done = clock.nanos();
         idleNanos += done - now; // it is the client that waits
-        tally.ended(operation, dueNanos, now, done, now - Math.max(dueNanos, freeNanos), error);
+        long gcMs = Generator.Usage.gcMsNow() - earlierGcMs;
+        tally.callEnded(operation, dueNanos, now, done, now - Math.max(dueNanos, freeNanos), outcome, gcMs);
         return done;
     }
 }

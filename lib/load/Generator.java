@@ -28,10 +28,18 @@ public record Generator(long planned, long inTime, Histogram lag, double cpuSeco
 
     /** What the process had used by a moment. */
     record Usage(long cpuNanos, long gcMs, long gcCount, CpuTime machine) {
+        private static final List<GarbageCollectorMXBean> COLLECTORS = ManagementFactory.getGarbageCollectorMXBeans();
+
+        static long gcMsNow() {
+            long sum = 0;
+            for (GarbageCollectorMXBean collector : COLLECTORS) sum += Math.max(0, collector.getCollectionTime());
+            return sum;
+        }
+
         static Usage now() {
             var system = (com.sun.management.OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean();
-            List<GarbageCollectorMXBean> collectors = ManagementFactory.getGarbageCollectorMXBeans();
-            return new Usage(system.getProcessCpuTime(), collectors.stream().mapToLong(g -> Math.max(0, g.getCollectionTime())).sum(), collectors.stream().mapToLong(g -> Math.max(0, g.getCollectionCount())).sum(), CpuTime.now());
+            return new Usage(system.getProcessCpuTime(), gcMsNow(),
+                COLLECTORS.stream().mapToLong(g -> Math.max(0, g.getCollectionCount())).sum(), CpuTime.now());
         }
     }
 

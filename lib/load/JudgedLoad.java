@@ -55,15 +55,17 @@ public final class JudgedLoad {
 
     public LoadResult result() { return result; }
 
-    private List<Phase> phases(boolean disturbed) { return result.phases().stream().filter(p -> p.disturbed() == disturbed && !p.name().equals(Phase.WARM_UP)).toList(); }
+    private static boolean isCalm(Phase phase) { return !phase.disturbed() && !phase.name().equals(Phase.WARM_UP); }
+
+    private List<Phase> calmPhases() { return result.phases().stream().filter(JudgedLoad::isCalm).toList(); }
 
     /** No error while nothing is broken. */
-    public void onlyRightAnswers() { phases(false).forEach(p -> onlyRightAnswers(p.name())); }
+    public void onlyRightAnswers() { calmPhases().forEach(p -> onlyRightAnswers(p.name())); }
 
     private void onlyRightAnswers(String phase) { c.check(phase + ".only-right-answers", conclusive(phase).all().errors(), is(Map.of())); }
 
     /** @param share of the requests, 0 to 1, that may fail while nothing is broken */
-    public void errorsAtMost(double share) { phases(false).forEach(p -> c.check(p.name() + ".errors-are-few", conclusive(p.name()).all().errorShare(), is(lessThanOrEqualTo(share)))); }
+    public void errorsAtMost(double share) { calmPhases().forEach(p -> c.check(p.name() + ".errors-are-few", conclusive(p.name()).all().errorShare(), is(lessThanOrEqualTo(share)))); }
 
     /** @throws Inconclusive when no request fell into it, or none was answered wrongly but some not at all, and that may be the machine's doing */
     private Part conclusive(String phase) {
@@ -80,13 +82,16 @@ public final class JudgedLoad {
         onlyRightAnswers(DURING);
     }
 
-    /** What was read while something was broken was right, too. */
-    public void rightReads() { phases(true).forEach(p -> c.check(p.name() + ".reads-are-right", result.phase(p.name()).wrongReads(), is(Map.of()))); }
+    /** No wrong data in the phases that tolerate errors: the warm-up, and those of a fault. */
+    public void rightReads() {
+        for (Phase p : result.phases())
+            if (!isCalm(p)) c.check(p.name() + ".reads-are-right", result.phase(p.name()).wrongReads(), is(Map.of()));
+    }
 
     /** Goals while nothing is broken, unless the command line has others. @throws Inconclusive when the load was not sent as planned */
     public void keepsGoals(List<String> calm) {
         result.requireValid();
-        phases(false).forEach(p -> keeps(p.name(), calm));
+        calmPhases().forEach(p -> keeps(p.name(), calm));
     }
 
     /** @param strike goals as the fault strikes @param during while it is about */

@@ -16,6 +16,11 @@ public final class Latencies {
     private final Histogram service = new Histogram(HIGHEST_NANOS, DIGITS);
     private final Histogram failed = new Histogram(HIGHEST_NANOS, DIGITS);
     private final Map<String, Long> errors = new TreeMap<>();
+    /** The part of the errors in which a call timed out or lost its connection. */
+    private final Map<String, Long> unanswered = new TreeMap<>();
+    /** How long requests had waited when a fault began. Their outcomes count towards the fault's phase. */
+    private final Histogram untilFault = new Histogram(DIGITS);
+    private long longestPauseMs;
 
     void right(long correctedNanos, long serviceNanos) {
         corrected.recordValue(bounded(correctedNanos));
@@ -27,6 +32,24 @@ public final class Latencies {
         errors.merge(error, 1L, Long::sum);
     }
 
+    void unanswered(String error) { unanswered.merge(error, 1L, Long::sum); }
+
+    long unansweredCalls(String error) { return unanswered.getOrDefault(error, 0L); }
+
+    void paused(long gcMs) { longestPauseMs = Math.max(longestPauseMs, gcMs); }
+
+    /** The most time that the garbage collector took from one call. HTTP requests have it in their lag. */
+    long longestPauseMs() { return longestPauseMs; }
+
+    void waitedUntilFault(long nanos) { untilFault.recordValue(bounded(nanos)); }
+
+    /** The best case for the server: each request that still waited at a fault was answered just then. */
+    Latencies withWaitsUntilFault() {
+        Latencies copy = new Latencies().add(this);
+        copy.corrected.add(untilFault);
+        return copy;
+    }
+
     static long bounded(long nanos) { return Math.clamp(nanos, 0, HIGHEST_NANOS); }
 
     Latencies add(Latencies other) {
@@ -34,6 +57,9 @@ public final class Latencies {
         service.add(other.service);
         failed.add(other.failed);
         other.errors.forEach((error, count) -> errors.merge(error, count, Long::sum));
+        other.unanswered.forEach((error, count) -> unanswered.merge(error, count, Long::sum));
+        untilFault.add(other.untilFault);
+        paused(other.longestPauseMs);
         return this;
     }
 

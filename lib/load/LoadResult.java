@@ -46,26 +46,42 @@ public record LoadResult(String name, Schedule schedule, String planHash, List<P
         if (phase(phase).all().all() == 0) throw new Inconclusive("no request of the load " + name + " fell into its phase " + phase);
         int index = phases.stream().map(Phase::name).toList().indexOf(phase);
         long until = index + 1 < phases.size() ? phases.get(index + 1).fromNanos() : schedule.lastingNanos();
-        return missed(phase(phase), rate(phase(phase), phases.get(index).fromNanos(), until), goals);
+        Rate rate = rate(phase(phase), phases.get(index).fromNanos(), until);
+        List<String> missed = missed(phase(phase), rate, goals);
+        return missed.isEmpty() ? missedByWaiting(phase(phase), rate, goals) : missed;
+    }
+
+    /** A fault takes over the pending requests, which must not hide a server that hung before it. */
+    private List<String> missedByWaiting(Part part, Rate rate, List<String> goals) {
+        List<String> limits = goals.stream().filter(goal -> Threshold.parse(goal).limitsCorrectedLatency()).toList();
+        return missed(part.withWaitsUntilFault(), rate, limits).stream()
+            .map(miss -> miss + ", with the requests that still waited when the fault began").toList();
     }
 
     private List<String> missed(Part part, Rate rate, List<String> goals) {
         List<Threshold> missed = goals.stream().map(Threshold::parse).filter(goal -> goal.isMissed(part, rate)).toList();
-        missed.forEach(goal -> excuse(goal).ifPresent(why -> {
+        missed.forEach(goal -> excuse(goal, part, rate).ifPresent(why -> {
             throw new Inconclusive("the load " + name + ": " + goal.told(part, rate) + ", but " + why);
         }));
         return missed.stream().map(goal -> goal.told(part, rate)).toList();
     }
 
     /** Why it would say nothing about a server that this goal is missed. */
-    Optional<String> excuse(Threshold goal) {
+    Optional<String> excuse(Threshold goal) { return excuse(goal, whole(), rate()); }
+
+    private Optional<String> excuse(Threshold goal, Part part, Rate rate) {
         if (generator.starves()) return Optional.of(generator.machine().toString());
+        if (!goal.operation().isEmpty() && goal.of(part).all() == 0) return Optional.of("there was no such request");
+        long pauseMs = part.all().longestPauseMs();
+        if (goal.limitsLatency() && pauseMs > maxLagMs && goal.holds(goal.seen(part, rate) - pauseMs))
+            return Optional.of("the generator's garbage collector paused a call for " + pauseMs + " ms");
         return goal.percentile().filter(p -> generator.lagMs(p) > Math.max(maxLagMs, goal.limit() * WORTH_OF_LAG)).map(p -> String.format(Locale.ROOT, "the generator itself may have added %.1f ms there", generator.lagMs(p)));
     }
 
     private Rate rate(Part part, long fromNanos, long untilNanos) {
         double seconds = Math.max(1, untilNanos - fromNanos) / 1e9;
-        long planned = schedule.paced() ? schedule.dueBefore(untilNanos) - schedule.dueBefore(fromNanos) : part.answered();
+        long planned = schedule.paced() ? schedule.dueBefore(untilNanos) - schedule.dueBefore(fromNanos)
+            : Math.max(1, part.answered() + part.all().wrong());
         return new Rate(part.answered() / seconds, planned == 0 ? 1 : (double) part.answered() / planned);
     }
 

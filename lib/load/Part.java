@@ -25,9 +25,18 @@ public record Part(Map<String, Latencies> operations, long answered) {
         return all;
     }
 
+    Part withWaitsUntilFault() {
+        Map<String, Latencies> extended = new LinkedHashMap<>(operations);
+        extended.replaceAll((_, latencies) -> latencies.withWaitsUntilFault());
+        return new Part(extended, answered);
+    }
+
     /** Of errors, those in which a server gave something that it must not give, whatever is broken: its errors that are no status and no missing answer. */
     public Map<String, Long> wrongReads() {
-        Map<String, Long> wrong = new LinkedHashMap<>(all().errors());
+        Latencies all = all();
+        Map<String, Long> wrong = new LinkedHashMap<>(all.errors());
+        wrong.replaceAll((error, count) -> count - all.unansweredCalls(error));
+        wrong.values().removeIf(count -> count == 0);
         wrong.keySet().removeIf(error -> error.startsWith("status ") || Sender.WORDS.contains(error));
         return wrong;
     }

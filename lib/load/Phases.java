@@ -13,6 +13,8 @@ final class Phases {
 
     List<Phase> all() { return List.copyOf(all); }
 
+    long fromNanos(int index) { return all.get(index).fromNanos(); }
+
     /**
      * Whose a request is that fell due and was answered then: the disturbed phase among those it touched, else the one in
      * which it fell due.

@@ -49,10 +49,15 @@ final class Tally {
      *
      * @param lateNanos for how long, at most, the sender itself kept the request and its answer waiting
      * @param error null for a right answer
+     * @return the latencies that now include it
      */
-    synchronized void ended(int operation, long dueNanos, long sentNanos, long doneNanos, long lateNanos, String error) {
+    synchronized Latencies ended(
+            int operation, long dueNanos, long sentNanos, long doneNanos, long lateNanos, String error) {
         if (dueNanos >= countsFromNanos) lag.recordValue(Latencies.bounded(lateNanos));
-        Latencies cell = cell(phases.of(dueNanos, doneNanos), operation);
+        int phase = phases.of(dueNanos, doneNanos);
+        long beforeFaultNanos = phases.fromNanos(phase) - dueNanos;
+        if (beforeFaultNanos > 0) cell(phases.at(dueNanos), operation).waitedUntilFault(beforeFaultNanos);
+        Latencies cell = cell(phase, operation);
         if (error == null) {
             cell.right(doneNanos - dueNanos, doneNanos - sentNanos);
             live.recordValue(Latencies.bounded(doneNanos - dueNanos));
@@ -63,6 +68,15 @@ final class Tally {
         }
         slices.add(dueNanos, doneNanos - dueNanos, error != null);
         ended.lazySet(ended.getPlain() + 1);
+        return cell;
+    }
+
+    /** As {@link #ended}, for a call. @param gcMs the collector's time since its thread took the request */
+    synchronized void callEnded(int operation, long dueNanos, long sentNanos, long doneNanos, long lateNanos,
+            CallOutcome outcome, long gcMs) {
+        Latencies cell = ended(operation, dueNanos, sentNanos, doneNanos, lateNanos, outcome.error());
+        if (outcome.unanswered()) cell.unanswered(outcome.error());
+        cell.paused(gcMs);
     }
 
     private Latencies cell(int phase, int operation) {

@@ -49,6 +49,10 @@ public record Threshold(String text, String operation, String metric, String com
 
     private boolean isService() { return metric.startsWith(SERVICE); }
 
+    boolean limitsLatency() { return unit.equals("ms") && comparison.startsWith("<"); }
+
+    boolean limitsCorrectedLatency() { return limitsLatency() && !isService(); }
+
     /** Of a latency: which percentile decides; 100 for the longest. */
     Optional<Double> percentile() {
         String which = isService() ? metric.substring(SERVICE.length()) : metric;
@@ -56,7 +60,7 @@ public record Threshold(String text, String operation, String metric, String com
         return which.matches("p[\\d.]+") ? Optional.of(Double.valueOf(which.substring(1))) : Optional.empty();
     }
 
-    private Latencies of(Part part) { return operation.isEmpty() ? part.all() : part.operation(operation); }
+    Latencies of(Part part) { return operation.isEmpty() ? part.all() : part.operation(operation); }
 
     /** What the metric was, in the unit of the limit. */
     double seen(Part part, Rate rate) {
@@ -98,6 +102,7 @@ public record Threshold(String text, String operation, String metric, String com
 
     String told(Part part, Rate rate) {
         double seen = seen(part, rate);
+        if (of(part).all() == 0 && !holds(seen)) return text + " is not met";
         String what = Double.isInfinite(seen) ? String.format(Locale.ROOT, "%.2f %% of the requests got no right answer", 100 * of(part).errorShare()) : String.format(Locale.ROOT, "%.2f %s", seen, unit).replace(" /s", "/s");
         return text + (holds(seen) ? " holds: " : " is missed: ") + what;
     }

@@ -7,7 +7,6 @@ import static org.hamcrest.Matchers.lessThan;
 
 import com.sun.management.ThreadMXBean;
 import java.lang.management.ManagementFactory;
-import java.lang.ref.Reference;
 import java.lang.ref.WeakReference;
 import java.time.Duration;
 import java.util.Map;
@@ -30,10 +29,8 @@ class GeneratorMemoryTest {
     /** An unreachable object of the old generation, which only a full collection frees. */
     private static WeakReference<Object> oldGarbage() {
         var object = new Object();
-        var reference = new WeakReference<>(object);
         System.gc();
-        Reference.reachabilityFence(object);
-        return reference;
+        return new WeakReference<>(object);
     }
 
     @Test

@@ -95,7 +95,10 @@ public final class ObjectLoad {
     public void judge(List<String> goals) {
         var load = new JudgedLoad(c);
         c.step("objects are put and got at a steady rate", () -> load.send(start(), span()));
-        c.step("each answer is right", load::onlyRightAnswers);
+        c.step("each answer is right", () -> {
+            load.onlyRightAnswers();
+            load.rightReads();
+        });
         judgeReadBack();
         c.step("the goals are kept", () -> load.keepsGoals(goals));
     }
