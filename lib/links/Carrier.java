@@ -22,6 +22,11 @@ public interface Carrier extends AutoCloseable {
     /** As {@link Links#connections}. */
     int connections(Link link);
 
+    /** Whether a client holds a connection over the link. Probes that have ended do not count. */
+    default boolean isInUse(Link link) {
+        return connections(link) > 0;
+    }
+
     /** Returns a test for whether a connection was opened over the link since this call; true if that is unknown. */
     default BooleanSupplier watchConnections(Link link) {
         return () -> true;

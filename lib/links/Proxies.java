@@ -7,6 +7,8 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import kit.NoWitness;
 import kit.SetupError;
+import kit.Skipped;
+import kit.Unchecked;
 import kit.os.OperatingSystem;
 import kit.os.Sockets;
 import toxiproxy.ProxyApi;
@@ -71,6 +73,14 @@ record Proxies(Links links, ToxiproxyServer server, ProxyApi api) implements Car
         return server.embedded()
                 .map(e -> e.connections(link.name()))
                 .orElseGet(() -> Sockets.established(link.listen()));
+    }
+
+    /** The embedded proxy notices the end of a probe late. The kernel's table is exact, but slow. */
+    @Override
+    public boolean isInUse(Link link) {
+        if (connections(link) == 0) return false;
+        if (server.embedded().isEmpty() || !links.isProbing()) return true;
+        return Unchecked.orElse(true, Skipped.class, () -> Sockets.established(link.listen()) > 0);
     }
 
     /** Toxiproxy counts no connections, but Linux lists each for a minute after its end, unless it was reset. */

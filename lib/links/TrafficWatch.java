@@ -33,8 +33,7 @@ public final class TrafficWatch {
         bypassAtStart = bypass();
         if (bypassAtStart.isPresent()) links.bypassed(bypassAtStart);
         packetsAtStart = links.affectedPackets(over);
-        hit = !needsTraffic
-                || (packetsAtStart.isEmpty() && over.stream().anyMatch(link -> links.connections(link) > 0));
+        hit = !needsTraffic || (packetsAtStart.isEmpty() && over.stream().anyMatch(links.carrier()::isInUse));
     }
 
     /** Ends the watch. Returns why the fault did not hit the servers, with the remedy. */
@@ -61,6 +60,8 @@ public final class TrafficWatch {
                 sensors.add(() -> {
                     if (connected.getAsBoolean()) hit = true;
                 });
+                // a client that connected during the probes may wait on that connection until the fault ends
+                if (!hit && (connected.getAsBoolean() || links.carrier().isInUse(link))) hit = true;
             }
         }
     }
