@@ -27,8 +27,6 @@ import toxiproxy.ProxyApi;
 /** Every fault on links proves that it took effect and was undone; one that does not ends the case as INCONCLUSIVE. */
 abstract class LinkFaultContract {
     private static final String WHOLE = "answer, enabled and without toxics";
-    private static final long TAKE_OVER_NANOS = 10_000_000_000L;
-    private static final int INTRUSIONS = 20;
     @TempDir Path temp;
 
     /** Value of {@code --toxiproxy-bin}. */
@@ -210,33 +208,15 @@ abstract class LinkFaultContract {
         });
     }
 
-    /** An intruder that comes too late takes the port when nobody answered any more: then the proxy cannot come back, and it tries again. */
+    /** The first cut frees the port for the intruder, and the second one must notice it. */
     @Test void aPortThatAnswersAlthoughItsProxyIsDisabledIsNoticed() {
-        Result result;
-        int attempt = 0;
-        do result = run(c -> intrude(c, new Ring(c))); while (result.reason().contains("enable l1_2_ctl") && ++attempt < INTRUSIONS);
-        assertThat(result.reason(), result.verdict(), is(Verdict.INCONCLUSIVE));
-        assertThat(result.reason(), containsString("l1_2_ctl: answers after"));
-    }
-
-    private static void intrude(Case c, Ring ring) throws Exception {
-        Link link = ring.links().named("l1_2_ctl");
-        var intruder = new Thread(() -> takeOver(c, link));
-        intruder.start();
-        new OneWayCut(ring.links(), "1", "2", CutMode.REFUSE).in(c);
-    }
-
-    /** Listens in the place of a proxy as soon as that has gone. */
-    private static void takeOver(Case c, Link link) {
-        String[] address = link.listen().split(":");
-        for (long deadline = System.nanoTime() + TAKE_OVER_NANOS; System.nanoTime() < deadline; ) {
-            try {
-                c.closeAtEnd(new Echo(address[0], Integer.parseInt(address[1])));
-                return;
-            } catch (IOException stillThere) {
-                Thread.yield();
+        inconclusive("l1_2_ctl: answers after", (c, ring) -> {
+            String[] address = ring.links().named("l1_2_ctl").listen().split(":");
+            new OneWayCut(ring.links(), "1", "2", CutMode.REFUSE).in(c);
+            try (var _ = new Echo(address[0], Integer.parseInt(address[1]))) {
+                new OneWayCut(ring.links(), "1", "2", CutMode.REFUSE).in(c);
             }
-        }
+        });
     }
 
     private static void command(Links links, Consumer<ProxyApi> command) {
