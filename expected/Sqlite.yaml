@@ -1,4 +1,4 @@
-# Known deviations of SQLite from docs/contracts/engine.md. Both rows are docs/discoveries/sqlite-truncated-block.
+# Known deviations of SQLite from docs/contracts/engine.md. All rows are docs/discoveries/sqlite-truncated-block.
 target: Sqlite
 rows:
   - check: 802/values.were-written
@@ -15,6 +15,18 @@ rows:
   - check: 802/integrity.check-passes
     clause: E8
     calls: ["unsynced name store.db-journal before later changes", "recovery from unsynced store.db-journal"]
+    fault: torn-write
+    settings: {journal-mode: delete, page-size: [512, 1024]}
+    seen: "A power loss brings the journal back, after a truncation has zeroed pages that it lacks."
+    since: 3.54.1.0
+    releases: "<=3.54.1.0"
+    kind: bug
+    reproduce: sudo python3 docs/discoveries/sqlite-truncated-block/truncated_block.py
+    sometimes: true
+  - check: 802/recovery.opens
+    clause: E7
+    cause: "{text}[SQLITE_CORRUPT]{text}"
+    calls: ["unsynced name store.db-journal before later changes"]
     fault: torn-write
     settings: {journal-mode: delete, page-size: [512, 1024]}
     seen: "A power loss brings the journal back, after a truncation has zeroed pages that it lacks."
