@@ -6,6 +6,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.apache.kafka.clients.consumer.CloseOptions;
@@ -36,6 +37,7 @@ final class GroupMember implements AutoCloseable {
     private final Consumer<byte[], byte[]> client;
     private final Map<Integer, Integer> assignedIn = new HashMap<>();
     private final Map<Integer, Long> positions = new HashMap<>();
+    private final Map<Integer, Optional<Integer>> leaderEpochs = new HashMap<>();
     private boolean joined;
 
     enum Assignor {
@@ -75,15 +77,23 @@ final class GroupMember implements AutoCloseable {
     }
 
     GroupMember(LogRound log, String group, Assignor assignor) {
-        topic = log.topic();
+        this(log.topic(), connect(log, group, assignor));
+    }
+
+    GroupMember(Topic topic, Consumer<byte[], byte[]> client) {
+        this.topic = topic;
+        this.client = client;
+        client.subscribe(List.of(topic.name()), new Listener());
+    }
+
+    private static Consumer<byte[], byte[]> connect(LogRound log, String group, Assignor assignor) {
         Map<String, Object> settings = new HashMap<>(GroupReader.settings(log.bootstrap(), group));
         Class<?> strategy = assignor == Assignor.RANGE ? RangeAssignor.class : CooperativeStickyAssignor.class;
         settings.put("partition.assignment.strategy", List.of(strategy));
         settings.put("request.timeout.ms", REQUEST_TIMEOUT_MS);
         settings.put("heartbeat.interval.ms", 300);
         settings.put("max.poll.interval.ms", 8000);
-        client = log.driver().consumer(settings);
-        client.subscribe(List.of(topic.name()), new Listener());
+        return log.driver().consumer(settings);
     }
 
     synchronized List<Batch> poll() {
@@ -93,6 +103,7 @@ final class GroupMember implements AutoCloseable {
             long position = positions.getOrDefault(partition, NEWLY_ASSIGNED);
             long end = record.offset() + 1;
             positions.put(partition, end);
+            leaderEpochs.put(partition, record.leaderEpoch());
             if (!batches.isEmpty() && batches.getLast().partition == partition && position == record.offset()) {
                 Batch last = batches.removeLast();
                 batches.add(new Batch(partition, last.first, end, last.position, last.generation));
@@ -105,9 +116,14 @@ final class GroupMember implements AutoCloseable {
         return client.groupMetadata();
     }
 
-    Map<TopicPartition, OffsetAndMetadata> offsetsAfter(List<Batch> batches) {
+    /**
+     * The offsets to commit for the last poll. Without the leader epoch, the next member could fetch from a deposed
+     * leader, find the offset out of range, and start again at the beginning.
+     */
+    synchronized Map<TopicPartition, OffsetAndMetadata> offsetsAfter(List<Batch> batches) {
         Map<TopicPartition, OffsetAndMetadata> offsets = new HashMap<>();
-        batches.forEach(batch -> offsets.put(partitionOf(batch), new OffsetAndMetadata(batch.end)));
+        for (Batch batch : batches)
+            offsets.put(partitionOf(batch), new OffsetAndMetadata(batch.end, leaderEpochs.get(batch.partition), ""));
         return offsets;
     }
 
