@@ -83,3 +83,15 @@ rows:
     link: https://github.com/apache/kafka/pull/22680
     reproduce: ./jbang run_all.java 144 --faults kill --choose transactions=on
     sometimes: true
+  - check: 144/zombie.is-refused
+    clause: R38
+    seen: "The abort marker of a fenced producer is lost, so its records are read although its commit failed."
+    anomaly: fenced commit
+    key: "{text}-unreplicated-{text}"
+    got: "{text}Commit[name=x{number}] (outcome unknown){text}"
+    since: 4.3.1
+    releases: ">4.2.0 <=4.3.1"
+    kind: bug
+    link: https://github.com/apache/kafka/pull/22680
+    reproduce: ./jbang run_all.java 144 --faults kill --choose transactions=on
+    sometimes: true
