@@ -62,7 +62,7 @@ class RowScopeTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"4.3.1,8", "4.2.0,0"})
+    @CsvSource({"4.3.1,9", "4.2.0,0"})
     void theVersionOfTheTargetSelectsTheRows(String version, int rows) {
         Result result = TestCase.runOn(
                 "kafka",
