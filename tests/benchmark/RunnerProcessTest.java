@@ -89,6 +89,13 @@ class RunnerProcessTest {
     }
 
     @Test
+    void aSimulatedHuntGetsTimeForItsWarmUpAndReplays() {
+        assertEquals(4, DefaultHunter.timeLimit(MINUTE).toMinutes());
+        assertEquals(
+                7, DefaultHunter.timeLimit(new Conditions("", 60_000, 1, true)).toMinutes());
+    }
+
+    @Test
     void aMissingProgramDiffersFromARefusedTarget() {
         var hunter = new DefaultHunter(repository);
         assertEquals(

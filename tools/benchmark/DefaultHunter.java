@@ -20,6 +20,9 @@ record DefaultHunter(Repository repository) implements Hunter {
     /** Time for downloads, the first start and the last round. */
     private static final Duration OVERTIME = Duration.ofMinutes(3);
 
+    /** A simulated hunt also warms up, and repeats each run that has a finding. */
+    private static final Duration SIMULATED_OVERTIME = Duration.ofMinutes(6);
+
     private static final int LOG_TAIL_BYTES = 2000;
 
     @Override
@@ -39,12 +42,16 @@ record DefaultHunter(Repository repository) implements Hunter {
         command.environment().put("CASEBOOK_HOME", repository.root().toString());
         command.environment().put("CASEBOOK_FOLDER", folder.toAbsolutePath().toString());
         List<JsonNode> events = new ArrayList<>();
-        int exitCode = RunnerProcess.run(command, budget.plus(OVERTIME), event -> {
+        int exitCode = RunnerProcess.run(command, timeLimit(conditions), event -> {
             events.add(event);
             return true;
         });
         List<String> tail = TextFile.tail(log, LOG_TAIL_BYTES);
         return HuntReader.read(events, budget, "exit code " + exitCode + (tail.isEmpty() ? "" : ", " + tail.getLast()));
+    }
+
+    static Duration timeLimit(Conditions conditions) {
+        return conditions.budget().plus(conditions.simulated() ? SIMULATED_OVERTIME : OVERTIME);
     }
 
     static List<String> arguments(Trial trial, Optional<Path> binary, Conditions conditions) {
