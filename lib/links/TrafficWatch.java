@@ -60,7 +60,8 @@ public final class TrafficWatch {
                 sensors.add(() -> {
                     if (connected.getAsBoolean()) hit = true;
                 });
-                // a client that connected during the probes may wait on that connection until the fault ends
+                // a client that connected during the probes may wait on that connection until the fault ends;
+                // the watch is asked first, since listing the sockets costs a command on a remote host
                 if (!hit && (connected.getAsBoolean() || links.carrier().isInUse(link))) hit = true;
             }
         }
