@@ -19,11 +19,14 @@ final class CallSender extends Sender {
     @Override public void run() {
         boolean paced = plan.schedule.paced();
         long freeNanos = 0;
+        long earlierGcMs = Generator.Usage.gcMsNow();
         while (!clock.isStopped()) {
             long number = next.getAndIncrement();
             if (number >= plan.schedule.requests()) return;
-            long dueNanos = paced ? plan.schedule.dueNanos(number) : clock.nanos();
-            long earlierGcMs = Generator.Usage.gcMsNow();
+            long gcMs = Generator.Usage.gcMsNow();
+            long now = clock.nanos();
+            long dueNanos = paced ? plan.schedule.dueNanos(number) : now;
+            if (dueNanos >= now) earlierGcMs = gcMs; // a pause delays each call until its backlog is gone
             awaitDue(dueNanos);
             if (clock.isStopped() || dueNanos >= clock.endNanos()) return;
             freeNanos = perform(number, dueNanos, freeNanos, earlierGcMs);

@@ -5,6 +5,8 @@ import static org.hamcrest.Matchers.is;
 import static org.hamcrest.Matchers.lessThanOrEqualTo;
 
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -24,6 +26,12 @@ public final class JudgedLoad {
     private LoadResult result;
 
     public JudgedLoad(Case c) { this.c = c; }
+
+    /** For a load that has ended. */
+    JudgedLoad(Case c, LoadResult result) {
+        this(c);
+        this.result = result;
+    }
 
     /** For its span, with nothing broken. @param running whose schedule lasts longer */
     public void send(RunningLoad running, Span span) {
@@ -82,24 +90,45 @@ public final class JudgedLoad {
         onlyRightAnswers(DURING);
     }
 
-    /** No wrong data in the phases that tolerate errors: the warm-up, and those of a fault. */
-    public void rightReads() {
-        for (Phase p : result.phases())
-            if (!isCalm(p)) c.check(p.name() + ".reads-are-right", result.phase(p.name()).wrongReads(), is(Map.of()));
+    /** No wrong data while something was broken. */
+    public void rightReads() { result.phases().stream().filter(Phase::disturbed).forEach(p -> rightReads(p.name())); }
+
+    /** No wrong data in the warm-up. If that had only refusals and timeouts, there is no check. */
+    public void rightReadsInWarmUp() {
+        Part warmUp = result.parts().get(Phase.WARM_UP);
+        if (warmUp != null && (warmUp.all().right() > 0 || !warmUp.wrongReads().isEmpty())) rightReads(Phase.WARM_UP);
     }
 
+    private void rightReads(String phase) { c.check(phase + ".reads-are-right", result.phase(phase).wrongReads(), is(Map.of())); }
+
     /** Goals while nothing is broken, unless the command line has others. @throws Inconclusive when the load was not sent as planned */
-    public void keepsGoals(List<String> calm) {
-        result.requireValid();
-        calmPhases().forEach(p -> keeps(p.name(), calm));
-    }
+    public void keepsGoals(List<String> calm) { keepsInEachPhase(inCalmPhases(calm)); }
 
     /** @param strike goals as the fault strikes @param during while it is about */
     public void keepsGoals(List<String> calm, List<String> strike, List<String> during) {
-        keepsGoals(calm);
-        keeps(STRIKE, strike);
-        keeps(DURING, during);
+        Map<String, List<String>> goals = inCalmPhases(calm);
+        goals.put(STRIKE, strike);
+        goals.put(DURING, during);
+        keepsInEachPhase(goals);
     }
 
-    private void keeps(String phase, List<String> goals) { c.check(phase + ".goals-are-kept", result.missed(phase, c.options().load().slo(goals)), is(empty())); }
+    private Map<String, List<String>> inCalmPhases(List<String> goals) {
+        Map<String, List<String>> byPhase = new LinkedHashMap<>();
+        calmPhases().forEach(p -> byPhase.put(p.name(), goals));
+        return byPhase;
+    }
+
+    /** An undecided phase must not hide a miss in a later one. */
+    private void keepsInEachPhase(Map<String, List<String>> byPhase) {
+        result.requireValid();
+        List<Inconclusive> undecided = new ArrayList<>();
+        byPhase.forEach((phase, goals) -> {
+            try {
+                c.check(phase + ".goals-are-kept", result.missed(phase, c.options().load().slo(goals)), is(empty()));
+            } catch (Inconclusive e) {
+                undecided.add(e);
+            }
+        });
+        if (!undecided.isEmpty()) throw undecided.getFirst();
+    }
 }

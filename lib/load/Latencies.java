@@ -21,6 +21,7 @@ public final class Latencies {
     /** How long requests had waited when a fault began. Their outcomes count towards the fault's phase. */
     private final Histogram untilFault = new Histogram(DIGITS);
     private long longestPauseMs;
+    private long pausedCalls;
 
     void right(long correctedNanos, long serviceNanos) {
         corrected.recordValue(bounded(correctedNanos));
@@ -36,7 +37,13 @@ public final class Latencies {
 
     long unansweredCalls(String error) { return unanswered.getOrDefault(error, 0L); }
 
-    void paused(long gcMs) { longestPauseMs = Math.max(longestPauseMs, gcMs); }
+    void paused(long gcMs) {
+        longestPauseMs = Math.max(longestPauseMs, gcMs);
+        if (gcMs > 0) pausedCalls++;
+    }
+
+    /** At most this share of the right answers, 0 to 1, was delayed by the garbage collector. */
+    double pausedShare() { return Math.min(1, (double) pausedCalls / Math.max(1, right())); }
 
     /** The most time that the garbage collector took from one call. HTTP requests have it in their lag. */
     long longestPauseMs() { return longestPauseMs; }
@@ -59,7 +66,8 @@ public final class Latencies {
         other.errors.forEach((error, count) -> errors.merge(error, count, Long::sum));
         other.unanswered.forEach((error, count) -> unanswered.merge(error, count, Long::sum));
         untilFault.add(other.untilFault);
-        paused(other.longestPauseMs);
+        longestPauseMs = Math.max(longestPauseMs, other.longestPauseMs);
+        pausedCalls += other.pausedCalls;
         return this;
     }
 

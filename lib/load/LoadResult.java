@@ -1,5 +1,6 @@
 package load;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -37,9 +38,9 @@ public record LoadResult(String name, Schedule schedule, String planHash, List<P
     /**
      * The goals that all phases but the warm-up together certainly miss, each with what was seen; {@link Threshold} has their form.
      *
-     * @throws Inconclusive when the servers were starved or the generator lagged, so that a miss says nothing; what is kept all the same is kept
+     * @throws Inconclusive when the servers were starved or the generator lagged, so that no miss is certain; a met goal still counts
      */
-    public List<String> missed(List<String> goals) { return missed(whole(), rate(), goals); }
+    public List<String> missed(List<String> goals) { return certain(misses(whole(), rate(), goals)); }
 
     /** As {@link #missed(List)}, in one phase; {@link Inconclusive} also when no request fell into it. */
     public List<String> missed(String phase, List<String> goals) {
@@ -47,23 +48,34 @@ public record LoadResult(String name, Schedule schedule, String planHash, List<P
         int index = phases.stream().map(Phase::name).toList().indexOf(phase);
         long until = index + 1 < phases.size() ? phases.get(index + 1).fromNanos() : schedule.lastingNanos();
         Rate rate = rate(phase(phase), phases.get(index).fromNanos(), until);
-        List<String> missed = missed(phase(phase), rate, goals);
-        return missed.isEmpty() ? missedByWaiting(phase(phase), rate, goals) : missed;
+        List<Miss> misses = new ArrayList<>(misses(phase(phase), rate, goals));
+        if (misses.stream().noneMatch(Miss::isCertain)) misses.addAll(missesByWaiting(phase(phase), rate, goals));
+        return certain(misses);
+    }
+
+    private record Miss(String text, Optional<String> excuse) {
+        boolean isCertain() { return excuse.isEmpty(); }
     }
 
     /** A fault takes over the pending requests, which must not hide a server that hung before it. */
-    private List<String> missedByWaiting(Part part, Rate rate, List<String> goals) {
+    private List<Miss> missesByWaiting(Part part, Rate rate, List<String> goals) {
         List<String> limits = goals.stream().filter(goal -> Threshold.parse(goal).limitsCorrectedLatency()).toList();
-        return missed(part.withWaitsUntilFault(), rate, limits).stream()
-            .map(miss -> miss + ", with the requests that still waited when the fault began").toList();
+        return misses(part.withWaitsUntilFault(), rate, limits).stream()
+            .map(miss -> new Miss(miss.text + ", with the requests that still waited when the fault began", miss.excuse))
+            .toList();
     }
 
-    private List<String> missed(Part part, Rate rate, List<String> goals) {
-        List<Threshold> missed = goals.stream().map(Threshold::parse).filter(goal -> goal.isMissed(part, rate)).toList();
-        missed.forEach(goal -> excuse(goal, part, rate).ifPresent(why -> {
-            throw new Inconclusive("the load " + name + ": " + goal.told(part, rate) + ", but " + why);
-        }));
-        return missed.stream().map(goal -> goal.told(part, rate)).toList();
+    private List<Miss> misses(Part part, Rate rate, List<String> goals) {
+        return goals.stream().map(Threshold::parse).filter(goal -> goal.isMissed(part, rate))
+            .map(goal -> new Miss(goal.told(part, rate), excuse(goal, part, rate))).toList();
+    }
+
+    /** @throws Inconclusive if there are misses, and each has an excuse */
+    private List<String> certain(List<Miss> misses) {
+        List<String> certain = misses.stream().filter(Miss::isCertain).map(Miss::text).toList();
+        if (misses.isEmpty() || !certain.isEmpty()) return certain;
+        Miss first = misses.getFirst();
+        throw new Inconclusive("the load " + name + ": " + first.text + ", but " + first.excuse.orElseThrow());
     }
 
     /** Why it would say nothing about a server that this goal is missed. */
@@ -72,8 +84,8 @@ public record LoadResult(String name, Schedule schedule, String planHash, List<P
     private Optional<String> excuse(Threshold goal, Part part, Rate rate) {
         if (generator.starves()) return Optional.of(generator.machine().toString());
         if (!goal.operation().isEmpty() && goal.of(part).all() == 0) return Optional.of("there was no such request");
-        long pauseMs = part.all().longestPauseMs();
-        if (goal.limitsLatency() && pauseMs > maxLagMs && goal.holds(goal.seen(part, rate) - pauseMs))
+        long pauseMs = goal.of(part).longestPauseMs();
+        if (goal.limitsLatency() && pauseMs > maxLagMs && goal.holds(goal.bestWithoutPauses(part, rate)))
             return Optional.of("the generator's garbage collector paused a call for " + pauseMs + " ms");
         return goal.percentile().filter(p -> generator.lagMs(p) > Math.max(maxLagMs, goal.limit() * WORTH_OF_LAG)).map(p -> String.format(Locale.ROOT, "the generator itself may have added %.1f ms there", generator.lagMs(p)));
     }

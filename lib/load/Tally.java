@@ -71,7 +71,7 @@ final class Tally {
         return cell;
     }
 
-    /** As {@link #ended}, for a call. @param gcMs the collector's time since its thread took the request */
+    /** As {@link #ended}, for a call. @param gcMs the collector's time since its thread was last on schedule */
     synchronized void callEnded(int operation, long dueNanos, long sentNanos, long doneNanos, long lateNanos,
             CallOutcome outcome, long gcMs) {
         Latencies cell = ended(operation, dueNanos, sentNanos, doneNanos, lateNanos, outcome.error());

@@ -73,6 +73,18 @@ public record Threshold(String text, String operation, String metric, String com
         return metric.endsWith("max") ? histogram.getMaxValue() / 1e6 : l.withinMs(histogram, percentile().orElseThrow());
     }
 
+    /** A lower bound of this latency without the generator's GC pauses, from their length and the share of calls that they delayed. */
+    double bestWithoutPauses(Part part, Rate rate) {
+        Latencies l = of(part);
+        double seen = seen(part, rate);
+        if (metric.endsWith("mean")) return seen - l.longestPauseMs() * l.pausedShare();
+        double shortened = seen - l.longestPauseMs();
+        if (!isTail()) return shortened;
+        double undelayed = surely(l.all()) - 100 * l.pausedShare();
+        Histogram histogram = isService() ? l.service() : l.corrected();
+        return undelayed <= 0 ? shortened : Math.max(shortened, l.withinMs(histogram, undelayed));
+    }
+
     boolean holds(Part part, Rate rate) { return holds(seen(part, rate)); }
 
     public boolean holds(LoadResult result) { return holds(result.whole(), result.rate()); }

@@ -4,7 +4,9 @@ import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.empty;
+import static org.hamcrest.Matchers.hasItem;
 import static org.hamcrest.Matchers.is;
+import static org.hamcrest.Matchers.not;
 import static org.hamcrest.Matchers.startsWith;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -18,19 +20,27 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.function.LongUnaryOperator;
 import kit.Inconclusive;
+import kit.Result;
 import kit.Result.CheckResult;
 import kit.TestCase;
 import kit.Verdict;
 import org.HdrHistogram.Histogram;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Broken servers that a load could pass, and correct ones that it could fail. */
 class LoadVerdictTest {
     private static final long MS = 1_000_000;
     private static final long FAULT_MS = 3000;
+
+    @TempDir
+    private Path folder;
 
     private static Schedule requests(int count) {
         return Schedule.of(Stage.steady(100, Duration.ofMillis(10L * count)));
@@ -45,11 +55,14 @@ class LoadVerdictTest {
                 .whole();
     }
 
-    /** Its generator had no lag and an idle machine, so the verdict does not depend on other tests. */
     private static LoadResult result(Schedule schedule, Part steady) {
+        return result(schedule, List.of(new Phase(Phase.STEADY, 0, false)), Map.of(Phase.STEADY, steady));
+    }
+
+    /** Its generator had no lag and an idle machine, so the verdict does not depend on other tests. */
+    private static LoadResult result(Schedule schedule, List<Phase> phases, Map<String, Part> parts) {
         var generator = new Generator(1, 1, new Histogram(3), 1, 1, 0, 1, 0, 0, 1, new Machine(1));
-        List<Phase> phases = List.of(new Phase(Phase.STEADY, 0, false));
-        return new LoadResult("test", schedule, "", phases, Map.of(Phase.STEADY, steady), new Slices(), generator, 10);
+        return new LoadResult("test", schedule, "", phases, parts, new Slices(), generator, 10);
     }
 
     /** @param answeredMs when the server answers the request that is due at a time */
@@ -112,11 +125,15 @@ class LoadVerdictTest {
         assertThat(part.wrongReads(), is(Map.of("IOException", 1L)));
     }
 
+    private static void pauseForGc() {
+        long until = Generator.Usage.gcMsNow() + 100;
+        while (Generator.Usage.gcMsNow() < until) System.gc();
+    }
+
     @Test
     void aGcPauseInACallExcusesOnlyItsOwnLength() {
         Part part = measure(requests(1), _ -> {
-            long until = Generator.Usage.now().gcMs() + 100;
-            while (Generator.Usage.now().gcMs() < until) System.gc();
+            pauseForGc();
             Thread.sleep(20);
             return null;
         });
@@ -127,23 +144,85 @@ class LoadVerdictTest {
         assertThat(result.missed(List.of("max<10ms")), contains(startsWith("max<10ms is missed")));
     }
 
-    private static List<String> failedAfterFirstAnswer(Path folder, String error) throws Exception {
-        var span = new Span(Duration.ofMillis(100), 0.1);
-        var answers = new AtomicInteger();
-        var result = TestCase.run(folder, c -> {
-            var load = span.steady(c, "test", 100)
-                    .connections(1)
-                    .call("get", 1, _ -> answers.getAndIncrement() == 0 ? error : null);
-            var judged = new JudgedLoad(c);
-            judged.send(load.start(), span);
-            judged.rightReads();
-        });
-        return result.checksWith(Verdict.FAIL).stream().map(CheckResult::id).toList();
+    private static Part gets(int count, long latencyMs, long pauseMs) {
+        var gets = new Latencies();
+        for (int i = 0; i < count; i++) {
+            gets.right(latencyMs * MS, latencyMs * MS);
+            gets.paused(pauseMs);
+        }
+        return new Part(Map.of("get", gets, "put", new Latencies()), count);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"p50<50ms", "service.p90<50ms", "mean<50ms"})
+    void gcPausesExcuseOnlyTheCallsThatTheyDelayed(String goal) {
+        Part slow = gets(999, 100, 0);
+        slow.operation("get").add(gets(1, 300, 200).all());
+        assertThat(result(requests(1000), slow).missed(List.of(goal)), contains(startsWith(goal + " is missed")));
+
+        Part paused = gets(300, 1, 0);
+        paused.operation("get").add(gets(700, 201, 200).all());
+        assertThrows(Inconclusive.class, () -> result(requests(1000), paused).missed(List.of(goal)));
     }
 
     @Test
-    void aColdServerMayRefuseButNotReturnWrongData(@TempDir Path one, @TempDir Path other) throws Exception {
-        assertThat(failedAfterFirstAnswer(one, "damaged body"), contains("999/warm-up.reads-are-right"));
-        assertThat(failedAfterFirstAnswer(other, "status 503"), is(empty()));
+    void aGcPauseAlsoDelaysItsBacklog() {
+        var calls = new AtomicInteger();
+        Part part = measure(requests(5), _ -> {
+            if (calls.getAndIncrement() == 0) pauseForGc();
+            return null;
+        });
+        assertThat(part.all().pausedShare(), is(1.0));
+    }
+
+    @Test
+    void anUndecidedGoalDoesNotHideAMiss() {
+        LoadResult result = result(requests(100), gets(100, 80, 0));
+        List<String> goals = List.of("put:p99<1s", "get:p50<50ms");
+        assertThat(result.missed(goals), contains(startsWith("get:p50<50ms is missed")));
+        assertThat(result.missed(Phase.STEADY, goals), contains(startsWith("get:p50<50ms is missed")));
+    }
+
+    private Result judge(String firstPhase, Part first, Part steady, Consumer<JudgedLoad> checks) {
+        List<Phase> phases = List.of(new Phase(firstPhase, 0, false), new Phase(Phase.STEADY, 1000 * MS, false));
+        LoadResult load = result(requests(200), phases, Map.of(firstPhase, first, Phase.STEADY, steady));
+        return TestCase.run(folder, c -> checks.accept(new JudgedLoad(c, load)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"80,FAIL", "1,INCONCLUSIVE"})
+    void anUndecidedPhaseDoesNotHideALaterMiss(long laterMs, Verdict verdict) {
+        Result result = judge(
+                "early", gets(100, 201, 200), gets(100, laterMs, 0), load -> load.keepsGoals(List.of("p50<50ms")));
+        assertThat(result.reason(), result.verdict(), is(verdict));
+    }
+
+    private Result afterWarmUp(int rightAnswers, String error, Consumer<JudgedLoad> checks) {
+        Part warmUp = gets(rightAnswers, 1, 0);
+        warmUp.operation("get").wrong(MS, error);
+        return judge(Phase.WARM_UP, warmUp, gets(100, 1, 0), checks.andThen(JudgedLoad::onlyRightAnswers));
+    }
+
+    private static List<String> ids(Result result, Verdict verdict) {
+        return result.checksWith(verdict).stream().map(CheckResult::id).toList();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0,damaged body,FAIL", "9,damaged body,FAIL", "9,status 503,PASS"})
+    void aColdServerMayRefuseButNotReturnWrongData(int rightAnswers, String error, Verdict verdict) {
+        Result result = afterWarmUp(rightAnswers, error, JudgedLoad::rightReadsInWarmUp);
+        assertThat(ids(result, verdict), hasItem("999/warm-up.reads-are-right"));
+    }
+
+    @Test
+    void aWarmUpWithoutDataPassesNoCheck() {
+        Result result = afterWarmUp(0, "status 503", JudgedLoad::rightReadsInWarmUp);
+        assertThat(result.verdict(), is(Verdict.PASS));
+        assertThat(ids(result, Verdict.PASS), not(hasItem("999/warm-up.reads-are-right")));
+    }
+
+    @Test
+    void rightReadsIgnoresTheWarmUpAsReleased() {
+        assertThat(afterWarmUp(9, "busy", JudgedLoad::rightReads).verdict(), is(Verdict.PASS));
     }
 }

@@ -97,7 +97,7 @@ public final class ObjectLoad {
         c.step("objects are put and got at a steady rate", () -> load.send(start(), span()));
         c.step("each answer is right", () -> {
             load.onlyRightAnswers();
-            load.rightReads();
+            load.rightReadsInWarmUp();
         });
         judgeReadBack();
         c.step("the goals are kept", () -> load.keepsGoals(goals));
@@ -110,6 +110,7 @@ public final class ObjectLoad {
         c.step("clients of the others got right answers", () -> {
             load.onlyRightAnswers();
             load.errorsOnlyInTheStrike(ERRORS_IN_THE_STRIKE);
+            load.rightReadsInWarmUp();
             load.rightReads();
         });
         judgeReadBack();
