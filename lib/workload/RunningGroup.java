@@ -15,11 +15,11 @@ import search.Dice;
 final class RunningGroup<C> {
     final WorkloadRunner runner;
     final ClientGroup<C> spec;
+    final NodeErrors errors = new NodeErrors();
 
     private final Set<Caller<C>> callers = ConcurrentHashMap.newKeySet();
     private final Map<Integer, String> names = new ConcurrentHashMap<>();
     private final AtomicLong lastServedNanos = new AtomicLong(Long.MIN_VALUE);
-    private volatile Event<? extends Op<?, ?>, ?> lastFailure;
     private volatile Throwable lastThrown;
 
     RunningGroup(WorkloadRunner runner, ClientGroup<C> spec) {
@@ -61,7 +61,7 @@ final class RunningGroup<C> {
     }
 
     void ended(Event<? extends Op<?, ?>, ?> event) {
-        if (!event.ok()) lastFailure = event;
+        if (!event.ok()) errors.add(event);
         else if (event.op().writes() || spec.role != ClientGroup.Role.WRITER)
             lastServedNanos.accumulateAndGet(event.callNanos(), Math::max);
     }
@@ -79,13 +79,11 @@ final class RunningGroup<C> {
     void requireNoBug() {
         Throwable error = lastThrown;
         if (lastServedNanos.get() == Long.MIN_VALUE && error != null && ClientThreads.isBug(error))
-            throw new SetupError("the clients '" + spec.name + "' never succeeded: " + lastError(), error);
+            throw new SetupError("the clients '" + spec.name + "' never succeeded: " + lastErrors(), error);
     }
 
-    String lastError() {
-        Event<? extends Op<?, ?>, ?> event = lastFailure;
-        if (event == null) return "the clients '" + spec.name + "' have no answer yet";
-        return event.op().operation() + " on node " + event.node() + ": "
-                + (event.error().isEmpty() ? event.result() : event.error());
+    String lastErrors() {
+        String text = errors.describe();
+        return text.isEmpty() ? "the clients '" + spec.name + "' have no answer yet" : text;
     }
 }

@@ -122,6 +122,7 @@ public final class WorkloadRunner implements AutoCloseable {
     /** Lightens the load, and waits until each group has a new successful operation; for writers, a write. */
     public void awaitRecovery(Duration limit, Wait.Server server) {
         lightenLoad();
+        groups.forEach(group -> group.errors.keepOnlyLatest());
         long since = System.nanoTime();
         for (RunningGroup<?> group : groups) {
             String success =
@@ -132,7 +133,7 @@ public final class WorkloadRunner implements AutoCloseable {
                         limit,
                         POLL,
                         server,
-                        () -> Seen.when(isStopped() || !group.isUnservedSince(since), group.lastError()));
+                        () -> Seen.when(isStopped() || !group.isUnservedSince(since), group.lastErrors()));
             } catch (SetupError e) {
                 if (e.isTimeout()) group.requireNoBug();
                 throw e;

@@ -31,10 +31,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import kit.Result;
 import kit.SetupError;
 import kit.TestCase;
 import kit.Verdict;
+import org.apache.commons.lang3.StringUtils;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -269,6 +271,30 @@ class WorkloadRunnerTest {
             var late = assertThrows(
                     SetupError.class, () -> runner.awaitRecovery(Duration.ofMillis(200), new Cluster(List.of())));
             assertThat(late.getMessage(), containsString(message));
+        });
+    }
+
+    @Test
+    void aStallQuotesEachDistinctErrorSinceTheHeal() {
+        run(runner -> {
+            var turns = new AtomicInteger();
+            List<String> replyOfNode = List.of("reset", "not-taken", "refused", "not-taken");
+            runner.start(ClientGroup.writers("w", counting, List.of(1, 2, 3, 4), caller -> {
+                        int firstNode = turns.getAndIncrement() == 0 ? 1 : 2;
+                        for (int node = firstNode; node <= replyOfNode.size(); node++) {
+                            caller.moveTo(node);
+                            caller.send(new PutValue(replyOfNode.get(node - 1)));
+                        }
+                    })
+                    .count(1));
+            await(() -> turns.get() > 1);
+            String message = assertThrows(
+                            SetupError.class, () -> runner.awaitRecovery(Duration.ofSeconds(1), new Cluster(List.of())))
+                    .getMessage();
+            List<Integer> mentions = Stream.of("reset", "no leader", "too large")
+                    .map(error -> StringUtils.countMatches(message, error))
+                    .toList();
+            assertThat(message, mentions, is(List.of(0, 1, 1)));
         });
     }
 

@@ -25,6 +25,7 @@ import workload.ClientGroup;
 import workload.Event;
 import workload.Generator;
 import workload.LoadShape;
+import workload.NodeErrors;
 import workload.OpHistory;
 import workload.WorkloadRunner;
 
@@ -104,7 +105,7 @@ final class FinalReads {
                         !locally && read.rejected() && store.applied(node).orElse(applied) >= applied;
                 return Seen.when(
                         caughtUp,
-                        read.ok() ? operations(List.of(read)).getFirst().text() : error(read));
+                        read.ok() ? operations(List.of(read)).getFirst().text() : NodeErrors.describe(read));
             });
         } catch (SetupError e) {
             boolean stalled = e.isTimeout()
@@ -118,10 +119,6 @@ final class FinalReads {
         return read.ok() && read.result().value() != null;
     }
 
-    private static String error(Event<? extends KeyOp, Answer> failed) {
-        return failed.op().operation() + " on node " + failed.node() + ": " + failed.error();
-    }
-
     private static List<Operation> operations(List<Event<KeyOp.Get, Answer>> reads) {
         return new KeyOperations(List.of(), new OpHistory(List.copyOf(reads), false))
                 .history()
@@ -132,7 +129,7 @@ final class FinalReads {
     private <O extends KeyOp> O atAnyNode(String what, IntFunction<Event<O, Answer>> request) {
         return round.await(what, () -> {
             int first = serving;
-            String error = "";
+            var errors = new NodeErrors();
             for (int i = 0; i < nodes.size(); i++) {
                 int index = (first + i) % nodes.size();
                 Event<O, Answer> done = request.apply(nodes.get(index));
@@ -140,9 +137,9 @@ final class FinalReads {
                     serving = index;
                     return Seen.done(done.op());
                 }
-                error = error(done);
+                errors.add(done);
             }
-            return Seen.notYet(error);
+            return Seen.notYet(errors.describe());
         });
     }
 
@@ -235,7 +232,9 @@ final class FinalReads {
         return readable.stream()
                 .map(node -> round.<Event<KeyOp.Get, Answer>>await("node " + node + " answers a read", () -> {
                     Event<KeyOp.Get, Answer> read = get(caller, node, key, locally);
-                    return read.ok() || !locally || damaged.contains(node) ? Seen.done(read) : Seen.notYet(error(read));
+                    return read.ok() || !locally || damaged.contains(node)
+                            ? Seen.done(read)
+                            : Seen.notYet(NodeErrors.describe(read));
                 }))
                 .filter(Event::ok)
                 .toList();

@@ -15,6 +15,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import kit.Case;
 import workload.LoadControl;
+import workload.NodeErrors;
 import workload.Op;
 import workload.Workload;
 import workload.WorkloadRunner;
@@ -94,11 +95,14 @@ public final class RevisionWorkloads {
 
     private Offered probe(Round round) {
         var attempts = new AtomicInteger();
+        var errors = new NodeErrors();
         try (var runner = new WorkloadRunner(c, LoadControl.STEADY, 0)) {
             return round.await("the store takes each kind of request", () -> {
                 int node = nodes.get(attempts.getAndIncrement() % nodes.size());
                 var probe = runner.send(access.connector(), node, new Probe());
-                return probe.ok() ? Seen.done(probe.result()) : Seen.notYet(probe.error());
+                if (probe.ok()) return Seen.done(probe.result());
+                errors.add(probe);
+                return Seen.notYet(errors.describe());
             });
         }
     }

@@ -25,6 +25,7 @@ import workload.Caller;
 import workload.ClientGroup;
 import workload.Connector;
 import workload.Event;
+import workload.NodeErrors;
 import workload.OpHistory;
 import workload.Workload;
 import workload.WorkloadRunner;
@@ -105,7 +106,7 @@ final class CustomWorkload implements Workload {
                 .toList();
         Set<String> unserved = due.stream().map(it -> it.name).collect(Collectors.toCollection(TreeSet::new));
         round.await(condition, () -> {
-            String error = "";
+            var errors = new NodeErrors();
             for (int node : nodes) {
                 int first = runner.history().events().size();
                 runner.runOnce(ClientGroup.background(
@@ -113,11 +114,11 @@ final class CustomWorkload implements Workload {
                 List<Event<CustomOp, JsonNode>> events = runner.history().of(CustomOp.class);
                 for (Event<CustomOp, JsonNode> event : events.subList(first, events.size())) {
                     if (event.ok()) unserved.remove(event.op().operation());
-                    else error = event + ": " + event.error();
+                    else errors.add(event);
                 }
                 if (unserved.isEmpty()) return Seen.done(true);
             }
-            return Seen.notYet(String.join(", ", unserved) + " never succeeded; " + error);
+            return Seen.notYet(String.join(", ", unserved) + " never succeeded; " + errors.describe());
         });
     }
 
