@@ -1,5 +1,7 @@
 package load;
 
+import java.io.EOFException;
+import java.io.IOException;
 import java.net.SocketException;
 import java.nio.channels.ClosedChannelException;
 import java.util.SplittableRandom;
@@ -23,7 +25,13 @@ record CallOutcome(String error, boolean unanswered) {
 
     private static boolean isUnanswered(Exception failure) {
         return RequestOutcome.of(failure) == RequestOutcome.TIMED_OUT
-                || ExceptionUtils.getThrowableList(failure).stream()
-                        .anyMatch(cause -> cause instanceof SocketException || cause instanceof ClosedChannelException);
+                || ExceptionUtils.getThrowableList(failure).stream().anyMatch(CallOutcome::isLostConnection);
+    }
+
+    /** HTTP clients wrap the end of a connection's stream. A bare EOFException may be a decoder's, on truncated data. */
+    private static boolean isLostConnection(Throwable error) {
+        return error instanceof SocketException
+                || error instanceof ClosedChannelException
+                || (error instanceof IOException && error.getCause() instanceof EOFException);
     }
 }

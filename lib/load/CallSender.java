@@ -45,6 +45,7 @@ final class CallSender extends Sender {
     private long perform(long number, long dueNanos, long freeNanos, long earlierGcMs) {
         SplittableRandom random = plan.random(number);
         int operation = plan.operation(random);
+        long gcAtSendMs = Generator.Usage.gcMsNow();
         long now = clock.nanos();
         if (now > clock.endNanos() + timeoutNanos) {
             tally.ended(operation, dueNanos, now, now, 0, NOT_SENT);
@@ -54,8 +55,9 @@ final class CallSender extends Sender {
         CallOutcome outcome = CallOutcome.of(plan.operations.get(operation).call(), random);
         long done = clock.nanos();
         idleNanos += done - now; // it is the client that waits
-        long gcMs = Generator.Usage.gcMsNow() - earlierGcMs;
-        tally.callEnded(operation, dueNanos, now, done, now - Math.max(dueNanos, freeNanos), outcome, gcMs);
+        long gcMs = Generator.Usage.gcMsNow();
+        var gc = new GcDelays.OfCall(gcMs - earlierGcMs, gcMs - gcAtSendMs);
+        tally.callEnded(operation, dueNanos, now, done, now - Math.max(dueNanos, freeNanos), outcome, gc);
         return done;
     }
 }

@@ -20,8 +20,9 @@ public final class Latencies {
     private final Map<String, Long> unanswered = new TreeMap<>();
     /** How long requests had waited when a fault began. Their outcomes count towards the fault's phase. */
     private final Histogram untilFault = new Histogram(DIGITS);
-    private long longestPauseMs;
-    private long pausedCalls;
+    final GcDelays gcInCorrected = new GcDelays();
+    final GcDelays gcInService = new GcDelays();
+    final GcDelays gcUntilFault = new GcDelays();
 
     void right(long correctedNanos, long serviceNanos) {
         corrected.recordValue(bounded(correctedNanos));
@@ -37,23 +38,20 @@ public final class Latencies {
 
     long unansweredCalls(String error) { return unanswered.getOrDefault(error, 0L); }
 
-    void paused(long gcMs) {
-        longestPauseMs = Math.max(longestPauseMs, gcMs);
-        if (gcMs > 0) pausedCalls++;
+    void paused(GcDelays.OfCall gc) {
+        gcInCorrected.add(gc.correctedMs());
+        gcInService.add(gc.serviceMs());
     }
 
-    /** At most this share of the right answers, 0 to 1, was delayed by the garbage collector. */
-    double pausedShare() { return Math.min(1, (double) pausedCalls / Math.max(1, right())); }
-
-    /** The most time that the garbage collector took from one call. HTTP requests have it in their lag. */
-    long longestPauseMs() { return longestPauseMs; }
-
     void waitedUntilFault(long nanos) { untilFault.recordValue(bounded(nanos)); }
+
+    boolean hasWaitsUntilFault() { return untilFault.getTotalCount() > 0; }
 
     /** The best case for the server: each request that still waited at a fault was answered just then. */
     Latencies withWaitsUntilFault() {
         Latencies copy = new Latencies().add(this);
         copy.corrected.add(untilFault);
+        copy.gcInCorrected.add(gcUntilFault);
         return copy;
     }
 
@@ -66,8 +64,9 @@ public final class Latencies {
         other.errors.forEach((error, count) -> errors.merge(error, count, Long::sum));
         other.unanswered.forEach((error, count) -> unanswered.merge(error, count, Long::sum));
         untilFault.add(other.untilFault);
-        longestPauseMs = Math.max(longestPauseMs, other.longestPauseMs);
-        pausedCalls += other.pausedCalls;
+        gcInCorrected.add(other.gcInCorrected);
+        gcInService.add(other.gcInService);
+        gcUntilFault.add(other.gcUntilFault);
         return this;
     }
 

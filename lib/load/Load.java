@@ -146,5 +146,7 @@ public final class Load {
             (Sender) new HttpLoop(plan, clock, tally(phases, clock), addresses, connections / threads + (i < connections % threads ? 1 : 0), timeout, i, threads)).toList();
     }
 
-    private Tally tally(Phases phases, Clock clock) { return new Tally(phases, operations.size(), clock, warmUp.toNanos()); }
+    private Tally tally(Phases phases, Clock clock) {
+        return new Tally(phases, operations.size(), clock, warmUp.toNanos(), !schedule.paced());
+    }
 }

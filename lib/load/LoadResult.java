@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import kit.Inconclusive;
 
 /** What a load came to: in each of its phases and in all, and how well it was sent. */
@@ -44,12 +45,13 @@ public record LoadResult(String name, Schedule schedule, String planHash, List<P
 
     /** As {@link #missed(List)}, in one phase; {@link Inconclusive} also when no request fell into it. */
     public List<String> missed(String phase, List<String> goals) {
-        if (phase(phase).all().all() == 0) throw new Inconclusive("no request of the load " + name + " fell into its phase " + phase);
-        int index = phases.stream().map(Phase::name).toList().indexOf(phase);
-        long until = index + 1 < phases.size() ? phases.get(index + 1).fromNanos() : schedule.lastingNanos();
-        Rate rate = rate(phase(phase), phases.get(index).fromNanos(), until);
-        List<Miss> misses = new ArrayList<>(misses(phase(phase), rate, goals));
-        if (misses.stream().noneMatch(Miss::isCertain)) misses.addAll(missesByWaiting(phase(phase), rate, goals));
+        Part part = phase(phase);
+        Rate rate = rate(part, phase::equals);
+        boolean isEmpty = part.all().all() == 0;
+        List<Miss> misses = new ArrayList<>(isEmpty ? List.of() : misses(part, rate, goals));
+        if (part.all().hasWaitsUntilFault() && misses.stream().noneMatch(Miss::isCertain))
+            misses.addAll(missesByWaiting(part, rate, goals));
+        if (isEmpty && misses.isEmpty()) throw new Inconclusive("no request of the load " + name + " fell into its phase " + phase);
         return certain(misses);
     }
 
@@ -70,12 +72,13 @@ public record LoadResult(String name, Schedule schedule, String planHash, List<P
             .map(goal -> new Miss(goal.told(part, rate), excuse(goal, part, rate))).toList();
     }
 
-    /** @throws Inconclusive if there are misses, and each has an excuse */
+    /** @throws Inconclusive if each miss has an excuse; in an invalid load, if any has */
     private List<String> certain(List<Miss> misses) {
         List<String> certain = misses.stream().filter(Miss::isCertain).map(Miss::text).toList();
-        if (misses.isEmpty() || !certain.isEmpty()) return certain;
-        Miss first = misses.getFirst();
-        throw new Inconclusive("the load " + name + ": " + first.text + ", but " + first.excuse.orElseThrow());
+        if (certain.isEmpty() || !faults().isEmpty())
+            for (Miss miss : misses)
+                if (miss.excuse.isPresent()) throw new Inconclusive("the load " + name + ": " + miss.text + ", but " + miss.excuse.get());
+        return certain;
     }
 
     /** Why it would say nothing about a server that this goal is missed. */
@@ -84,22 +87,29 @@ public record LoadResult(String name, Schedule schedule, String planHash, List<P
     private Optional<String> excuse(Threshold goal, Part part, Rate rate) {
         if (generator.starves()) return Optional.of(generator.machine().toString());
         if (!goal.operation().isEmpty() && goal.of(part).all() == 0) return Optional.of("there was no such request");
-        long pauseMs = goal.of(part).longestPauseMs();
-        if (goal.limitsLatency() && pauseMs > maxLagMs && goal.holds(goal.bestWithoutPauses(part, rate)))
-            return Optional.of("the generator's garbage collector paused a call for " + pauseMs + " ms");
+        long pauseMs = goal.gcDelays(part).longestMs();
+        if (pauseMs > maxLagMs && goal.mayHoldWithoutGc(part, rate))
+            return Optional.of("the generator's garbage collector delayed a call by up to " + pauseMs + " ms");
         return goal.percentile().filter(p -> generator.lagMs(p) > Math.max(maxLagMs, goal.limit() * WORTH_OF_LAG)).map(p -> String.format(Locale.ROOT, "the generator itself may have added %.1f ms there", generator.lagMs(p)));
     }
 
-    private Rate rate(Part part, long fromNanos, long untilNanos) {
-        double seconds = Math.max(1, untilNanos - fromNanos) / 1e9;
-        long planned = schedule.paced() ? schedule.dueBefore(untilNanos) - schedule.dueBefore(fromNanos)
-            : Math.max(1, part.answered() + part.all().wrong());
-        return new Rate(part.answered() / seconds, planned == 0 ? 1 : (double) part.answered() / planned);
+    /** Over all phases with such a name, which may occur more than once. */
+    private Rate rate(Part part, Predicate<String> named) {
+        long nanos = 0;
+        long due = 0;
+        for (int i = 0; i < phases.size(); i++) {
+            if (!named.test(phases.get(i).name())) continue;
+            long from = phases.get(i).fromNanos();
+            long until = i + 1 < phases.size() ? phases.get(i + 1).fromNanos() : schedule.lastingNanos();
+            nanos += until - from;
+            if (schedule.paced()) due += schedule.dueBefore(until) - schedule.dueBefore(from);
+        }
+        double seconds = Math.max(1, nanos) / 1e9;
+        long planned = schedule.paced() ? due : Math.max(1, part.answered() + part.all().wrong());
+        return new Rate(part.answered() / seconds, planned == 0 ? 1 : (double) part.answered() / planned, seconds);
     }
 
-    Rate rate() { return rate(whole(), countsFromNanos(), schedule.lastingNanos()); }
-
-    private long countsFromNanos() { return phases.getFirst().name().equals(Phase.WARM_UP) ? phases.get(1).fromNanos() : 0; }
+    Rate rate() { return rate(whole(), phase -> !phase.equals(Phase.WARM_UP)); }
 
     /** Why the numbers say nothing about the server; empty when they do. */
     public List<String> faults() { return generator.faults(maxLagMs); }

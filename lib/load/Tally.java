@@ -27,13 +27,15 @@ final class Tally {
     final AtomicLong errors = new AtomicLong();
     private final Clock clock;
     private final long countsFromNanos;
+    private final boolean closed;
     /** Requests that were sent only after the schedule's end. */
     final AtomicLong lateSent = new AtomicLong();
 
     /** @param countsFromNanos when the warm-up is over */
-    Tally(Phases phases, int operations, Clock clock, long countsFromNanos) {
+    Tally(Phases phases, int operations, Clock clock, long countsFromNanos, boolean closed) {
         this.clock = clock;
         this.countsFromNanos = countsFromNanos;
+        this.closed = closed;
         this.phases = phases;
         this.operations = operations;
     }
@@ -53,6 +55,9 @@ final class Tally {
      */
     synchronized Latencies ended(
             int operation, long dueNanos, long sentNanos, long doneNanos, long lateNanos, String error) {
+        // a client of a closed load sends nothing while it waits, so no other request would show a hang that outlasts the warm-up
+        if (closed && dueNanos < countsFromNanos && doneNanos > countsFromNanos)
+            return ended(operation, countsFromNanos, Math.max(sentNanos, countsFromNanos), doneNanos, lateNanos, error);
         if (dueNanos >= countsFromNanos) lag.recordValue(Latencies.bounded(lateNanos));
         int phase = phases.of(dueNanos, doneNanos);
         long beforeFaultNanos = phases.fromNanos(phase) - dueNanos;
@@ -71,12 +76,14 @@ final class Tally {
         return cell;
     }
 
-    /** As {@link #ended}, for a call. @param gcMs the collector's time since its thread was last on schedule */
+    /** As {@link #ended}, for a call. */
     synchronized void callEnded(int operation, long dueNanos, long sentNanos, long doneNanos, long lateNanos,
-            CallOutcome outcome, long gcMs) {
+            CallOutcome outcome, GcDelays.OfCall gc) {
         Latencies cell = ended(operation, dueNanos, sentNanos, doneNanos, lateNanos, outcome.error());
         if (outcome.unanswered()) cell.unanswered(outcome.error());
-        cell.paused(gcMs);
+        cell.paused(gc);
+        Latencies whenDue = cell(phases.at(dueNanos), operation);
+        if (whenDue != cell) whenDue.gcUntilFault.add(gc.correctedMs());
     }
 
     private Latencies cell(int phase, int operation) {

@@ -73,16 +73,25 @@ public record Threshold(String text, String operation, String metric, String com
         return metric.endsWith("max") ? histogram.getMaxValue() / 1e6 : l.withinMs(histogram, percentile().orElseThrow());
     }
 
-    /** A lower bound of this latency without the generator's GC pauses, from their length and the share of calls that they delayed. */
-    double bestWithoutPauses(Part part, Rate rate) {
-        Latencies l = of(part);
+    GcDelays gcDelays(Part part) { return isService() ? of(part).gcInService : of(part).gcInCorrected; }
+
+    /** Whether the generator's GC pauses can explain a miss, by their length and the share of calls that they delayed. */
+    boolean mayHoldWithoutGc(Part part, Rate rate) {
+        long pauseMs = gcDelays(part).longestMs();
         double seen = seen(part, rate);
-        if (metric.endsWith("mean")) return seen - l.longestPauseMs() * l.pausedShare();
-        double shortened = seen - l.longestPauseMs();
-        if (!isTail()) return shortened;
-        double undelayed = surely(l.all()) - 100 * l.pausedShare();
+        if (metric.equals("rate")) {
+            double runningShare = 1 - pauseMs / (1000 * rate.seconds());
+            return runningShare <= 0 || holds(seen / runningShare);
+        }
+        if (!limitsLatency()) return false;
+        Latencies l = of(part);
+        double delayedShare = gcDelays(part).shareOf(l.right());
+        if (metric.endsWith("mean")) return holds(seen - pauseMs * delayedShare);
+        if (!isTail()) return holds(seen - pauseMs);
         Histogram histogram = isService() ? l.service() : l.corrected();
-        return undelayed <= 0 ? shortened : Math.max(shortened, l.withinMs(histogram, undelayed));
+        double percentile = surely(l.all());
+        double undelayed = percentile - 100 * delayedShare;
+        return holds(l.withinMs(histogram, percentile) - pauseMs) && (undelayed <= 0 || holds(l.withinMs(histogram, undelayed)));
     }
 
     boolean holds(Part part, Rate rate) { return holds(seen(part, rate)); }

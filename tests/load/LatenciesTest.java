@@ -91,7 +91,7 @@ class LatenciesTest {
     }
 
     @Test void aLineTellsHowItGoes() {
-        var tally = new Tally(new Phases(new Phase(Phase.STEADY, 0, false)), 1, new Clock(10_000 * MS), 0);
+        var tally = new Tally(new Phases(new Phase(Phase.STEADY, 0, false)), 1, new Clock(10_000 * MS), 0, false);
         var progress = new Progress("mix", new Clock(20_000 * MS), List.of(tally));
         for (int i = 0; i < 4; i++) tally.sent(0);
         tally.ended(0, 0, 0, 8 * MS, 0, null);

@@ -6,10 +6,12 @@ import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.empty;
 import static org.hamcrest.Matchers.hasItem;
 import static org.hamcrest.Matchers.is;
+import static org.hamcrest.Matchers.lessThan;
 import static org.hamcrest.Matchers.not;
 import static org.hamcrest.Matchers.startsWith;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.ConnectException;
@@ -66,26 +68,29 @@ class LoadVerdictTest {
     }
 
     /** @param answeredMs when the server answers the request that is due at a time */
-    private static List<String> missedBeforeAFault(LongUnaryOperator answeredMs) {
+    private static List<String> missedBeforeAFault(long gcMs, LongUnaryOperator answeredMs) {
+        var gc = new GcDelays.OfCall(gcMs, gcMs);
         var phases = new Phases(new Phase(Phase.STEADY, 0, false));
         phases.begin(new Phase(JudgedLoad.STRIKE, FAULT_MS * MS, true));
-        var tally = new Tally(phases, 1, new Clock(Long.MAX_VALUE), 0);
+        var tally = new Tally(phases, 1, new Clock(Long.MAX_VALUE), 0, false);
         for (long due = 0; due < FAULT_MS; due += 10)
-            tally.ended(0, due * MS, due * MS, answeredMs.applyAsLong(due) * MS, 0, null);
+            tally.callEnded(
+                    0, due * MS, due * MS, answeredMs.applyAsLong(due) * MS, 0, new CallOutcome(null, false), gc);
         var steady = new Part(Map.of("get", new Latencies().add(tally.found(0, 0))), tally.answeredIn(0));
         return result(requests(300), steady).missed(Phase.STEADY, List.of("p50<300ms", "max<5s", "errors<1%"));
     }
 
-    @Test
-    void aFaultDoesNotHideAnEarlierHang() {
+    @ParameterizedTest
+    @ValueSource(longs = {0, 40})
+    void aFaultDoesNotHideAnEarlierHang(long fromMs) {
         assertThat(
-                missedBeforeAFault(due -> due < 40 ? due + 1 : FAULT_MS + 1),
-                contains(startsWith("p50<300ms is missed: 14")));
+                missedBeforeAFault(0, due -> due < fromMs ? due + 1 : FAULT_MS + 1),
+                contains(startsWith("p50<300ms is missed: " + (fromMs == 0 ? 15 : 14))));
     }
 
     @Test
     void waitingAfterAFaultDoesNotCountBeforeIt() {
-        assertThat(missedBeforeAFault(due -> due + 100 < FAULT_MS ? due + 100 : 60_000), is(empty()));
+        assertThat(missedBeforeAFault(0, due -> due + 100 < FAULT_MS ? due + 100 : 60_000), is(empty()));
     }
 
     @Test
@@ -116,13 +121,15 @@ class LoadVerdictTest {
                         new ConnectException(),
                         new TimeoutException(),
                         new UncheckedIOException(new SocketException("reset")),
+                        new IOException("no header", new EOFException()),
+                        new EOFException("short value"),
                         new IOException("bad checksum"))
                 .iterator();
-        Part part = measure(requests(4), _ -> {
+        Part part = measure(requests(6), _ -> {
             throw failures.next();
         });
-        assertThat(part.all().wrong(), is(4L));
-        assertThat(part.wrongReads(), is(Map.of("IOException", 1L)));
+        assertThat(part.all().wrong(), is(6L));
+        assertThat(part.wrongReads(), is(Map.of("IOException", 1L, "EOFException", 1L)));
     }
 
     private static void pauseForGc() {
@@ -148,7 +155,7 @@ class LoadVerdictTest {
         var gets = new Latencies();
         for (int i = 0; i < count; i++) {
             gets.right(latencyMs * MS, latencyMs * MS);
-            gets.paused(pauseMs);
+            gets.paused(new GcDelays.OfCall(pauseMs, pauseMs));
         }
         return new Part(Map.of("get", gets, "put", new Latencies()), count);
     }
@@ -172,7 +179,62 @@ class LoadVerdictTest {
             if (calls.getAndIncrement() == 0) pauseForGc();
             return null;
         });
-        assertThat(part.all().pausedShare(), is(1.0));
+        assertThat(part.all().gcInCorrected.shareOf(5), is(1.0));
+        assertThat(part.all().gcInService.shareOf(5), lessThan(1.0));
+    }
+
+    @Test
+    void aGcPauseAcrossAFaultExcusesTheWaitsBeforeIt() {
+        var undecided = assertThrows(Inconclusive.class, () -> missedBeforeAFault(FAULT_MS, _ -> FAULT_MS + 1));
+        assertThat(undecided.getMessage(), containsString("garbage collector"));
+    }
+
+    @Test
+    void aGcPauseExcusesItsShareOfTheRate() {
+        LoadResult result = result(requests(100), gets(70, 1, 200));
+        assertThrows(Inconclusive.class, () -> result.missed(List.of("rate>=85%")));
+        assertThat(result.missed(List.of("rate>=90%")), contains("rate>=90% is missed: 70.00 %"));
+    }
+
+    @Test
+    void oneOutlierDoesNotCancelTheExcuseOfAGcPause() {
+        Part part = gets(75, 1, 0);
+        part.operation("get").add(gets(14, 301, 300).all()).add(gets(1, 700, 0).all());
+        assertThrows(Inconclusive.class, () -> result(requests(90), part).missed(List.of("p99<150ms")));
+    }
+
+    @Test
+    void theRateOfARepeatedPhaseCoversAllItsTime() {
+        List<Phase> phases = List.of(
+                new Phase(Phase.STEADY, 0, false),
+                new Phase(JudgedLoad.DURING, 1000 * MS, true),
+                new Phase(Phase.STEADY, 2000 * MS, false));
+        LoadResult result = result(requests(300), phases, Map.of(Phase.STEADY, gets(100, 1, 0)));
+        assertThat(
+                result.missed(Phase.STEADY, List.of("rate>=85%", "rate>=85/s")),
+                contains("rate>=85% is missed: 50.00 %", "rate>=85/s is missed: 50.00/s"));
+    }
+
+    @Test
+    void aClosedLoadCountsTheRestOfAHangThatOutlastsTheWarmUp() {
+        var phases = new Phases(new Phase(Phase.WARM_UP, 0, false));
+        phases.begin(new Phase(Phase.STEADY, 1000 * MS, false));
+        var tally = new Tally(phases, 1, new Clock(Long.MAX_VALUE), 1000 * MS, true);
+        tally.ended(0, 0, 0, 900 * MS, 0, null);
+        tally.ended(0, 900 * MS, 900 * MS, 1300 * MS, 0, null);
+        tally.ended(0, 1300 * MS, 1300 * MS, 1301 * MS, 0, null);
+        assertThat(Math.round(tally.found(1, 0).percentileMs(100)), is(300L));
+    }
+
+    @Test
+    void aLaggingGeneratorThatExcusesOneGoalExcusesAll() {
+        var lag = new Histogram(3);
+        lag.recordValue(80 * MS);
+        var generator = new Generator(1, 1, lag, 1, 1, 0, 1, 0, 0, 1, new Machine(1));
+        LoadResult sent = result(requests(100), gets(100, 80, 0));
+        var lagged =
+                new LoadResult("test", sent.schedule(), "", sent.phases(), sent.parts(), sent.slices(), generator, 10);
+        assertThrows(Inconclusive.class, () -> lagged.missed(List.of("mean<50ms", "p99<50ms")));
     }
 
     @Test

@@ -21,7 +21,7 @@ class ThresholdTest {
 
     private static Part part(Latencies l) { return new Part(Map.of("get", l), l.right()); }
 
-    private static boolean holds(String goal, double ratePerSecond) { return Threshold.parse(goal).holds(part(sample()), new Rate(ratePerSecond, ratePerSecond / 500)); }
+    private static boolean holds(String goal, double ratePerSecond) { return Threshold.parse(goal).holds(part(sample()), new Rate(ratePerSecond, ratePerSecond / 500, 1)); }
 
     @Test void readsWhatIsWritten() {
         assertThat(Threshold.parse("p99<50ms"), is(new Threshold("p99<50ms", "", "p99", "<", 50, "ms")));
@@ -60,9 +60,9 @@ class ThresholdTest {
             half.wrong(1000, "status 503");
         }
         Threshold goal = Threshold.parse("p99<50ms");
-        assertThat(goal.holds(part(half), new Rate(0, 0)), is(false));
-        assertThat(goal.told(part(half), new Rate(0, 0)), is("p99<50ms is missed: 50.00 % of the requests got no right answer"));
-        assertThat(Threshold.parse("p50<50ms").holds(part(half), new Rate(0, 0)), is(true));
+        assertThat(goal.holds(part(half), new Rate(0, 0, 1)), is(false));
+        assertThat(goal.told(part(half), new Rate(0, 0, 1)), is("p99<50ms is missed: 50.00 % of the requests got no right answer"));
+        assertThat(Threshold.parse("p50<50ms").holds(part(half), new Rate(0, 0, 1)), is(true));
     }
 
     /** Ninety requests, of which one, and then three, are slow. */
@@ -71,11 +71,11 @@ class ThresholdTest {
         for (int i = 0; i < 89; i++) l.right(1_000_000, 1_000_000);
         l.right(3_000_000_000L, 1);
         Threshold goal = Threshold.parse("p99<1s");
-        assertThat(goal.holds(part(l), new Rate(0, 0)), is(false));
-        assertThat("one hiccup", goal.isMissed(part(l), new Rate(0, 0)), is(false));
+        assertThat(goal.holds(part(l), new Rate(0, 0, 1)), is(false));
+        assertThat("one hiccup", goal.isMissed(part(l), new Rate(0, 0, 1)), is(false));
         for (int i = 0; i < 3; i++) l.right(3_000_000_000L, 1);
-        assertThat(goal.isMissed(part(l), new Rate(0, 0)), is(true));
-        assertThat("the longest is the longest", Threshold.parse("max<1s").isMissed(part(l), new Rate(0, 0)), is(true));
+        assertThat(goal.isMissed(part(l), new Rate(0, 0, 1)), is(true));
+        assertThat("the longest is the longest", Threshold.parse("max<1s").isMissed(part(l), new Rate(0, 0, 1)), is(true));
     }
 
     @Test void aGoalOfNoRequestIsRefused() {
@@ -86,6 +86,6 @@ class ThresholdTest {
 
     @Test void nothingAnsweredHoldsNoGoal() {
         var none = new Latencies();
-        for (String goal : List.of("p99<10s", "max<10s", "mean<10s", "service.p50<10s", "errors<100%")) assertThat(goal, Threshold.parse(goal).holds(part(none), new Rate(0, 0)), is(false));
+        for (String goal : List.of("p99<10s", "max<10s", "mean<10s", "service.p50<10s", "errors<100%")) assertThat(goal, Threshold.parse(goal).holds(part(none), new Rate(0, 0, 1)), is(false));
     }
 }
