@@ -7,7 +7,8 @@ import java.util.List;
 
 /**
  * Archives what came without a copy, such as heads from repair or import: every period, the first at once, the primary of a slot stores the
- * value and tells every replica its url (docs/contracts/object-store.md#archive, clause 29). Replicas that cannot be reached are told in a later period.
+ * value and tells every replica its url (docs/contracts/object-store.md#archive, clause 29). A replica that cannot be reached, or does not have the head yet,
+ * is told in a later period.
  */
 final class ArchiveLifecycle {
     private static final long PERIOD_MS = 10_000;
@@ -71,9 +72,16 @@ final class ArchiveLifecycle {
 
     private void tell(Notice notice) {
         try {
-            notice.to.archived(notice.slot, notice.path, notice.headSha256, notice.url);
+            boolean applied = notice.to.archived(notice.slot, notice.path, notice.headSha256, notice.url);
+            if (!applied && isCurrent(notice)) unheard.add(notice);
         } catch (Replica.Unreachable e) {
             unheard.add(notice);
         }
+    }
+
+    /** A newer head has its own copy, or will get one. */
+    private boolean isCurrent(Notice notice) {
+        var head = local.register(notice.slot, notice.path).visible();
+        return head != null && head.sha256().equals(notice.headSha256);
     }
 }

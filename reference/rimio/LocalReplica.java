@@ -188,17 +188,17 @@ record LocalReplica(String nodeId, Slots slots, PartFiles files, Defects defects
         return reused;
     }
 
-    @Override public void archived(int slotId, String path, String headSha256, String url) {
+    @Override public boolean archived(int slotId, String path, String headSha256, String url) {
         var slot = slots.slot(slotId);
-        slot.db().write(() -> {
+        return slot.db().write(() -> {
             var head = slot.entries().head(path);
-            if (head == null || !head.sha256().equals(headSha256)) return null; // a newer one has its own copy, or will
+            if (head == null || !head.sha256().equals(headSha256)) return false;
             slot.entries().replaceText(head.learnt("archive_url", url), url);
             var register = slot.registers().load(path, head);
             var known = register.committed();
             if (known != null && known.head().sameAs(head))
                 slot.registers().store(path, register.promised(), new Certified(known.ballot(), known.origin(), known.head().learnt("archive_url", url), known.writeId()), register.pending());
-            return null;
+            return true;
         });
     }
 

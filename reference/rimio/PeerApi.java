@@ -34,7 +34,7 @@ record PeerApi(LocalReplica local, Digests digests, int maxBodyBytes) {
             case "withdraw" -> answer.put("gone", local.withdraw(slot, path, Ballot.parse(Json.parse(body).path("ballot").asText())));
             case "archived" -> {
                 var json = Json.parse(body);
-                local.archived(slot, path, json.path("head_sha256").asText(), json.path("archive_url").asText());
+                answer.put("applied", local.archived(slot, path, json.path("head_sha256").asText(), json.path("archive_url").asText()));
             }
             case "register" -> answer = local.register(slot, path).toJson();
             case "history" -> {

@@ -35,8 +35,9 @@ record PeerReplica(String nodeId, String address, Profile profile, PeerClient cl
         return ask(slot, "withdraw", path, Json.bytes(Json.object().put("ballot", ballot.toString()))).path("gone").asBoolean();
     }
 
-    @Override public void archived(int slot, String path, String headSha256, String url) {
-        ask(slot, "archived", path, Json.bytes(Json.object().put("head_sha256", headSha256).put("archive_url", url)));
+    @Override public boolean archived(int slot, String path, String headSha256, String url) {
+        var notice = Json.object().put("head_sha256", headSha256).put("archive_url", url);
+        return ask(slot, "archived", path, Json.bytes(notice)).path("applied").asBoolean();
     }
 
     @Override public Register register(int slot, String path) {
