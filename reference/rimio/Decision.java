@@ -52,7 +52,7 @@ final class Decision {
     }
 
     Result run() {
-        for (var replica : place.replicas()) Thread.startVirtualThread(() -> follow(replica));
+        for (var replica : place.replicas()) Thread.startVirtualThread(() -> SlotWait.bounded(() -> follow(replica)));
         collectVotes();
         boolean enough = count(Accepted.YES) >= needed();
         chosen.complete(enough);

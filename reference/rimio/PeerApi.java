@@ -13,8 +13,8 @@ record PeerApi(LocalReplica local, Digests digests, int maxBodyBytes) {
         var steps = route.split("/"); // "", "slots", "7", "protocol", "prepare"
         if (steps.length == 5 && steps[1].equals("slots") && steps[3].equals("protocol")) {
             var body = call.body(maxBodyBytes + MAX_HEAD_BYTES);
-            protocol(call, Integer.parseInt(steps[2]), steps[4], call.requiredQuery("path"), body);
-        } else if (route.equals("/scan")) scan(call);
+            SlotWait.bounded(() -> protocol(call, Integer.parseInt(steps[2]), steps[4], call.requiredQuery("path"), body));
+        } else if (route.equals("/scan")) SlotWait.bounded(() -> scan(call));
         else if (route.equals("/digests")) digests(call);
         else return false;
         return true;

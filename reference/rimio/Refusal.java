@@ -11,6 +11,8 @@ final class Refusal extends RuntimeException {
         ARCHIVE(502),
         /** Too few replicas: nothing was and nothing will be written. */
         NO_QUORUM(503),
+        /** A replica dropped a request of the replication protocol, perhaps half done. */
+        OVERLOADED(503),
         /** The head is known, but no source for its bytes. */
         UNREADABLE(503);
 

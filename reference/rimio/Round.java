@@ -44,7 +44,7 @@ final class Round<T> {
 
     private Answer<T> call(Replica replica, Function<Replica, T> question) {
         try {
-            return new Answer<>(replica, question.apply(replica), null);
+            return new Answer<>(replica, SlotWait.bounded(() -> question.apply(replica)), null);
         } catch (Replica.Unreachable e) {
             return new Answer<>(replica, null, e);
         } catch (RuntimeException e) {

@@ -60,7 +60,7 @@ final class S3Error extends RuntimeException {
             case RANGE_NOT_SATISFIABLE -> invalidRange(text);
             // InternalError is a 500 by definition, also where the native API says 502 (an archive failure).
             case OUTCOME_UNKNOWN, ARCHIVE -> new S3Error(500, "InternalError", text);
-            case NO_QUORUM, UNREADABLE -> new S3Error(503, "ServiceUnavailable", text);
+            case NO_QUORUM, OVERLOADED, UNREADABLE -> new S3Error(503, "ServiceUnavailable", text);
         };
     }
 

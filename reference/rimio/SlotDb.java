@@ -44,7 +44,7 @@ final class SlotDb {
     boolean isOpen() { return connection != null; }
 
     <T> T read(Work<T> work) {
-        lock.lock();
+        SlotWait.acquire(lock);
         try {
             open();
             return work.run();

@@ -22,7 +22,8 @@ class LateReplicaTest {
     void aReplicaThatGetsAHeadAfterItWasArchivedLearnsTheUrl(@TempDir Path folder) {
         Result result = TestCase.run(folder, c -> {
             var wanted = Rimio.archivingLate(c).nodes(2).totalSlots(1);
-            try (var cluster = wanted.archive("late-" + RedisStore.uniqueNumber()).start()) {
+            try (var cluster =
+                    wanted.archive("late-" + RedisStore.uniqueNumber()).start()) {
                 var offer = HeadOffer.meta(0, "late", 1, c.bytes(100));
                 for (RimioNode node : cluster.nodes()) { // the slot's primary comes first
                     offer.withPartTo(node);
