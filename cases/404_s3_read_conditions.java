@@ -39,11 +39,24 @@ class S3ReadConditions {
     }
 
     private static final String ANOTHER = "\"00000000000000000000000000000000\"";
+    /** File times come from a clock that lags by up to this much. */
+    private static final Duration CLOCK_TICK = Duration.ofMillis(10);
+
+    private static final int STORE_ATTEMPTS = 10;
     private String etag;
     private Instant changed;
 
+    /** A change at a whole second would hide a server that compares times more exactly than it reports them. */
+    private void storeBetweenWholeSeconds(byte[] body) {
+        for (int attempt = 0; attempt < STORE_ATTEMPTS; attempt++) {
+            long second = Instant.now().minus(CLOCK_TICK).getEpochSecond();
+            s3.store("a", body);
+            if (Instant.now().getEpochSecond() == second) return;
+        }
+    }
+
     void byEtag() {
-        s3.store("a", c.bytes(100));
+        storeBetweenWholeSeconds(c.bytes(100));
         etag = s3.head("a").value(h -> h.eTag());
         changed = s3.head("a").value(h -> h.lastModified());
         asked("if-match.another-is-412", 412, r -> r.ifMatch(ANOTHER), r -> r.ifMatch(ANOTHER));
