@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongPredicate;
 import kit.Skipped;
 import kit.TextFile;
 import kit.Unchecked;
@@ -65,7 +66,8 @@ record ProcessClock(ProcessHandle process, ClockCode code, Vdso library) {
         for (int look = 0; look < MOST_LOOKS; look++) {
             if (!stoodStill) ServerProcess.send("STOP", List.of(process));
             try {
-                if (standsStill() && tasks().stream().noneMatch(this::isWithinEntry)) {
+                awaitStop();
+                if (allStandOutside(tasks(), this::isWithinEntry)) {
                     for (var entry : code.entries.entrySet()) library.write(entry.getKey(), entry.getValue()[how]);
                     return;
                 }
@@ -76,15 +78,22 @@ record ProcessClock(ProcessHandle process, ClockCode code, Vdso library) {
         throw new IOException("it never stands still outside of its clock");
     }
 
-    private boolean standsStill() {
+    private void awaitStop() {
         for (int look = 0;
                 look < MOST_LOOKS && !ProcessTable.state(process.pid()).equals("T");
                 look++) Unchecked.run(() -> Thread.sleep(LOOK_MS));
-        return tasks().stream().noneMatch(task -> task.length == 1);
     }
 
-    private boolean isWithinEntry(String... task) {
-        long at = Long.decode(task[task.length - 1]) - library.start;
+    /**
+     * Whether no thread runs or has its program counter in some code. Both must come from one reading of the threads,
+     * since the stop signal may wake a sleeping one between two.
+     */
+    static boolean allStandOutside(List<String[]> tasks, LongPredicate isInCode) {
+        return tasks.stream().allMatch(task -> task.length > 1 && !isInCode.test(Long.decode(task[task.length - 1])));
+    }
+
+    private boolean isWithinEntry(long address) {
+        long at = address - library.start;
         return code.entries.entrySet().stream()
                 .anyMatch(e -> at > e.getKey() && at < e.getKey() + e.getValue()[0].length);
     }
