@@ -12,4 +12,7 @@ import java.util.Map;
  * @param listings by node, the topics, partitions, leaders and brokers that it lists
  */
 public record LogHistory(List<Append> appends, List<Appends.Sight> sights, List<LeaderSample> samples, Map<String, List<Entry>> reads,
-                         Map<String, Map<Integer, Long>> ends, Map<String, Map<Integer, List<Entry>>> replicas, Map<Integer, String> listings) {}
+                         Map<String, Map<Integer, Long>> ends, Map<String, Map<Integer, List<Entry>>> replicas, Map<Integer, String> listings) {
+    /** The end offset of a node that gave no answer. */
+    public static final long NO_ANSWER = -1;
+}

@@ -22,7 +22,7 @@ public enum LogRule {
     R9("r9.acked-is-readable", LogRule::lostOrMoved),
     R10("r10.once-and-in-order", LogRule::repeatedOrReordered),
     R11("r11.only-what-was-sent", LogRule::neverSent),
-    R12("r12.replicas-agree", LogRule::differentReplicas),
+    R12("r12.replicas-agree", LogRule::differentOrShortReplicas),
     R13("r13.reads-stay", LogRule::changedReads),
     R24("r24.nodes-list-alike", LogRule::differentListings),
     R26("r26.end-offsets-cover-acked", LogRule::shortEnds);
@@ -51,7 +51,8 @@ public enum LogRule {
     public FailureKind kind(LogHistory h) {
         boolean proven = switch (this) {
             case R1, R2, R10, R11 -> true;
-            case R9, R12, R13 -> !violations(ReadHorizon.trim(h)).isEmpty();
+            case R9, R13 -> !violations(ReadHorizon.trim(h)).isEmpty();
+            case R12 -> replicasDiffer(ReadHorizon.trim(h));
             case R24, R26 -> false;
         };
         return proven ? FailureKind.SAFETY : FailureKind.LIVENESS;
@@ -119,6 +120,23 @@ public enum LogRule {
         return all;
     }
 
+    private static boolean replicasDiffer(LogHistory h) {
+        List<String> found = new ArrayList<>();
+        differentReplicas(h, found);
+        return !found.isEmpty();
+    }
+
+    /** Replicas that all lack the last record that a consumer read agree with each other, but not with the log. */
+    private static void differentOrShortReplicas(LogHistory h, List<String> found) {
+        differentReplicas(h, found);
+        h.replicas().forEach((partition, byNode) -> {
+            List<Entry> read = h.reads().getOrDefault(partition, List.of());
+            if (read.isEmpty() || byNode.isEmpty()) return;
+            if (byNode.values().stream().flatMap(List::stream).noneMatch(e -> e.offset() >= read.getLast().offset()))
+                found.add(partition + ": no node holds " + read.getLast() + ", which a consumer read");
+        });
+    }
+
     /** Below the end that readers are told, a replica that is in sync holds all, and all hold the same. */
     private static void differentReplicas(LogHistory h, List<String> found) {
         h.replicas().forEach((partition, byNode) -> {
@@ -165,7 +183,11 @@ public enum LogRule {
         highest.forEach((partition, a) -> {
             Map<Integer, Long> told = h.ends().getOrDefault(partition, Map.of());
             if (told.isEmpty()) found.add(partition + ": no node tells its end, though " + a);
-            told.forEach((node, end) -> { if (Objects.requireNonNull(end) <= a.offset()) found.add(partition + ": node " + node + " tells the end " + end + ", though " + a); });
+            told.forEach((node, end) -> {
+                if (Objects.requireNonNull(end) > a.offset()) return;
+                String answer = end == LogHistory.NO_ANSWER ? " reports no end offset" : " tells the end " + end;
+                found.add(partition + ": node " + node + answer + ", though " + a);
+            });
         });
     }
 }

@@ -208,6 +208,11 @@ class LogRuleTest {
         breaks(LogRule.R26);
     }
 
+    @Test void aNodeThatGivesNoEndOffset() {
+        legal().ends.get(P).put(2, LogHistory.NO_ANSWER);
+        assertThat(LogRule.R26.violations(history()), contains(containsString("node 2 reports no end offset")));
+    }
+
     @Test void nobodyTellsTheEnd() {
         legal().ends.clear();
         replicas.clear();
