@@ -8,6 +8,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import kit.Patience;
 import kit.Skipped;
 import links.Link;
 import links.Links;
@@ -91,6 +92,11 @@ public interface Driver extends Processes {
 
     /** What the node itself stores of a partition, in the order of its offsets; no other node is asked. A node that runs may be about to write more. */
     List<Entry> replicaContent(int id, String topic, int partition);
+
+    /** The same, for a driver that can retry a refused request until the time is over. The default reads once. */
+    default List<Entry> replicaContent(int id, String topic, int partition, Patience retries) {
+        return replicaContent(id, topic, partition);
+    }
 
     /** The batches in which the node itself stores them, each by its place, term and checksum, such as "0-2 term 1 crc 5f03a2c1". */
     List<String> replicaBatches(int id, String topic, int partition);

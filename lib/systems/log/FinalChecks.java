@@ -7,19 +7,21 @@ import cluster.Wait.Seen;
 import history.Append;
 import history.Appends;
 import history.Entry;
+import history.LeaderSample;
 import history.LogHistory;
 import history.LogRule;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import kit.Case;
 import kit.Evidence;
 import kit.FailureKind;
+import kit.Patience;
 import kit.SetupError;
 import systems.quorum.LeaderSampler;
 
@@ -27,6 +29,14 @@ import systems.quorum.LeaderSampler;
 record FinalChecks(Case c, Driver driver, LogCluster cluster, List<Topic> topics, Appends appends,
                    LeaderSampler samples) {
     private static final Duration POLL = Duration.ofMillis(100);
+
+    /** The end offsets that all replicas had reached, and what the nodes listed then. */
+    private record Converged(Map<String, Long> ends, Map<Integer, String> listings) {
+        boolean isBehind(Map<String, Map<Integer, Long>> laterEnds) {
+            return laterEnds.entrySet().stream()
+                .anyMatch(later -> later.getValue().values().stream().anyMatch(end -> end > ends.getOrDefault(later.getKey(), 0L)));
+        }
+    }
 
     /** @param limit how long the living nodes may take to converge; then whatever is there is judged */
     void judge(Duration limit) {
@@ -51,50 +61,50 @@ record FinalChecks(Case c, Driver driver, LogCluster cluster, List<Topic> topics
 
     private LogHistory observe(Duration limit, AtomicBoolean stalled) {
         try (var admin = driver.logAdmin(driver.clientBootstrap(cluster.living()), LogAdmin.LIMIT); var reader = new LogReader(driver, driver.clientBootstrap(cluster.living()), appends)) {
-            Map<Integer, String> listed = converge(admin, limit, stalled);
-            return new LogHistory(appends.all(), appends.sights(), samples.all(), reader.readAll(topics, limit), ends(), replicas(), listed);
+            Optional<Converged> converged = converge(admin, limit, stalled);
+            Map<Integer, String> listed = converged.map(Converged::listings).orElseGet(this::listings);
+            List<Append> sent = appends.all();
+            List<Appends.Sight> sights = appends.sights();
+            List<LeaderSample> leaders = samples.all();
+            Map<String, List<Entry>> reads = reader.readAll(topics, limit);
+            // A converged node may still refuse a request, such as during an election. Other clusters have had their time.
+            Duration retryLimit = converged.isPresent() ? limit : Duration.ZERO;
+            var ends = new EndOffsets(c.trail(), driver, topics, Patience.of(retryLimit)).through(cluster.living());
+            // An unacknowledged record may have been committed since.
+            if (converged.isPresent() && converged.get().isBehind(ends)) converge(admin, limit, stalled);
+            return new LogHistory(sent, sights, leaders, reads, ends, replicas(retryLimit), listed);
         }
     }
 
-    /** Just after a fault a node may still list what was, or lack the last record though it is in sync (docs/contracts/log.md#how-kafka-is-run). Returns what nodes list. */
-    private Map<Integer, String> converge(LogAdmin admin, Duration limit, AtomicBoolean stalled) {
+    /**
+     * Just after a fault a node may still list what was, or lack the last record though it is in sync
+     * (docs/contracts/log.md#how-kafka-is-run). Returns nothing if the nodes do not converge in time.
+     */
+    private Optional<Converged> converge(LogAdmin admin, Duration limit, AtomicBoolean stalled) {
         try {
             return Wait.until("all living nodes hold and list the same", limit, POLL, () -> {}, () -> {
                 Map<String, Long> ends = topics.isEmpty() ? Map.of() : admin.ends(topics);
-                for (var held : replicas().entrySet()) for (List<Entry> entries : held.getValue().values())
+                for (var held : replicas(Duration.ZERO).entrySet()) for (List<Entry> entries : held.getValue().values())
                     if (after(entries) < ends.get(held.getKey())) return Seen.notYet(held.getKey() + " is not on every node up to " + ends.get(held.getKey()));
                 Map<Integer, String> listed = listings();
-                return new HashSet<>(listed.values()).size() == 1 ? Seen.done(listed) : Seen.notYet(listed.toString());
+                if (new HashSet<>(listed.values()).size() != 1) return Seen.notYet(listed.toString());
+                return Seen.done(Optional.of(new Converged(ends, listed)));
             });
         } catch (SetupError e) {
             if (e.failedCheck().isPresent()) throw e; // a node has exited
             c.trail().note(e.getMessage()); // a rule tells what is wrong
             stalled.set(SetupError.isStall(e));
-            return listings();
+            return Optional.empty();
         }
     }
 
     private static long after(List<Entry> entries) { return entries.isEmpty() ? 0 : entries.getLast().offset() + 1; }
 
-    private Map<String, Map<Integer, List<Entry>>> replicas() {
+    private Map<String, Map<Integer, List<Entry>>> replicas(Duration retryLimit) {
+        var retries = Patience.of(retryLimit);
         Map<String, Map<Integer, List<Entry>>> found = new TreeMap<>();
         for (Topic t : topics) for (int p : t.numbers()) for (int id : cluster.living()) if (t.nodes().contains(id))
-            found.computeIfAbsent(t.partition(p), k -> new TreeMap<>()).put(id, driver.replicaContent(id, t.name(), p));
-        return found;
-    }
-
-    /** As clients are told that come by way of each node. */
-    private Map<String, Map<Integer, Long>> ends() {
-        Map<String, Map<Integer, Long>> found = new HashMap<>();
-        if (topics.isEmpty()) return found;
-        for (int id : cluster.living()) {
-            try {
-                cluster.node(id).ends(topics).forEach((partition, end) -> found.computeIfAbsent(partition, k -> new TreeMap<>()).put(id, end));
-            } catch (Exception e) {
-                topics.forEach(t -> t.numbers().forEach(p -> found.computeIfAbsent(t.partition(p), k -> new TreeMap<>()).put(id, -1L)));
-                c.trail().note("node " + id + " tells no end offsets: " + e);
-            }
-        }
+            found.computeIfAbsent(t.partition(p), k -> new TreeMap<>()).put(id, driver.replicaContent(id, t.name(), p, retries));
         return found;
     }
 

@@ -24,6 +24,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.stream.IntStream;
 import kit.Case;
+import kit.Patience;
 import kit.Processors;
 import kit.Unchecked;
 import links.Link;
@@ -38,6 +39,7 @@ import systems.log.LogListing;
 /** A {@link LogServer} in the cases of replicated logs: what the collection does for every server. A partition of a topic is a log of its own. */
 public final class OwnLog extends OwnNodes implements Driver {
     private static final Duration LIMIT = Duration.ofSeconds(5);
+    private static final Duration RETRY_PAUSE = Duration.ofMillis(100);
     private static final Duration READ_TIME_PER_RECORD = Duration.ofMillis(2);
     /** A driver may need a request for each record, and an end offset is found by reading. */
     private static final int LONG_LOG_RECORDS = 16_000;
@@ -144,7 +146,12 @@ public final class OwnLog extends OwnNodes implements Driver {
 
     /** All records from this place on. */
     static List<byte[]> rest(Client client, String log, long from, boolean locally) throws Exception {
-        List<byte[]> all = new ArrayList<>();
+        return readInto(new ArrayList<>(), client, log, from, locally);
+    }
+
+    /** Fills the empty list page by page, and returns it. */
+    private static List<byte[]> readInto(List<byte[]> all, Client client, String log, long from, boolean locally)
+            throws Exception {
         while (true) {
             List<byte[]> more =
                     locally ? client.readLocally(log, from + all.size()) : client.read(log, from + all.size());
@@ -237,20 +244,35 @@ public final class OwnLog extends OwnNodes implements Driver {
         return new OwnConsumer(this, at(settings.get("bootstrap.servers")));
     }
 
-    /** Where the driver cannot read it, what a client is given that asks this node. */
     @Override
     public List<Entry> replicaContent(int id, String topic, int partition) {
-        boolean locally = server.features().contains(Feature.LOCAL_READS);
-        String log = topic + "-" + partition;
-        List<byte[]> held = Unchecked.orElse(
-                List.of(),
-                () -> ask(
-                        id,
-                        client -> rest(client, log, 0, locally),
-                        LIMIT.multipliedBy(2).plus(readTime(log, 0))));
+        return replicaContent(id, topic, partition, Patience.of(Duration.ZERO));
+    }
+
+    /** Where the driver cannot read it, what a client is given that asks this node. */
+    @Override
+    public List<Entry> replicaContent(int id, String topic, int partition, Patience retries) {
+        List<byte[]> held = new ArrayList<>();
+        while (!readOn(id, topic + "-" + partition, held) && !retries.isOver()) retries.pause(RETRY_PAUSE);
         return IntStream.range(0, held.size())
                 .mapToObj(place -> Packed.of(held.get(place)).at(place))
                 .toList();
+    }
+
+    /** Adds the node's further records to the list, also those before a failed request. Returns whether it reached the end. */
+    private boolean readOn(int id, String log, List<byte[]> held) {
+        boolean locally = server.features().contains(Feature.LOCAL_READS);
+        int from = held.size();
+        List<byte[]> received = Collections.synchronizedList(new ArrayList<>());
+        Duration limit = LIMIT.multipliedBy(2).plus(readTime(log, from));
+        try {
+            ask(id, client -> readInto(received, client, log, from, locally), limit);
+            return true;
+        } catch (NotTaken | IOException e) {
+            return false;
+        } finally {
+            held.addAll(received);
+        }
     }
 
     @Override
