@@ -98,7 +98,8 @@ final class CommandLineStart {
             }
         });
         if (mine.size() == 1) return mine.getFirst();
-        if (mine.isEmpty()) throw new UsageError("no file in cases/ has the line //MAIN " + mainClass + (broken.isEmpty() ? "" : "; " + String.join("; ", broken)));
+        if (mine.isEmpty()) throw new UsageError("no file in cases/ has the line //MAIN " + mainClass + ScriptFile.staleJarHint()
+            + (broken.isEmpty() ? "" : "; " + String.join("; ", broken)));
         throw new UsageError("//MAIN " + mainClass + " appears in several files: " + mine.stream().map(h -> h.file().getFileName().toString()).toList());
     }
 

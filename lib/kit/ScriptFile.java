@@ -31,6 +31,15 @@ public final class ScriptFile {
         return (told == null ? packed(KEPT) : Optional.of(Path.of(told))).filter(Files::isRegularFile);
     }
 
+    /** Explains a missing script if JBang reused the jar that it built at another path; otherwise empty. */
+    static String staleJarHint() {
+        return packed(KEPT)
+                .filter(built -> !Files.isRegularFile(built))
+                .map(built -> "; JBang reused the jar that it built for " + built
+                        + ", which no longer exists: any edit of the case rebuilds the jar")
+                .orElse("");
+    }
+
     /** A path that somebody packed into a jar. */
     static Optional<Path> packed(String name) {
         return Unchecked.get(() -> {

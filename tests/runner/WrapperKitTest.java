@@ -157,6 +157,26 @@ class WrapperKitTest {
         assertThat(checkout.said(Map.of(), "run", "--java", "25+", "run"), is("new true"));
     }
 
+    /** JBang reuses the jar of a script with the same name and content, wherever that script was. */
+    @Test
+    void aScriptThatJBangBuildsLearnsItsCurrentPath() throws Exception {
+        String script = WrapperCheckout.QUICK_COMPILER + """
+            //JAVAC_OPTIONS -Xlint
+            //DEPS ../lib/Casebook.java
+            class A {
+                public static void main(String[] args) {
+                    IO.println(System.getProperty("casebook.script") + " " + String.join("|", args));
+                }
+            }
+            """;
+        checkout.write("cases/a.java", script);
+        assertThat(start("x y"), is(checkout.root() + "/cases/a.java x y"));
+        checkout.write("moved here/a.java", script);
+        assertThat(
+                checkout.said(Map.of(), "run", "moved here/a.java", "x y", "*"),
+                is(checkout.root() + "/moved here/a.java x y|*"));
+    }
+
     @Test
     void aLinkToAnOlderKitCounts() throws Exception {
         Path link = root.resolve("lib");
