@@ -5,13 +5,16 @@ import static org.hamcrest.Matchers.containsInAnyOrder;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.greaterThan;
 import static org.hamcrest.Matchers.hasItem;
+import static org.hamcrest.Matchers.in;
 import static org.hamcrest.Matchers.is;
 
 import disk.Crash;
 import disk.CrashKind;
 import disk.Disk;
+import disk.Image;
 import disk.Rules;
 import java.io.IOException;
+import java.lang.module.ModuleDescriptor.Version;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -51,7 +54,6 @@ class RealExt4Test {
         write b 4096 4096 A, write-dsync b 8192 9 B -> b=p4096+_4096+B9
         write a 12288 9 A, write-dsync a 8192 200 B -> a=o8192+B100
         write a 12288 9 A, write-dsync a 8192 200 B, msync a 12288 9 -> a=o8192+B200+_3896+A9
-        punch a 100 8100, fsync . -> a=o4096+_4096+o100
         zero b 9 5000, fsync b -> b=p9+_5000
         write a 8292 10000 A, fsync d -> a=o8292+_3996
         create c, write c 0 9 A, write b 4096 9 B, fdatasync b -> b=p4096+B9 c=empty
@@ -109,6 +111,22 @@ class RealExt4Test {
                 String real = retry(() -> ImageText.of(witness.durable(ext4)), parts[1]::equals);
                 assertThat("ext4: " + line, real, is(parts[1]));
             }
+        }
+    }
+
+    /** Before Linux 7.1, a commit first writes the edges of a hole, unless the kernel has a backport of that change. */
+    @Test
+    void theEdgesOfAHoleAreUnsyncedData() throws IOException {
+        String edgesLost = "a=o4096+_4096+o100";
+        List<String> expected = isLinuxBefore("7.1") ? List.of(edgesLost, "a=o100+_8100+o92") : List.of(edgesLost);
+        List<Step> program = Step.parse("punch a 100 8100, fsync .");
+        Disk disk = Step.applyAll(program, LoopExt4.initialDisk(Rules.EXT4));
+        assertThat("the model", ImageText.of(disk.after(Crash.POWER_LOSS).visible()), is(edgesLost));
+        try (var ext4 = new LoopExt4(folder, "")) {
+            var witness = new Witness(program, Crash.POWER_LOSS, 0);
+            Image real = retry(() -> witness.durable(ext4), image -> expected.contains(ImageText.of(image)));
+            assertThat("ext4", ImageText.of(real), is(in(expected)));
+            assertThat("the model allows " + ImageText.of(real), disk.allows(real), is(true));
         }
     }
 
@@ -181,6 +199,11 @@ class RealExt4Test {
         T result = attempt.get();
         for (int count = 1; count < ATTEMPTS && !expected.test(result); count++) result = attempt.get();
         return result;
+    }
+
+    private static boolean isLinuxBefore(String release) {
+        String running = System.getProperty("os.version").split("[^0-9.]")[0];
+        return Version.parse(running).compareTo(Version.parse(release)) < 0;
     }
 
     private static List<String> unproduced(List<ModelStates.State> states) {
