@@ -157,7 +157,7 @@ final class ServerProcess {
         signalForAll = targets.equals(all) ? name : null;
         send(name, targets);
         if (!servers.isEmpty() && !servers.contains(first.toHandle()))
-            Thread.startVirtualThread(() -> Unchecked.await(() -> signalAgainIfReplaced(name, all)));
+            Thread.startVirtualThread(() -> Unchecked.await(() -> signalAgainIfReplaced(name, all, listeners)));
     }
 
     /** The parent of a worker, unless it is a shell: that would end without passing the signal on. */
@@ -168,12 +168,14 @@ final class ServerProcess {
     }
 
     /** A supervisor of one worker looks like a start script, until it replaces the worker that got the signal. */
-    private void signalAgainIfReplaced(String name, List<ProcessHandle> before) throws InterruptedException {
+    private void signalAgainIfReplaced(String name, List<ProcessHandle> before, List<ProcessHandle> listenedBefore)
+            throws InterruptedException {
         for (; !over && !killed; Thread.sleep(REPLACEMENT_LOOK_MS)) {
             List<ProcessHandle> now = family();
             if (now.isEmpty()) return;
             if (now.stream().noneMatch(p -> !before.contains(p) && listens(p))) continue;
-            if (before.stream().anyMatch(this::listens)) continue; // a fork of the server, which is still ending
+            // While the signalled server is still ending, a new listener is its fork.
+            if (listenedBefore.stream().anyMatch(this::listens)) continue;
             send(name, now);
             return;
         }

@@ -21,7 +21,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 import systems.service.Service;
 import systems.service.ServiceCluster;
 import systems.service.ServiceNode;
@@ -45,18 +44,26 @@ class ImpactTest {
         http.server.ThreadingHTTPServer(('127.0.0.1', int(port)), Handler).serve_forever()
         """;
 
+    /** With {@code late}, the second worker listens once the first has ended, and before the first one's replacement. */
     private static final String SUPERVISOR = """
-        import os, signal, socket, sys
-        workers = set()
+        import os, signal, socket, sys, time
+        port, count, late = int(sys.argv[1]), int(sys.argv[2]), sys.argv[3] == 'late'
+        workers, forks = set(), 0
+        first_ended, held_by_first = os.pipe()
         signal.signal(signal.SIGTERM, lambda *_: ([os.kill(pid, signal.SIGKILL) for pid in workers], sys.exit()))
         while True:
-            while len(workers) < int(sys.argv[2]):
-                pid = os.fork()
+            while len(workers) < count:
+                signal.pthread_sigmask(signal.SIG_BLOCK, [signal.SIGTERM])  # until the handler knows this worker
+                pid, forks = os.fork(), forks + 1
                 if not pid:
                     signal.signal(signal.SIGTERM, signal.SIG_DFL)
-                    port = socket.create_server(('127.0.0.1', int(sys.argv[1])), reuse_port=True)
-                    while True: port.accept()
+                    signal.pthread_sigmask(signal.SIG_UNBLOCK, [signal.SIGTERM])
+                    if late: os.read(first_ended, 1) if forks == 2 else time.sleep(0.5)
+                    listener = socket.create_server(('127.0.0.1', port), reuse_port=True)
+                    while True: listener.accept()
+                if forks == 1: os.close(held_by_first)
                 workers.add(pid)
+                signal.pthread_sigmask(signal.SIG_UNBLOCK, [signal.SIGTERM])
             workers.discard(os.wait()[0])
         """;
 
@@ -153,11 +160,11 @@ class ImpactTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"1", "2"})
-    void aStopReachesTheSupervisorOfWorkers(String workers) {
+    @CsvSource({"1, at-once", "2, at-once", "2, late"})
+    void aStopReachesTheSupervisorOfWorkers(String workers, String listens) {
         assertMiss(null, c -> {
             var node = Service.of(c)
-                    .command(n -> List.of("python3", "-c", SUPERVISOR, "" + n.port(), workers))
+                    .command(n -> List.of("python3", "-c", SUPERVISOR, "" + n.port(), workers, listens))
                     .start()
                     .node(1);
             node.stop();
