@@ -8,8 +8,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import kit.Skipped;
+import kit.TextFile;
 import kit.Unchecked;
+import kit.os.OperatingSystem;
 import kit.os.ProcessTable;
+import org.apache.commons.lang3.StringUtils;
 import org.apache.commons.lang3.function.FailableConsumer;
 
 /** Sets the clock of a node in real time, by patching the {@link ProcessClock} of each of its processes. */
@@ -17,6 +20,8 @@ final class PatchedClocks implements ClockControl {
     private static final long SOONEST_NS = TimeUnit.MILLISECONDS.toNanos(5);
     private static final long LATEST_NS = TimeUnit.MILLISECONDS.toNanos(500);
     private static final int LOOKS = 100;
+    private static final int FLAGS_AFTER_NAME = 6;
+    private static final long PF_EXITING = 0x4;
     private final Supplier<List<ProcessHandle>> processes;
     private ClockSetting setting = ClockSetting.RIGHT;
     private ClockCode code;
@@ -52,13 +57,23 @@ final class PatchedClocks implements ClockControl {
                 try {
                     change.accept(new ProcessClock(p, code));
                 } catch (IOException e) {
-                    if (ProcessTable.isGone(p)) continue;
+                    if (isExiting(p) || ProcessTable.isGone(p)) continue;
                     throw new Skipped(
                             "the kernel does not let a case set the clock of a process it started: " + e.getMessage()
                                     + "; it needs kernel.yama.ptrace_scope below 2 (0 for a server that daemonizes),"
                                     + " and the boot option proc_mem.force_override=always");
                 }
             }
+    }
+
+    /** A process loses its address space some time before it becomes a zombie. */
+    private static boolean isExiting(ProcessHandle process) {
+        return Unchecked.orElse(false, () -> {
+            String stat =
+                    TextFile.of(OperatingSystem.here().folder(process.pid()).resolve("stat"));
+            String[] fields = StringUtils.split(StringUtils.substringAfterLast(stat, ")"));
+            return fields.length > FLAGS_AFTER_NAME && (Long.parseLong(fields[FLAGS_AFTER_NAME]) & PF_EXITING) != 0;
+        });
     }
 
     /**
