@@ -166,6 +166,7 @@ public final class SqlCluster extends JudgedCluster {
             return Seen.done(true);
         });
         LossyDisks.settle(c);
+        crashes.noteDisks(processes.nodes());
     }
 
     /** Each attempt takes a new name, since one that timed out may still succeed. */

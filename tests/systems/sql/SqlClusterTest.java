@@ -5,7 +5,9 @@ import static org.hamcrest.Matchers.allOf;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.startsWith;
 
+import cluster.LossyDisks;
 import driver.SqlServer.Guarantee;
+import fault.DiskError;
 import history.transactions.Level;
 import hunt.Hunt;
 import java.nio.file.Path;
@@ -47,6 +49,26 @@ class SqlClusterTest {
                         startsWith("FAIL"),
                         containsString("cluster.no-node-ends-by-itself"),
                         containsString("server.reports-no-bug")));
+    }
+
+    /** The disks are closed before the checks at a case's end. */
+    @Test
+    void aDiskErrorExcusesACrashUntilTheEnd() {
+        String verdict = verdict("--nodes 1", c -> {
+            var cluster = SqlCluster.start(c, SqlCluster.Need.LOSSY_DISKS);
+            cluster.work().check();
+            var node = cluster.node(1);
+            node.mayCrash();
+            var error = new DiskError(LossyDisks.of(c, node.process().id()), "write").in(c);
+            try (var session = cluster.session(1)) {
+                session.outside("create table probe (id int)");
+                session.outside("copy (select 1) to program 'kill -SEGV $PPID'");
+            }
+            error.undo();
+            node.kill();
+            node.restart();
+        });
+        assertThat(verdict, startsWith("PASS"));
     }
 
     @Test
