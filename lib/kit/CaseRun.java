@@ -22,6 +22,7 @@ import kit.Result.Failure;
 import kit.Result.StepResult;
 import kit.cleanup.CaseLeftovers;
 import kit.cleanup.CommandEnd;
+import kit.cleanup.RunFolders;
 import kit.cli.CaseConsole;
 import kit.cli.FailureText;
 import kit.os.ClassPath;
@@ -108,6 +109,7 @@ final class CaseRun {
         this.seed = seed;
         random = new SplittableRandom(seed);
         options.secrets().forEach(Secrets::keep);
+        if (options.keepArtifacts()) RunFolders.keep(runFolder);
         workspace = Workspace.make(runFolder, header.name(), MemoryDisk.orTemporary(header));
         trail = new Trail(workspace.file("case.log"), this::elapsedMs);
         LibraryLog.into(trail);

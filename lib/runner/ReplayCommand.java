@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import kit.Unchecked;
 import kit.UsageError;
+import kit.cleanup.RunFolders;
 import kit.cli.CommandText;
 import kit.cli.Commands;
 import kit.cli.OptionGroup;
@@ -82,6 +83,7 @@ public class ReplayCommand extends RunnerCommand {
 
     @Override
     public int execute(ParseResult parsed, PrintStream out, PrintStream err) {
+        finding = RunFolders.resolveLatest(finding);
         List<String> arguments = runArguments(parsed);
         Optional<SavedRun> simulated = simulatedRun().map(SavedRun::read);
         Optional<SavedFinding> saved = simulated.isPresent() ? Optional.empty() : savedFinding();

@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import kit.Repository;
 import kit.Unchecked;
 import kit.UsageError;
+import kit.cleanup.RunFolders;
 import kit.text.Json;
 
 /** Runs side by side, in Markdown: how many clauses of each area a target keeps, and which it breaks. */
@@ -25,9 +26,10 @@ final class ScoreMatrix {
     }
 
     private static List<JsonNode> scores(String name, Repository repository) {
-        Path folder = Files.isDirectory(Path.of(name))
-                ? Path.of(name)
-                : repository.root().resolve("runs").resolve(name);
+        Path given = RunFolders.resolveLatest(Path.of(name));
+        Path folder = Files.isDirectory(given)
+                ? given
+                : RunFolders.resolveLatest(repository.runs().resolve(name));
         List<JsonNode> scores = new ArrayList<>();
         for (Contract contract : Contract.all(repository)) {
             Path file = folder.resolve(contract.system() + ".json");

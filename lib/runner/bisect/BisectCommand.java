@@ -16,6 +16,7 @@ import kit.Repository;
 import kit.Unchecked;
 import kit.UsageError;
 import kit.cleanup.Lifeline;
+import kit.cleanup.RunFolders;
 import kit.cli.Subcommand;
 import kit.text.ResultFile;
 import picocli.CommandLine.Command;
@@ -87,7 +88,8 @@ public final class BisectCommand implements Subcommand {
 
     @Override
     public int execute(ParseResult parsed, PrintStream out, PrintStream err) {
-        SavedFinding finding = FindingFile.read(folder.resolve(given));
+        given = RunFolders.resolveLatest(folder.resolve(given));
+        SavedFinding finding = FindingFile.read(given);
         var invocation = new Versions.Invocation(
                 folder,
                 finding.origin().hunt(),
@@ -122,7 +124,7 @@ public final class BisectCommand implements Subcommand {
     }
 
     private Optional<Path> savedRun(SavedFinding finding) {
-        Path place = FindingFile.folderOf(folder.resolve(given)).toAbsolutePath();
+        Path place = FindingFile.folderOf(given).toAbsolutePath();
         return Optional.of(SavedRun.fileIn(place, finding.sighting().cluster())).filter(Files::exists);
     }
 

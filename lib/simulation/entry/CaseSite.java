@@ -22,6 +22,7 @@ import kit.UsageError;
 import kit.Verdict;
 import kit.Workspace;
 import kit.cleanup.CommandEnd;
+import kit.cleanup.RunFolders;
 import kit.cli.CaseConsole;
 import kit.text.Secrets;
 import kit.verdict.Ending;
@@ -47,6 +48,7 @@ public final class CaseSite implements SimulationSite {
         options.secrets().forEach(Secrets::keep);
         long seed = options.seedOrRandom();
         Path run = options.runFolder().orElseGet(() -> Workspace.newRun(repository));
+        if (options.keepArtifacts()) RunFolders.keep(run);
         Path folder = run.resolve(header.name()).toAbsolutePath();
         Unchecked.run("cannot make the folder of the case", () -> Files.createDirectories(folder));
         var console = new CaseConsole(header, options, seed, folder, host.isPresent());

@@ -20,12 +20,15 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 import kit.Leftovers;
 import kit.Result;
 import kit.Verdict;
 import kit.text.ResultFile;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import report.Reports;
 import runner.CaseFile;
 import runner.CaseOutcome;
@@ -43,7 +46,22 @@ class RunFoldersTest {
 
     private void thirtyOf(LocalDate day) throws IOException {
         String date = day.format(DateTimeFormatter.BASIC_ISO_DATE);
-        for (int i = 10; i < 40; i++) Files.createDirectory(runs.resolve(date + "-0000" + i));
+        for (int i = 10; i < 40; i++) ownRun(date + "-0000" + i);
+    }
+
+    private Path ownRun(String name) throws IOException {
+        return write(name + "/.casebook-run", "").getParent();
+    }
+
+    private Path write(String name, String text) throws IOException {
+        Files.createDirectories(runs.resolve(name).getParent());
+        return Files.writeString(runs.resolve(name), text);
+    }
+
+    private Path caseOfEarlierRelease(String run, Verdict verdict) throws IOException {
+        Path folder = write(run + "/001_a/case.log", "").getParent();
+        Result.broken("001_a", "", "store", verdict, "").write(folder.resolve("result.json"));
+        return folder;
     }
 
     @Test
@@ -71,8 +89,8 @@ class RunFoldersTest {
     @Test
     void theOldestGoUnlessTheyGoOnOrAreNoRuns() throws IOException {
         thirtyOf(LocalDate.of(2020, 2, 2));
-        Files.createDirectory(runs.resolve("20200101-000000"));
-        Path goesOn = Files.createDirectory(runs.resolve("20200101-000001"));
+        ownRun("20200101-000000");
+        Path goesOn = ownRun("20200101-000001");
         Files.createDirectory(runs.resolve("0-notes"));
         try (var file = FileChannel.open(goesOn.resolve(".held"), CREATE, WRITE)) {
             assertThat(file.lock().isValid(), is(true));
@@ -100,7 +118,7 @@ class RunFoldersTest {
     @Test
     void theReportsOfAFailedRunStayForADay() throws IOException {
         thirtyOf(LocalDate.of(2020, 2, 2));
-        Path run = runs.resolve("20200101-000000");
+        Path run = ownRun("20200101-000000");
         Path data = Files.createDirectories(run.resolve("001_red/data"));
         var turn = new Turn(new CaseFile(Path.of("001_red.java"), Optional.empty(), Optional.empty()), 1);
         Result result = Result.broken("001_red", "", "store", Verdict.FAIL, "wrong");
@@ -114,5 +132,55 @@ class RunFoldersTest {
                 run.resolve(".failed"), FileTime.from(Instant.now().minus(Duration.ofHours(25))));
         RunFolders.prune(runs);
         assertThat(Files.exists(run), is(false));
+    }
+
+    @Test
+    void foldersOfOtherToolsStay() throws IOException {
+        thirtyOf(LocalDate.of(2020, 2, 2));
+        List<Path> foreign = List.of(
+                write("20200101-000000/model.pt", "weights"),
+                write("20200101-000001/trial/result.json", "{\"loss\": 1}"),
+                write("20200101-000001/trial/case.log", ""),
+                write("20200101-000002", "a file"),
+                write("99999999-999999/notes", "no date"));
+        Path run = RunFolders.begin(runs);
+        RunFolders.prune(runs);
+        assertThat(foreign.stream().filter(Files::exists).toList(), is(foreign));
+        assertThat(RunFolders.all(runs).stream().max(Path::compareTo), is(Optional.of(run)));
+    }
+
+    @Test
+    void runsOfEarlierReleasesArePrunedUnlessTheyKeptArtifacts() throws IOException {
+        thirtyOf(LocalDate.of(2020, 2, 2));
+        Path failed = Files.createDirectory(
+                caseOfEarlierRelease("20200101-000000", Verdict.FAIL).resolve("data"));
+        Path kept = Files.createDirectory(
+                caseOfEarlierRelease("20200101-000001", Verdict.PASS).resolve("data"));
+        caseOfEarlierRelease("20200101-000002", Verdict.FAIL);
+        Path summary = write("20200101-000002/run.json", "{\"commandLine\": \"casebook 001 --keep-artifacts\"}");
+        RunFolders.prune(runs);
+        assertThat(Stream.of(failed, kept, summary).filter(Files::exists).toList(), contains(kept, summary));
+    }
+
+    @Test
+    void aKeptRunIsNeverPruned() throws IOException {
+        thirtyOf(LocalDate.of(2020, 2, 2));
+        Path round = Files.createDirectory(ownRun("20200101-000000").resolve("round-2"));
+        RunFolders.keep(round);
+        RunFolders.prune(runs);
+        assertThat(Files.exists(round), is(true));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"file", "folder", "link"})
+    void aForeignLatestStays(String kind) throws IOException {
+        Path latest = runs.resolve("latest");
+        Path experiment = write("20200101-000000/model.pt", "weights").getParent();
+        if (kind.equals("link")) Files.createSymbolicLink(latest, experiment.getFileName());
+        Path file = write(kind.equals("file") ? "latest" : "latest/notes", "mine");
+        Path text = write("latest.txt", "mine");
+        Path found = Files.createDirectory(RunFolders.begin(runs).resolve("001_a"));
+        assertThat(List.of(Files.readString(file), Files.readString(text)), everyItem(is("mine")));
+        assertThat(RunFolders.resolveLatest(latest.resolve("001_a")), is(found));
     }
 }
