@@ -2,9 +2,11 @@ package install;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import kit.BuildCommit;
 import kit.ChildProcess;
@@ -12,7 +14,7 @@ import kit.Leftovers;
 
 /** The files of a checkout that somebody needs who only uses it: no tests, no runs, nothing that can be made again. */
 record Collection(Path root) {
-    private static final List<String> NEEDED = List.of(
+    static final List<String> NEEDED = List.of(
             "jbang",
             "jbang.cmd",
             "jbang.properties",
@@ -61,19 +63,33 @@ record Collection(Path root) {
         }
     }
 
-    /** Puts a copy there in one step; whoever looks sees the old one or the new one. */
-    void replace(Path folder) throws IOException {
+    /**
+     * Installs a copy by a rename, and carries over the user's files from the installation before it.
+     *
+     * @return the folder with the files that could not keep their place, such as edited ones
+     */
+    Optional<Path> replace(Path folder) throws IOException {
         Path fresh = Files.createTempDirectory(Files.createDirectories(folder.getParent()), ".casebook-new-");
-        Path old = fresh.resolveSibling(fresh.getFileName() + "-old");
+        Path old = freeName(folder.resolveSibling(folder.getFileName() + "-saved"));
         try {
             copyTo(fresh);
+            new InstalledFiles(fresh).writeManifest();
             fresh.toFile().setReadable(true, false);
             fresh.toFile().setExecutable(true, false);
             if (Files.exists(folder)) Files.move(folder, old, StandardCopyOption.ATOMIC_MOVE);
             Files.move(fresh, folder, StandardCopyOption.ATOMIC_MOVE);
         } finally {
             Leftovers.deleteTree(fresh);
-            Leftovers.deleteTree(old);
         }
+        var before = new InstalledFiles(old);
+        before.deleteUnchanged(folder);
+        before.moveRestTo(folder);
+        return Optional.of(old).filter(Files::exists);
+    }
+
+    private static Path freeName(Path wanted) {
+        Path path = wanted;
+        for (int i = 2; Files.exists(path, LinkOption.NOFOLLOW_LINKS); i++) path = Path.of(wanted + "-" + i);
+        return path;
     }
 }

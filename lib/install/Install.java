@@ -43,7 +43,7 @@ public final class Install {
 
     @Option(
             names = "--uninstall",
-            description = "remove the installation; keep runs, ledgers and the JBang and Maven caches")
+            description = "remove the installation; keep your own files and the JBang and Maven caches")
     boolean uninstall;
 
     /** Runs and ends the JVM. */
@@ -67,17 +67,20 @@ public final class Install {
         }
         var place = new Place(prefix(repository));
         if (uninstall) {
-            List<Path> gone = place.remove();
+            List<Path> gone = place.remove(repository.root());
             gone.addAll(MavenKit.remove());
             if (gone.isEmpty())
                 throw new UsageError(
                         "nothing is installed below " + place.prefix() + "; --prefix names another folder");
             out.println("removed: "
                     + String.join(", ", gone.stream().map(Path::toString).toList()));
+            if (gone.contains(place.collection()) && place.isInstalled())
+                out.println("Files that you added or changed stay in " + place.collection());
             return;
         }
         boolean isUpdate = place.isInstalled();
-        place.install(repository.root());
+        place.install(repository.root())
+                .ifPresent(saved -> out.println("Files that you may have added or changed were moved to " + saved));
         Path kit = MavenKit.install(place.collection(), LocalRepository.ofUser());
         String version = place.tried();
         out.println(

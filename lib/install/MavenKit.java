@@ -9,11 +9,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import kit.Digests;
 import kit.Leftovers;
 import kit.PackedCollection;
 import kit.Repository;
 import kit.TestedSystems;
+import kit.Unchecked;
 import kit.text.ResultFile;
 
 /** The kit in the local Maven repository, for {@code //DEPS}, Maven and Gradle. Its jar holds the collection. */
@@ -115,7 +117,11 @@ final class MavenKit {
 
     static List<Path> removeFrom(Path maven) {
         Path group = maven.resolve(GROUP);
-        boolean installed = Files.exists(group.resolve(FULL)) || Files.exists(group.resolve(CORE));
-        return installed && Leftovers.deleteTree(group) ? List.of(group) : List.of();
+        List<Path> gone = Stream.of(FULL, CORE)
+                .map(group::resolve)
+                .filter(artifact -> Files.exists(artifact) && Leftovers.deleteTree(artifact))
+                .toList();
+        Unchecked.quietly(() -> Files.delete(group)); // unless it has other artifacts
+        return gone;
     }
 }

@@ -7,8 +7,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import kit.ChildProcess;
-import kit.Leftovers;
 import kit.ScriptFile;
 import kit.SetupError;
 import kit.UsageError;
@@ -39,8 +39,8 @@ record Place(Path prefix) {
                                 .equals(command().getParent()));
     }
 
-    /** Copies the collection and writes the command. */
-    void install(Path from) throws IOException {
+    /** Copies the collection and writes the command. Returns the folder of {@link Collection#replace}. */
+    Optional<Path> install(Path from) throws IOException {
         if (System.getProperty("os.name").startsWith("Windows"))
             throw new UsageError("the command is a shell script, which Windows does not run;"
                     + " use jbang.cmd with this folder's run_all.java instead");
@@ -56,7 +56,7 @@ record Place(Path prefix) {
             throw new UsageError("cannot write below " + prefix + " (" + e
                     + "): choose a writable folder with --prefix FOLDER, and put FOLDER/bin on the PATH");
         }
-        new Collection(from).replace(collection());
+        Optional<Path> saved = new Collection(from).replace(collection());
         Path fresh = Files.writeString(
                 command().resolveSibling(".casebook-" + ProcessHandle.current().pid()), script());
         fresh.toFile().setExecutable(true, false);
@@ -65,6 +65,7 @@ record Place(Path prefix) {
                 command(),
                 java.nio.file.StandardCopyOption.ATOMIC_MOVE,
                 java.nio.file.StandardCopyOption.REPLACE_EXISTING);
+        return saved;
     }
 
     /** The Maven jar gets the running classes, which must be those of the collection that it holds. */
@@ -80,9 +81,14 @@ record Place(Path prefix) {
         if (Files.exists(command()) && !isOurs())
             throw new UsageError(
                     command() + " already exists and is another program: remove it, or give --prefix FOLDER");
-        if (isInstalled() && !Files.exists(collection().resolve("jbang-catalog.json")))
+        if (isInstalled() && !holdsCollection())
             throw new UsageError(collection()
                     + " already exists and is not a Casebook installation: remove it, or give --prefix FOLDER");
+    }
+
+    private boolean holdsCollection() {
+        return new InstalledFiles(collection()).hasManifest()
+                || Files.exists(collection().resolve("jbang-catalog.json"));
     }
 
     private boolean isOurs() throws IOException {
@@ -111,12 +117,13 @@ record Place(Path prefix) {
         return said.text().strip().lines().reduce((a, b) -> b).orElse("");
     }
 
-    /** Returns what is gone. */
-    List<Path> remove() throws IOException {
+    /** Returns what is gone. The user's files stay in the collection's folder. */
+    List<Path> remove(Path release) throws IOException {
         List<Path> gone = new ArrayList<>();
-        if (isInstalled()
-                && Files.exists(collection().resolve("jbang-catalog.json"))
-                && Leftovers.deleteTree(collection())) gone.add(collection());
+        if (holdsCollection()) {
+            new InstalledFiles(collection()).uninstall(release);
+            gone.add(collection());
+        }
         if (Files.exists(command()) && isOurs()) {
             Files.delete(command());
             gone.add(command());

@@ -14,7 +14,7 @@ import picocli.CommandLine.ParseResult;
         name = "uninstall",
         description = {
             "Removes the installed command and library.",
-            "Runs, ledgers and the JBang and Maven caches stay."
+            "Files that you added or changed, and the JBang and Maven caches, stay."
         },
         footer = {"  ${ROOT-COMMAND-NAME} uninstall"})
 public final class UninstallCommand implements Subcommand {

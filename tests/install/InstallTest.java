@@ -59,7 +59,7 @@ class InstallTest {
                         containsString("held"),
                         containsString("cluster_bootstrap"),
                         endsWith("exit 0")));
-        assertThat(place.remove(), contains(place.collection(), place.command()));
+        assertThat(place.remove(CHECKOUT.root()), contains(place.collection(), place.command()));
         assertThat(place.prefix().resolve("bin").toFile().list(), is(emptyArray()));
         assertThat(place.prefix().resolve("share").toFile().list(), is(emptyArray()));
     }
@@ -73,7 +73,7 @@ class InstallTest {
                 assertThrows(UsageError.class, () -> place.install(CHECKOUT.root()))
                         .getMessage(),
                 containsString("already exists and is another program"));
-        assertThat(place.remove(), is(empty()));
+        assertThat(place.remove(CHECKOUT.root()), is(empty()));
         assertThat(Files.readString(place.command()), containsString("another"));
     }
 
@@ -104,6 +104,10 @@ class InstallTest {
         assertThat(Files.mismatch(jar, temp.resolve("casebook/casebook/1.2.0/casebook-1.2.0.jar")), is(-1L));
         Path core = temp.resolve("casebook/casebook-core", CHECKOUT.version());
         assertThat(Files.mismatch(jar, core.resolve("casebook-core-" + CHECKOUT.version() + ".jar")), is(-1L));
+        Path foreign = Files.createDirectory(temp.resolve("casebook/my-cases"));
+        MavenKit.removeFrom(temp);
+        assertThat(Leftovers.entries(temp.resolve("casebook")), contains(foreign));
+        Files.delete(foreign);
         MavenKit.removeFrom(temp);
         assertThat(Leftovers.entries(temp), is(empty()));
     }
