@@ -15,9 +15,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import kit.At;
 import kit.Case;
 import kit.Options;
@@ -40,15 +38,6 @@ import systems.s3.products.S3Products;
 record JudgedServer(S3Bucket reached, Optional<ServedS3> served, Deployment deployment) {
     private static final Duration START_LIMIT = Duration.ofSeconds(30);
     private static final Duration PROBE_PAUSE = Duration.ofMillis(100);
-
-    /** Settings that act on each new object, by Amazon's GetObjectLockConfiguration and GetBucket… operations. */
-    private static final Map<String, String> LASTING = Map.of(
-            "object-lock",
-            "<DefaultRetention>",
-            "notification",
-            "<Event>|<EventBridgeConfiguration",
-            "replication",
-            "<Status>Enabled<");
 
     /** One that other cases of this JVM use, too. */
     static JudgedServer of(Case c) {
@@ -143,16 +132,6 @@ record JudgedServer(S3Bucket reached, Optional<ServedS3> served, Deployment depl
         };
     }
 
-    private static void requireNothingLasting(S3Bucket at, S3Objects objects) {
-        LASTING.forEach((setting, active) -> {
-            if (Pattern.compile(active)
-                    .matcher(objects.ask("GET", "", setting).text())
-                    .find())
-                throw new UsageError("--s3-bucket " + at.name() + ": its " + setting + " configuration acts on new"
-                        + " objects, and cases cannot undo that; name another bucket, or leave the flag out");
-        });
-    }
-
     /** A balancer or a container's port accepts connections and drops them while the server behind it is starting. */
     private static Reply probe(S3Bucket at, S3Objects objects, Duration limit) {
         var patience = Patience.of(limit);
@@ -182,7 +161,7 @@ record JudgedServer(S3Bucket reached, Optional<ServedS3> served, Deployment depl
         try (var objects = new S3Objects(at, Listener.NONE)) {
             Reply reply = probe(at, objects, limit);
             String code = S3Document.errorCode(reply);
-            if (reply.status() == 200 && !at.name().isEmpty()) requireNothingLasting(at, objects);
+            if (reply.status() == 200 && !at.name().isEmpty()) BucketSettings.requireHarmless(at, objects);
             if (reply.status() == 200 || at.name().isEmpty() && code.equals("AccessDenied"))
                 return; // who may not list buckets may still make one
             if (code.equals("NoSuchBucket"))

@@ -37,7 +37,14 @@ public record S3Bucket(String endpoint, String name, String region, String acces
 
     /** The bucket for this case. Without its gate an external one is not touched: the rest of the case is skipped. */
     public static S3Bucket of(Case c) {
-        return named(c.options()).map(b -> b.given(c, ", bucket " + b.name + " (as given)")).orElseGet(() -> embedded(c));
+        return named(c.options()).map(b -> b.given(c, ", bucket " + b.name + " (as given)").harmless()).orElseGet(() -> embedded(c));
+    }
+
+    private S3Bucket harmless() {
+        try (var objects = new S3Objects(this, Listener.NONE)) {
+            BucketSettings.requireHarmless(this, objects);
+        }
+        return this;
     }
 
     private S3Bucket given(Case c, String how) {

@@ -49,10 +49,23 @@ class BucketOfOthersTest {
     @CsvSource({
         "object-lock, 200, <ObjectLockEnabled>Enabled</ObjectLockEnabled>",
         "notification, 200, ''",
-        "notification, 403, <Code>AccessDenied</Code>",
+        "notification, 501, <Code>NotImplemented</Code>",
+        "object-lock, 404, <Code>ObjectLockConfigurationNotFoundError</Code>",
         "replication, 200, <Rule><Status>Disabled</Status></Rule>"
     })
     void otherBucketsAreTakenWithoutAWrite(String setting, int status, String content) throws IOException {
         assertThat(look(setting, status, content), contains("GET"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "object-lock, 403, s3:GetBucketObjectLockConfiguration",
+        "notification, 403, s3:GetBucketNotification",
+        "replication, 500, s3:GetReplicationConfiguration"
+    })
+    void unreadableSettingsAreRefused(String setting, int status, String permission) {
+        assertThat(
+                assertThrows(UsageError.class, () -> look(setting, status, "")).getMessage(),
+                stringContainsInOrder("--s3-bucket theirs", setting, "" + status, permission));
     }
 }
