@@ -4,11 +4,12 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.stream.Stream;
+import kit.Leftovers;
 import kit.verdict.KitComponent;
 
-/** The mechanism behind {@link LossyDisks}: FUSE, the simulator, or the recorder of a crash-point search. */
+/** The mechanism behind {@link LossyDisks}: FUSE, a tracer, the simulator, or the recorder of a crash-point search. */
 public interface DiskBackend extends KitComponent {
-    /** Replaces FUSE while it is bound in a case's context. */
+    /** Makes all disks while it is bound in a case's context. */
     interface Factory {
         DiskBackend create(Collection<Path> folders);
     }
@@ -21,11 +22,13 @@ public interface DiskBackend extends KitComponent {
         return true;
     }
 
-    /** Precedes each start of a node that has one of the disks. */
-    default void beforeStart(Node node) {}
+    /** Precedes each start of the node that has this disk. */
+    default void beforeStart(Node node, LossyDisk disk) {}
 
     /** A disk's folder and all below it, just after {@link LossyDisk#settle}. */
-    Stream<Path> settledFiles(Path folder);
+    default Stream<Path> settledFiles(Path folder) {
+        return Leftovers.tree(folder);
+    }
 
     /** Leaves the files of the disks in plain folders. */
     @Override

@@ -3,6 +3,7 @@ package cluster;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import kit.Case;
 import kit.ChildProcess;
@@ -18,10 +20,16 @@ import kit.SetupError;
 import kit.TextFile;
 import kit.Unchecked;
 import kit.cleanup.Lifeline;
+import kit.os.OperatingSystem;
 import kit.verdict.KitFailure;
+import trace.FileSystemSyncs;
 
 /** The process of servers/lossydisk.java, which mounts a FUSE disk on each of some folders. */
 final class FuseBackend implements DiskBackend {
+    private static final Path DEVICE = Path.of("/dev/fuse");
+
+    static final String REMEDY = "install the package fuse3, and get write access to " + DEVICE;
+
     private static final int LOG_TAIL_BYTES = 4096;
     private static final String CANNOT_START = "cannot start the FUSE disk";
 
@@ -48,6 +56,16 @@ final class FuseBackend implements DiskBackend {
         process = Unchecked.get(CANNOT_START, () -> Lifeline.get().start(builder));
         commands = new PrintWriter(process.getOutputStream(), true, StandardCharsets.UTF_8);
         answers = process.inputReader(StandardCharsets.UTF_8);
+    }
+
+    /** The reason for which this machine has no FUSE, with the remedy. */
+    static Optional<String> unavailable() {
+        if (!Files.exists(DEVICE)
+                || OperatingSystem.onPath(Leftovers.FUSERMOUNT).isEmpty())
+            return Optional.of("install the package fuse3 (apt-get install fuse3)");
+        if (!Files.isWritable(DEVICE))
+            return Optional.of("join the group of " + DEVICE + ", or run sudo setfacl -m u:$USER:rw " + DEVICE);
+        return Optional.empty();
     }
 
     void awaitMount(DiskMode mode) {
@@ -77,6 +95,26 @@ final class FuseBackend implements DiskBackend {
         return answer;
     }
 
+    @Override
+    public void beforeStart(Node node, LossyDisk disk) {
+        node.traceBy(() -> new FileSystemSyncs(file -> syncAll(disk.folder(), file)));
+    }
+
+    /** Each node is a machine of its own, so its call covers its disk, and the one that holds the named file. */
+    private void syncAll(Path own, Optional<Path> file) throws IOException {
+        for (Path folder : folders) {
+            if (!folder.equals(own)
+                    && !file.orElse(own)
+                            .startsWith(folder.getParent().toRealPath().resolve(folder.getFileName()))) continue;
+            FileSystemSyncs.flush(folder);
+            // this waits or fails as each sync does on a slow, stalled or powerless disk
+            try (var root = FileChannel.open(folder)) {
+                root.force(true);
+            }
+            ask("syncfs " + folder.getFileName());
+        }
+    }
+
     private String causeOfEnd() {
         List<String> lines = TextFile.tail(log, LOG_TAIL_BYTES);
         return "its process ended" + (lines.isEmpty() ? "" : " with " + lines.getLast() + "; see " + log);
@@ -98,6 +136,7 @@ final class FuseBackend implements DiskBackend {
 
     @Override
     public synchronized void close() throws IOException {
+        if (closed) return;
         try {
             if (mounted) askEach("sync");
         } catch (KitFailure _) {
@@ -109,7 +148,7 @@ final class FuseBackend implements DiskBackend {
             process.destroyForcibly();
         }
         for (Path folder : folders)
-            if (Files.deleteIfExists(folder)) Files.move(kept.resolve(folder.getFileName()), folder);
+            if (mounted && Files.deleteIfExists(folder)) Files.move(kept.resolve(folder.getFileName()), folder);
         Leftovers.deleteTree(kept);
     }
 }

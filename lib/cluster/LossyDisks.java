@@ -1,7 +1,7 @@
 package cluster;
 
+import crash.record.Recorder;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
@@ -13,10 +13,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kit.Case;
-import kit.Leftovers;
 import kit.SetupError;
 import kit.Skipped;
-import kit.os.OperatingSystem;
+import kit.Unchecked;
 import kit.simulated.Simulator;
 import kit.verdict.KitComponent;
 import org.apache.commons.lang3.SystemUtils;
@@ -26,11 +25,11 @@ public final class LossyDisks implements KitComponent {
     /** Begins the reason of a skip on a machine that has FUSE and forbids it. */
     public static final String CANNOT_MOUNT = "cannot mount the FUSE disk: ";
 
-    private static final Path DEVICE = Path.of("/dev/fuse");
-    private static final String INSTALL =
-            "simulated power loss needs FUSE: install the package fuse3 (apt-get install fuse3)";
     /** The open disks, by the names of their nodes. */
     private static final Map<String, LossyDisk> OPEN = new ConcurrentHashMap<>();
+
+    /** Spares later clusters the start of a process that cannot mount. */
+    private static volatile boolean isMountRefused;
 
     /** The files that were there before the first start of their node. */
     final Set<Path> prepared = ConcurrentHashMap.newKeySet();
@@ -53,26 +52,40 @@ public final class LossyDisks implements KitComponent {
 
     /** As {@link #under}, with the folder of each node by the node's name. */
     public static LossyDisks mount(Case c, Map<String, Path> byNode) {
-        LossyDisks all = replacementOfFuse(c)
+        LossyDisks all = givenBackend(c)
                 .map(factory -> c.closeAtEnd(new LossyDisks(byNode, factory.create(byNode.values()))))
-                .orElseGet(() -> mountByFuse(c, byNode));
+                .orElseGet(() -> mountOnMachine(c, byNode));
         OPEN.putAll(all.disks);
         return all;
     }
 
-    private static Optional<DiskBackend.Factory> replacementOfFuse(Case c) {
+    private static Optional<DiskBackend.Factory> givenBackend(Case c) {
         if (Simulator.isInside()) return Optional.of(folders -> new SimulatedBackend(folders, DiskMode.selected(c)));
         return c.context().find(DiskBackend.Factory.class);
     }
 
-    private static LossyDisks mountByFuse(Case c, Map<String, Path> byNode) {
+    /** FUSE comes first, since it sees all processes and all kinds of I/O. */
+    private static LossyDisks mountOnMachine(Case c, Map<String, Path> byNode) {
         unavailable(c).ifPresent(reason -> {
             throw new Skipped(reason);
         });
-        var fuse = new FuseBackend(c, byNode.values());
-        var all = c.closeAtEnd(new LossyDisks(byNode, fuse));
-        fuse.awaitMount(DiskMode.selected(c));
-        return all;
+        if (isInCompose(c) || (!isMountRefused && FuseBackend.unavailable().isEmpty())) {
+            var fuse = new FuseBackend(c, byNode.values());
+            var all = c.closeAtEnd(new LossyDisks(byNode, fuse));
+            try {
+                fuse.awaitMount(DiskMode.selected(c));
+                return all;
+            } catch (MountRefused e) {
+                if (isInCompose(c) || Recorder.unavailable().isPresent()) throw e;
+                Unchecked.run(all::close);
+                isMountRefused = true;
+            }
+        }
+        return c.closeAtEnd(new LossyDisks(byNode, new TracedBackend(byNode.values(), DiskMode.selected(c))));
+    }
+
+    private static boolean isInCompose(Case c) {
+        return c.options().on().filter(on -> on.way().equals("compose")).isPresent();
     }
 
     /** Whether the disks see the writes of every process, and not only those of their nodes. */
@@ -82,22 +95,19 @@ public final class LossyDisks implements KitComponent {
 
     /** The reason for which this case cannot have such disks, with the remedy. */
     public static Optional<String> unavailable(Case c) {
-        if (replacementOfFuse(c).isPresent()) return Optional.empty();
-        if (c.options().on().filter(on -> !on.way().equals("compose")).isPresent()
-                || !c.options().at().isEmpty())
+        if (givenBackend(c).isPresent()) return Optional.empty();
+        if (isInCompose(c)) return FuseBackend.unavailable().map("power loss in containers needs FUSE: "::concat);
+        if (c.options().on().isPresent() || !c.options().at().isEmpty())
             return Optional.of("a disk that loses power needs local processes, or a new Compose project");
         return unavailableOnMachine();
     }
 
-    /** As {@link #unavailable}, whatever the case. */
+    /** As {@link #unavailable}, for local processes. */
     public static Optional<String> unavailableOnMachine() {
         if (!SystemUtils.IS_OS_LINUX) return Optional.of("simulated power loss needs Linux");
-        if (!Files.exists(DEVICE)
-                || OperatingSystem.onPath(Leftovers.FUSERMOUNT).isEmpty()) return Optional.of(INSTALL);
-        if (!Files.isWritable(DEVICE))
-            return Optional.of("simulated power loss needs write access to " + DEVICE
-                    + ": join its group, or run sudo setfacl -m u:$USER:rw " + DEVICE);
-        return Optional.empty();
+        return FuseBackend.unavailable()
+                .flatMap(remedy -> Recorder.unavailable()
+                        .map(reason -> "simulated power loss needs ptrace (" + reason + ") or FUSE: " + remedy));
     }
 
     /** By their names. */
@@ -129,7 +139,7 @@ public final class LossyDisks implements KitComponent {
             disk.settle();
             all.backend.settledFiles(disk.folder()).forEach(all.prepared::add);
         }
-        all.backend.beforeStart(node);
+        all.backend.beforeStart(node, disk);
     }
 
     /** What servers wrote at their start is kept from now on, as it would be after half a minute. Nothing happens in a case without such disks, or with a {@link PowerCut}. */

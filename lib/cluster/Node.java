@@ -29,6 +29,7 @@ import kit.os.ProcessTable;
 import kit.os.Sockets;
 import probe.NodeProbe;
 import trace.TraceListener;
+import trace.TracedProcess;
 
 /** One server process of a cluster: it can be started, stopped, killed, paused and started again, always on the same ports. */
 public class Node implements AutoCloseable, Running, Wait.Server {
@@ -178,7 +179,8 @@ public class Node implements AutoCloseable, Running, Wait.Server {
 
     /** What the system says of a process that the node had, by its {@link #pid}: a letter, or {@link kit.os.ProcessTable#GONE}. */
     public String state(long formerPid) {
-        return probe.filter(it -> it.isPaused(formerPid)).isPresent() ? "T" : ProcessTable.state(formerPid);
+        boolean stopped = process != null && process.launched() instanceof TracedProcess traced && traced.isPaused(formerPid);
+        return stopped ? "T" : ProcessTable.state(formerPid);
     }
 
     @Override public List<String> whereabouts() {

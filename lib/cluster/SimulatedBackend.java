@@ -4,8 +4,6 @@ import java.nio.file.Path;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.stream.Stream;
-import kit.Leftovers;
 import kit.Unchecked;
 import kit.simulated.Simulator;
 
@@ -30,11 +28,6 @@ final class SimulatedBackend implements DiskBackend {
         String[] words = command.split(" ", 3);
         words[1] = numbers.get(words[1]);
         return Simulator.ask(SERVICE + String.join(" ", words));
-    }
-
-    @Override
-    public Stream<Path> settledFiles(Path folder) {
-        return Leftovers.tree(folder);
     }
 
     /** A failure of these disks ends the whole simulation. */

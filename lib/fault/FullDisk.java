@@ -23,11 +23,21 @@ public record FullDisk(LossyDisk disk, int room) implements Fault {
     @Override
     public Witness inject() {
         disk.fill(room);
+        if (!disk.all().seeAllProcesses()) return onTracedDisk();
         String file = "a file of " + (room == 0 ? "one byte" : room + 1 + " bytes") + ": ";
         String refusal = Witness.of("it does not fit", DiskFile.LIMIT, this::tried, said -> !said.equals(WRITTEN));
         return new Witness(file + refusal, () -> {
             disk.makeRoom();
             return file + Witness.of("it fits", DiskFile.LIMIT, this::tried, WRITTEN::equals);
+        });
+    }
+
+    /** Such a disk does not see our own file. Its witness is the number of the server's calls that it has refused. */
+    private Witness onTracedDisk() {
+        long before = disk.activity().shortages();
+        return new Witness("the disk has room for " + room + " bytes", () -> {
+            disk.makeRoom();
+            return disk.activity().shortages() - before + " calls were refused";
         });
     }
 

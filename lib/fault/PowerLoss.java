@@ -49,7 +49,7 @@ public record PowerLoss(Node node, LossyDisk disk, BooleanSupplier answers) impl
     public Witness inject() {
         long pid = node.pid();
         node.machine().powerOff();
-        if (!disk.all().seeAllProcesses()) return onRecordedDisk(pid);
+        if (!disk.all().seeAllProcesses()) return onTracedDisk(pid);
         if (disk.isDark()) return atItsMoment(pid);
         node.killAndRelease(disk::abortFsyncs);
         Path unsynced = disk.folder().resolve("not-fsynced");
@@ -61,8 +61,8 @@ public record PowerLoss(Node node, LossyDisk disk, BooleanSupplier answers) impl
         return new Witness(ended.effect() + "; its disk " + lost, ended.undoing());
     }
 
-    /** The disk's witness is the recording, which has to match the folder. */
-    private Witness onRecordedDisk(long pid) {
+    /** The disk's witness is its model of the traced calls, which has to match the folder. */
+    private Witness onTracedDisk(long pid) {
         node.kill();
         Witness ended = ProcessState.ended(node, pid, answers);
         return new Witness(ended.effect() + "; its disk " + disk.losePower(), ended.undoing());

@@ -22,6 +22,7 @@ public record SlowDisk(LossyDisk disk, Duration longer) implements Fault {
     @Override
     public Witness inject() {
         disk.slow(longer.toMillis());
+        if (!disk.all().seeAllProcesses()) return onTracedDisk();
         return new Witness(
                 "an fsync took "
                         + Witness.of(
@@ -40,6 +41,15 @@ public record SlowDisk(LossyDisk disk, Duration longer) implements Fault {
                                     ms -> Long.parseLong(ms) < longer.toMillis())
                             + " ms";
                 });
+    }
+
+    /** Such a disk does not see our own fsync. Its witness is the number of the server's that it has delayed. */
+    private Witness onTracedDisk() {
+        long before = disk.activity().fsyncs();
+        return new Witness("the disk delays each fsync by " + longer.toMillis() + " ms", () -> {
+            disk.slow(0);
+            return disk.activity().fsyncs() - before + " fsyncs were delayed";
+        });
     }
 
     private String tookMs() {

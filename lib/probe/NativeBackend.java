@@ -9,10 +9,5 @@ interface NativeBackend extends Backend {
     /** The other listeners share its tracer. */
     Process start(ProcessBuilder builder, List<TraceListener> others) throws IOException;
 
-    /** Whether a signal has stopped this process, although the system shows it only as traced. */
-    default boolean isPaused(long process) {
-        return false;
-    }
-
     default void close() {}
 }

@@ -195,11 +195,6 @@ final class NativeProbe implements NativeBackend, TraceListener {
         }
     }
 
-    @Override
-    public boolean isPaused(long process) {
-        return tracer.filter(it -> it.isPaused(process)).isPresent();
-    }
-
     /** Without a tracer of its own, it has no processes yet, or the simulator calls it on the tracing thread. */
     private void onTracer(Runnable work) {
         tracer.ifPresentOrElse(it -> it.await(work), work);

@@ -198,11 +198,6 @@ public final class NodeProbe {
         return known;
     }
 
-    /** Whether a signal has stopped this traced process. */
-    public boolean isPaused(long pid) {
-        return nativeProbe.filter(it -> it.isPaused(pid)).isPresent();
-    }
-
     /** For a node that has ended for good. */
     public synchronized void close() {
         agents.endSessions();

@@ -54,7 +54,7 @@ public final class DoctorCommand extends OptionlessCommand {
                 "proxies",
                 "partitions of servers that take an address for each peer",
                 problemOf(() -> Port.freeOn("127.1.1.2").close()));
-        row(out, "FUSE", "power loss, full and slow disks", LossyDisks.unavailableOnMachine());
+        row(out, "lossy disks", "power loss, full and slow disks", LossyDisks.unavailableOnMachine());
         row(out, "clocks", "clock skew", problemOf(NodeClock::tryOut));
         out.println("\n"
                 + "Servers (Kafka, PostgreSQL, Redis, ZooKeeper, Artemis and S3Proxy are downloaded when a case"

@@ -19,6 +19,10 @@ public final class NativeReader implements AutoCloseable {
         this.descriptor = descriptor;
     }
 
+    int descriptor() {
+        return descriptor;
+    }
+
     /** Fills the array unless the file ends first. Returns the number of bytes. */
     public int read(long offset, byte[] into) throws IOException {
         NativeBuffer buffer = BUFFER.get();

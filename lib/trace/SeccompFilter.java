@@ -16,6 +16,7 @@ final class SeccompFilter {
     private static final int IF_ANY_BIT = 0x45;
     private static final int RETURN = 0x06;
     private static final int TRACE = 0x7ff00000;
+    private static final int NOTIFY = 0x7fc00000;
     private static final int ALLOW = 0x7fff0000;
     // the offsets in seccomp_data
     private static final int NUMBER = 0;
@@ -35,6 +36,7 @@ final class SeccompFilter {
     /** Without it, older kernels slow the program down by a mitigation meant for sandboxes. */
     private static final int SPEC_ALLOW = 4;
 
+    private static final int NEW_LISTENER = 8;
     /** O_WRONLY, O_RDWR, O_CREAT and O_TRUNC. */
     private static final int CHANGES_FILE = 0x243;
     /** The calls of the 32-bit loader when ldd asks it for its version, and about a 64-bit file. */
@@ -57,9 +59,11 @@ final class SeccompFilter {
 
     private final ByteBuffer code =
             ByteBuffer.allocate(MAX_INSTRUCTIONS * Long.BYTES).order(ByteOrder.LITTLE_ENDIAN);
+    private final int flags;
 
     /** A call that is not free always stops. All numbers above {@link #MAX_NUMBER} are treated as that one. */
     SeccompFilter(List<SyscallExemption> exemptions, List<SyscallRule> rules, IntPredicate isFree) {
+        flags = SPEC_ALLOW;
         HARMLESS_I386.forEach(this::allowI386);
         add(LOAD, ARCHITECTURE);
         addJump(IF_EQUAL, X86_64, 1, 0);
@@ -74,6 +78,24 @@ final class SeccompFilter {
             if (number < MAX_NUMBER) addJump(IF_GREATER, number, 1, 0);
             add(RETURN, isFree.test(number) ? ALLOW : TRACE);
         }
+    }
+
+    private SeccompFilter(List<Integer> notified) {
+        flags = SPEC_ALLOW | NEW_LISTENER;
+        add(LOAD, ARCHITECTURE);
+        addJump(IF_EQUAL, X86_64, 1, 0);
+        add(RETURN, ALLOW);
+        add(LOAD, NUMBER);
+        for (int number : notified) {
+            addJump(IF_EQUAL, number, 0, 1);
+            add(RETURN, NOTIFY);
+        }
+        add(RETURN, ALLOW);
+    }
+
+    /** A filter that passes these calls to the holder of a descriptor, and needs no tracer. */
+    static SeccompFilter notifying(List<Integer> calls) {
+        return new SeccompFilter(calls);
     }
 
     private void allowI386(Harmless call) {
@@ -123,17 +145,25 @@ final class SeccompFilter {
         return architecture != X86_64 || (number > 0 && (number & X32_BIT) != 0);
     }
 
-    /** A process without CAP_SYS_ADMIN must first give up setuid programs, which ptrace disables anyway. */
     void install(Injection thread) throws IOException {
+        long result = tryInstall(thread);
+        if (result < 0) throw new IOException("seccomp failed with errno " + -result);
+    }
+
+    /**
+     * Returns a negative errno, or the descriptor of a {@link #notifying} filter. A process without CAP_SYS_ADMIN must
+     * first give up setuid programs, which ptrace disables anyway.
+     */
+    long tryInstall(Injection thread) throws IOException {
         long instructions = thread.push(Arrays.copyOf(code.array(), code.position()));
         long header = thread.push(ByteBuffer.allocate(2 * Long.BYTES)
                 .order(ByteOrder.LITTLE_ENDIAN)
                 .putLong(code.position() / Long.BYTES)
                 .putLong(instructions)
                 .array());
-        if (thread.call(SECCOMP, SET_MODE_FILTER, SPEC_ALLOW, header) == 0) return;
+        long result = thread.call(SECCOMP, SET_MODE_FILTER, flags, header);
+        if (result >= 0) return result;
         thread.call(PRCTL, SET_NO_NEW_PRIVS, 1);
-        long result = thread.call(SECCOMP, SET_MODE_FILTER, SPEC_ALLOW, header);
-        if (result != 0) throw new IOException("seccomp failed with errno " + -result);
+        return thread.call(SECCOMP, SET_MODE_FILTER, flags, header);
     }
 }

@@ -22,8 +22,10 @@ public final class TracedProcess extends Process {
 
     private final Process shell;
     private final ProcessHandle server;
+    private final Tracer tracer;
 
-    private TracedProcess(Process shell, ProcessHandle server) {
+    private TracedProcess(Process shell, ProcessHandle server, Tracer tracer) {
+        this.tracer = tracer;
         this.shell = shell;
         this.server = server;
     }
@@ -39,6 +41,9 @@ public final class TracedProcess extends Process {
     private static Process startTraced(ProcessBuilder builder, Tracer tracer) throws IOException {
         if (!builder.redirectInput().equals(ProcessBuilder.Redirect.PIPE))
             throw new IllegalArgumentException("the input of a traced process must be a pipe");
+        // a leak sanitizer traces its own process, and fails if that has a tracer already
+        if (tracer.hasFilter())
+            builder.environment().merge("LSAN_OPTIONS", "detect_leaks=0", (given, added) -> given + ":" + added);
         // The subshell waits for its tracer. The shell's own messages, such as "Killed", stay out of the log.
         String script = "exec 3>&2 2>/dev/null; (read -r CASEBOOK_TRACED && exec %s \"$@\" 2>&3 3>&-); exit $?"
                 .formatted(carryOddVariables(builder.environment()));
@@ -47,7 +52,7 @@ public final class TracedProcess extends Process {
         line.addAll(command);
         Process shell = Lifeline.get().start(builder.command(line));
         builder.command(command);
-        var traced = new TracedProcess(shell, awaitChild(shell));
+        var traced = new TracedProcess(shell, awaitChild(shell), tracer);
         Lifeline.get().watch(traced);
         try {
             tracer.attach(traced.pid());
@@ -87,6 +92,11 @@ public final class TracedProcess extends Process {
     /** Whether this is the shell, which must get none of the server's signals. */
     public boolean isWrapper(ProcessHandle process) {
         return process.pid() == shell.pid();
+    }
+
+    /** Whether a signal has stopped this process or descendant, although the system shows it only as traced. */
+    public boolean isPaused(long process) {
+        return tracer.isPaused(process);
     }
 
     @Override

@@ -82,8 +82,13 @@ public final class Tracer {
         if (!ptrace.attach(process, hasFilter()))
             return Optional.of("ptrace is denied; see kernel.yama.ptrace_scope and the seccomp profile");
         listeners.forEach(it -> it.attached(this));
-        if (!hasFilter()) return Optional.empty();
         try {
+            for (TraceListener listener : listeners) {
+                if (!(listener instanceof FileSystemSyncs syncs)) continue;
+                syncs.install(new Injection(ptrace, tracees.get(process)), process);
+                ptrace.resume(process, 0);
+            }
+            if (!hasFilter()) return Optional.empty();
             List<SyscallExemption> exemptions =
                     scheduler.map(ThreadScheduler::exemptions).orElse(List.of());
             new SeccompFilter(exemptions, rules, this::isFree).install(new Injection(ptrace, tracees.get(process)));
@@ -95,7 +100,7 @@ public final class Tracer {
         }
     }
 
-    private boolean hasFilter() {
+    boolean hasFilter() {
         return !rules.isEmpty() || scheduler.isPresent();
     }
 
@@ -264,7 +269,7 @@ public final class Tracer {
     }
 
     /** The system shows a paused tracee in the same state as one that its tracer has stopped. */
-    public boolean isPaused(long process) {
+    boolean isPaused(long process) {
         return paused.contains((int) process);
     }
 

@@ -106,10 +106,10 @@ class BadMomentsTest {
     }
 
     @Test
-    void severalNodesRunOnFuse() {
+    void severalNodesRunOnLossyDisks() {
         hasSecondDisk = true;
         assertThat(search("; rm state").orElse("nothing"), endsWith(":/state:1 fails 999/state.is-whole"));
-        assertThat(notes, hasItem(containsString("on FUSE disks")));
+        assertThat(notes, hasItem(containsString("on lossy disks")));
     }
 
     /** Such as on a machine without FUSE. */

@@ -47,8 +47,21 @@ class ArchitectureTest {
             List.of("history", "load"),
             List.of("nemesis.kinds"),
             List.of("deploy", "driver"),
-            List.of("fault", "search", "netns", "links", "toxiproxy", "wire", "crash"),
+            List.of(
+                    "fault",
+                    "search",
+                    "netns",
+                    "links",
+                    "toxiproxy",
+                    "wire",
+                    "crash",
+                    "crash.cause",
+                    "crash.command",
+                    "crash.report",
+                    "crash.search",
+                    "crash.state"),
             List.of("cluster"),
+            List.of("crash.live", "crash.record"),
             List.of("probe"),
             List.of("trace"),
             List.of("compile"),
@@ -57,11 +70,11 @@ class ArchitectureTest {
 
     private final JavaClasses kit = Bytecode.of(TestedSystems.kit());
 
-    /** Subpackages share the layer of their parent, except for the kinds of fault. */
+    /** Subpackages share the layer of their parent, except for those of these two. */
     private static String[] packages(List<List<String>> layers) {
         return layers.stream()
                 .flatMap(List::stream)
-                .map(name -> name.equals("nemesis") ? name : name + "..")
+                .map(name -> name.equals("nemesis") || name.equals("crash") ? name : name + "..")
                 .toArray(String[]::new);
     }
 

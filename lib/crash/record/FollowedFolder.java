@@ -5,6 +5,7 @@ import disk.Image;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collection;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import kit.Unchecked;
@@ -15,6 +16,8 @@ import trace.ThreadFiles;
 /** One of the {@link FollowedFolders}. */
 public final class FollowedFolder extends Session {
     private final FolderModel model;
+    private final Optional<FollowedFolders.Returns> returns;
+    private boolean isRemoved;
 
     private static final class Forwarder implements OperationLog {
         private final FolderModel model;
@@ -41,9 +44,20 @@ public final class FollowedFolder extends Session {
         }
     }
 
-    FollowedFolder(Path root, FolderModel model, OutsideFiles outside, Supplier<Collection<ThreadFiles>> processes) {
+    FollowedFolder(
+            Path root,
+            FolderModel model,
+            OutsideFiles outside,
+            Supplier<Collection<ThreadFiles>> processes,
+            Optional<FollowedFolders.Returns> returns) {
         super(root, new Forwarder(model), outside, processes);
+        this.returns = returns;
         this.model = model;
+    }
+
+    void remove() {
+        isRemoved = true;
+        folder.close();
     }
 
     public boolean holds(FileStatus file) {
@@ -75,18 +89,35 @@ public final class FollowedFolder extends Session {
         folder.verify(model.visible(), Set.of());
     }
 
-    @Override
-    boolean othersRun() {
-        return false;
+    /** As {@link #verify}, but returns whether they are equal. */
+    public boolean equalsModel() throws IOException {
+        return model.visible().differences(read()).isEmpty();
     }
 
-    /** No other thread can overtake the call. */
+    /** The real folder as it is now. */
+    public Image read() throws IOException {
+        return folder.read();
+    }
+
     @Override
-    void runWithoutEffect(FileCall call) {}
+    boolean othersRun() {
+        return returns.isPresent();
+    }
+
+    @Override
+    void runWithoutEffect(FileCall call) {
+        if (othersRun()) call.syscall().run();
+    }
 
     @Override
     void onReturn(FileCall call, Syscall.Return action) throws IOException {
-        action.accept(run(call));
+        if (returns.isEmpty()) action.accept(run(call));
+        else
+            returns.get().await(call.syscall(), result -> {
+                if (isRemoved) return;
+                catchUp();
+                action.accept(result);
+            });
     }
 
     @Override

@@ -17,10 +17,7 @@ import trace.Syscall;
 import trace.SyscallRule;
 import trace.ThreadFiles;
 
-/**
- * Passes the file operations in some folders to their models, and keeps no history. It serves a scheduler, under which
- * one thread runs at a time, and no call blocks.
- */
+/** Passes the file operations in some folders to their models, and keeps no history. It is not thread-safe. */
 public final class FollowedFolders implements AutoCloseable {
     private static final int MAX_OUTSIDE_FILES = 10_000;
     private static final int EBUSY = 16;
@@ -28,13 +25,30 @@ public final class FollowedFolders implements AutoCloseable {
     private final List<FollowedFolder> folders = new ArrayList<>();
     private final OutsideFiles outside = new OutsideFiles();
     private final Supplier<Collection<ThreadFiles>> processes;
+    private final Optional<Returns> returns;
 
-    /** The supplier gives the files of each live process. */
-    public FollowedFolders(Supplier<Collection<ThreadFiles>> processes) {
-        this.processes = processes;
+    /** Lets a call that may block run on, and later runs the action under the owner's lock. */
+    @FunctionalInterface
+    public interface Returns {
+        void await(Syscall call, Syscall.Return action);
     }
 
-    /** The calls that can change or sync a file. The scheduler must deny asynchronous I/O. */
+    /**
+     * For a scheduler, under which one thread runs at a time, and no call blocks. The supplier gives the files of each
+     * live process.
+     */
+    public FollowedFolders(Supplier<Collection<ThreadFiles>> processes) {
+        this.processes = processes;
+        returns = Optional.empty();
+    }
+
+    /** For processes in real time, whose other threads go on while a call is examined. */
+    public FollowedFolders(Processes processes, Returns returns) {
+        this.processes = processes::files;
+        this.returns = Optional.of(returns);
+    }
+
+    /** The calls that can change or sync a file. The owner must deny asynchronous I/O. */
     public static List<SyscallRule> rules() {
         return FileSyscall.rules(false).stream()
                 .filter(rule -> FileSyscall.of(rule.number()).orElseThrow().family != FileSyscall.Family.ASYNC)
@@ -43,13 +57,13 @@ public final class FollowedFolders implements AutoCloseable {
 
     /** The folder must hold the model's visible image. */
     public FollowedFolder add(Path root, FolderModel model) {
-        folders.add(new FollowedFolder(root, model, outside, processes));
+        folders.add(new FollowedFolder(root, model, outside, processes, returns));
         return folders.getLast();
     }
 
     public void remove(FollowedFolder followed) {
         folders.remove(followed);
-        followed.folder.close();
+        followed.remove();
     }
 
     /**

@@ -11,12 +11,12 @@ import trace.ThreadFiles;
 import trace.Tracee;
 import trace.Tracer;
 
-/** The processes of a recorder. Each start has a tracer of its own. */
-final class Processes {
+/** The processes of a recorder, or of some lossy disks. Each start has a tracer of its own. */
+public final class Processes {
     private final Set<Tracer> tracers = ConcurrentHashMap.newKeySet();
     private final Set<Tracer> stopped = ConcurrentHashMap.newKeySet();
 
-    void add(Tracer tracer) {
+    public void add(Tracer tracer) {
         tracers.removeIf(Tracer::hasEnded);
         stopped.removeIf(Tracer::hasEnded);
         tracers.add(tracer);

@@ -3,6 +3,7 @@ package crash.record;
 import disk.Content;
 import disk.Extents;
 import disk.Image;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -137,7 +138,7 @@ final class RealFolder implements AutoCloseable {
     /** Compares the folder with the recorded image, except for the inodes that may be changing right now. */
     void verify(Image recorded, Set<Long> changing) {
         Image real = Unchecked.orThrow(
-                () -> Image.readForcibly(root, RealFolder::dataPages),
+                this::read,
                 e -> new RecordingFailure(
                         RecordingFailure.Reason.MISMATCH, "cannot compare the recording with the real folder: " + e));
         List<String> different = recorded.differences(real).stream()
@@ -150,6 +151,10 @@ final class RealFolder implements AutoCloseable {
                     RecordingFailure.Reason.MISMATCH,
                     "the recording differs from the real folder in " + String.join(", ", different)
                             + "; a process that was not traced may have written there");
+    }
+
+    Image read() throws IOException {
+        return Image.readForcibly(root, RealFolder::dataPages);
     }
 
     private static Extents dataPages(Path file) {

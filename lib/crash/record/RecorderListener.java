@@ -35,8 +35,6 @@ final class RecorderListener implements TraceListener {
 
     @Override
     public void prepare(ProcessBuilder builder) {
-        // a leak sanitizer traces its own process, and fails if that has a tracer already
-        builder.environment().merge("LSAN_OPTIONS", "detect_leaks=0", (given, added) -> given + ":" + added);
         if (wantsCallers) JvmStacks.prepare(builder);
     }
 

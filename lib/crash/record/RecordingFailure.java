@@ -22,7 +22,7 @@ public final class RecordingFailure extends RuntimeException {
         this.reason = reason;
     }
 
-    static RecordingFailure of(Throwable cause) {
+    public static RecordingFailure of(Throwable cause) {
         if (cause instanceof RecordingFailure failure) return failure;
         var failure = new RecordingFailure(Reason.INTERNAL, "the recorder failed: " + cause);
         failure.initCause(cause);

@@ -73,6 +73,9 @@ public final class FaultyDisk {
             case "full" -> space.limit(value);
             case "roomy" -> space.removeLimit();
             case "drop-cache" -> medium.dropCache();
+            case "syncfs" -> {
+                if (!isLosingPower()) contents.syncAll();
+            }
             default -> throw new UnknownCommand(verb);
         }
         return "done";
@@ -99,6 +102,14 @@ public final class FaultyDisk {
         space.recount(seen, left, medium.visible());
         faults.restorePower();
         return answer;
+    }
+
+    /** Keeps everything, and follows the action, which gives the medium a new model. */
+    public void reload(LiveFaults.Action replaceModel) throws IOException {
+        contents.syncAll();
+        Image before = medium.visible();
+        replaceModel.run();
+        space.recount(before, before, medium.visible());
     }
 
     private String describeLosses() throws IOException {

@@ -33,7 +33,7 @@ public final class Space {
     }
 
     /**
-     * Follows a power loss. Reserved space stays, unless it lies beyond a size that was lost.
+     * Follows a power loss or a reload. Reserved space stays, unless it lies beyond a size that was lost.
      *
      * @param reloaded the image that was left, with its new inode numbers
      */

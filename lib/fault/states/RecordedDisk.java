@@ -1,9 +1,9 @@
 package fault.states;
 
-import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
-
 import cluster.DiskBackend;
+import cluster.LossyDisk;
 import cluster.Node;
+import crash.live.FolderOwner;
 import crash.record.Event;
 import crash.record.Recorder;
 import crash.record.Recording;
@@ -13,13 +13,10 @@ import disk.Disk;
 import disk.Image;
 import disk.Rules;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.Stream;
-import kit.Leftovers;
 import kit.Skipped;
 import kit.Unchecked;
 import kit.verdict.KitFailure;
@@ -32,8 +29,6 @@ public final class RecordedDisk implements DiskBackend {
     private static final String COMPONENT = "file recorder";
     private static final String WORKLOAD = "request";
     private static final String RECOVERY = "recovery";
-    private static final String OWNER = "unix:uid";
-    private static final String GROUP = "unix:gid";
 
     private final Path folder;
     private final Rules rules;
@@ -49,7 +44,7 @@ public final class RecordedDisk implements DiskBackend {
     private Optional<Disk> recovering = Optional.empty();
     private Optional<RecordedWorkload> workload = Optional.empty();
 
-    /** The function takes the reason for which the node needs FUSE. */
+    /** The function takes the reason for which the node needs a run for each crash point. */
     RecordedDisk(Path folder, Rules rules, Function<String, Skipped> giveUp) {
         this.folder = folder;
         this.rules = rules;
@@ -76,7 +71,7 @@ public final class RecordedDisk implements DiskBackend {
     }
 
     @Override
-    public synchronized void beforeStart(Node starting) {
+    public synchronized void beforeStart(Node starting, LossyDisk own) {
         node = starting;
         if (!recording && !rolledBack) begin(Disk.withoutZeroTails(read(), rules), inWorkload ? WORKLOAD : "start");
         // the recorder has not seen a judge's own repair of the folder
@@ -192,28 +187,11 @@ public final class RecordedDisk implements DiskBackend {
     private void store(Image image) {
         try {
             image.storeOver(folder);
-            restoreOwner();
+            FolderOwner.restore(folder);
         } catch (IOException e) {
             failure = new KitFailure(COMPONENT, e);
             throw failure;
         }
-    }
-
-    /** A server that refuses root runs as the owner of its folder, and an image has no owners. */
-    private void restoreOwner() throws IOException {
-        Object owner = Files.getAttribute(folder, OWNER);
-        if (owner.equals(Files.getAttribute(folder.getParent(), OWNER))) return;
-        Object group = Files.getAttribute(folder, GROUP);
-        for (Path file : Leftovers.tree(folder).toList()) {
-            if (owner.equals(Files.getAttribute(file, OWNER, NOFOLLOW_LINKS))) continue;
-            Files.setAttribute(file, OWNER, owner, NOFOLLOW_LINKS);
-            Files.setAttribute(file, GROUP, group, NOFOLLOW_LINKS);
-        }
-    }
-
-    @Override
-    public Stream<Path> settledFiles(Path root) {
-        return Leftovers.tree(root);
     }
 
     @Override

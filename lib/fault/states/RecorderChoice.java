@@ -9,7 +9,7 @@ import kit.Case;
 import kit.Skipped;
 import kit.simulated.Simulator;
 
-/** Gives the trials of one search the recorder, until an obstacle shows that they need FUSE. */
+/** Gives the trials of one search the recorder, until an obstacle shows that they need lossy disks. */
 public final class RecorderChoice {
     private final Case c;
     private volatile Optional<String> obstacle;
@@ -32,7 +32,7 @@ public final class RecorderChoice {
             LossyDisks.unavailable(c).ifPresent(reason -> {
                 throw new Skipped(explanation() + "; " + reason);
             });
-            String disks = Simulator.isInside() ? "simulated disks" : "FUSE disks";
+            String disks = Simulator.isInside() ? "simulated disks" : "lossy disks";
             c.note(explanation() + "; each crash point needs a run on " + disks);
             return () -> {};
         }
@@ -55,7 +55,7 @@ public final class RecorderChoice {
         return disk.filter(_ -> reason.isEmpty());
     }
 
-    /** Lets all further trials use FUSE. Returns the exception that ends the current one. */
+    /** Lets all further trials use lossy disks. Returns the exception that ends the current one. */
     public synchronized Skipped giveUp(String reason) {
         if (records()) obstacle = Optional.of(reason);
         return new Skipped(explanation());

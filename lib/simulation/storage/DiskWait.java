@@ -1,5 +1,6 @@
 package simulation.storage;
 
+import crash.live.DiskCall;
 import disk.live.Refused;
 import java.io.IOException;
 import java.util.List;

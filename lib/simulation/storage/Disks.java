@@ -1,8 +1,10 @@
 package simulation.storage;
 
-import crash.record.FollowedFolder;
+import com.google.common.collect.HashMultimap;
+import com.google.common.collect.SetMultimap;
+import crash.live.DiskCall;
+import crash.live.FollowedDisk;
 import crash.record.FollowedFolders;
-import disk.FileOp;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -20,6 +22,7 @@ import simulation.kernel.Call;
 import simulation.kernel.ControlService;
 import simulation.kernel.Kernel;
 import simulation.kernel.NotRestorable;
+import simulation.kernel.SimNode;
 import simulation.kernel.SimThread;
 import simulation.kernel.WaitQueue;
 import simulation.machine.Sandbox;
@@ -39,7 +42,10 @@ final class Disks implements ControlService {
     final FileLog log;
     private final Kernel kernel;
     private final FollowedFolders folders = new FollowedFolders(this::filesOfProcesses);
-    private final Map<String, SimulatedDisk> mounted = new LinkedHashMap<>();
+    private final Map<String, FollowedDisk> mounted = new LinkedHashMap<>();
+    /** The nodes that have changed each disk, and whose {@code sync} therefore covers it. */
+    private final SetMultimap<FollowedDisk, SimNode> users = HashMultimap.create();
+
     private long mounts;
     private boolean isScanPlanned;
 
@@ -59,11 +65,11 @@ final class Disks implements ControlService {
                 .toList();
     }
 
-    Collection<SimulatedDisk> all() {
+    Collection<FollowedDisk> all() {
         return mounted.values();
     }
 
-    boolean isMounted(SimulatedDisk disk) {
+    boolean isMounted(FollowedDisk disk) {
         return mounted.containsValue(disk);
     }
 
@@ -71,11 +77,12 @@ final class Disks implements ControlService {
     public String answer(SimThread caller, String verb, String arguments) throws IOException {
         if (verb.equals("mount")) return mount(Path.of(arguments));
         String number = StringUtils.substringBefore(arguments, " ");
-        SimulatedDisk disk = mounted.get(number);
+        FollowedDisk disk = mounted.get(number);
         if (disk == null) throw new IllegalArgumentException("there is no disk " + number);
         commands.wakeAll();
         if (!verb.equals("unmount")) return disk.command(verb, StringUtils.substringAfter(arguments, " "));
-        mounted.remove(number).medium.stopFollowing();
+        mounted.remove(number).stopFollowing();
+        users.removeAll(disk);
         return "done";
     }
 
@@ -83,11 +90,11 @@ final class Disks implements ControlService {
         Sandbox sandbox = kernel.get(Sandbox.class);
         if (!isRealFolder(sandbox, folder))
             throw new IllegalArgumentException(folder + " is not the real path of a writable folder");
-        for (SimulatedDisk other : all())
+        for (FollowedDisk other : all())
             if (folder.startsWith(other.folder) || other.folder.startsWith(folder))
                 throw new IllegalArgumentException(folder + " overlaps the disk " + other.folder);
         String number = String.valueOf(++mounts);
-        mounted.put(number, new SimulatedDisk(folder, sandbox.outerPath(folder), folders, kernel::now, log::note));
+        mounted.put(number, new FollowedDisk(folder, sandbox.outerPath(folder), folders, kernel::now, log::note));
         return number;
     }
 
@@ -107,42 +114,34 @@ final class Disks implements ControlService {
 
     /** Begins a sync of the disks of the caller's node, and of the one that holds this file. */
     List<DiskCall> syncAll(Call call, Optional<FileStatus> file) throws IOException {
-        for (SimulatedDisk disk : all()) {
-            FollowedFolder followed = disk.medium.followed();
-            if (!disk.users.contains(call.node())
-                    && file.filter(followed::holds).isEmpty()) continue;
-            followed.refresh();
-            disk.apply("sync", "", new FileOp.SyncAll());
+        for (FollowedDisk disk : all()) {
+            if (users.containsEntry(disk, call.node())
+                    || file.filter(disk.followed()::holds).isPresent()) disk.beginSyncOfAll();
         }
         return takeParts(call);
     }
 
     private List<DiskCall> takeParts(Call call) {
         List<DiskCall> parts = new ArrayList<>();
-        for (SimulatedDisk disk : all()) {
+        for (FollowedDisk disk : all()) {
             disk.takeCall().ifPresent(parts::add);
             planScan(disk);
         }
-        for (DiskCall part : parts) part.disk.users.add(call.node());
+        for (DiskCall part : parts) users.put(part.disk, call.node());
         return parts;
     }
 
     /** The write-back timer of ext4 must also see the stores of a program that makes no further call. */
-    private void planScan(SimulatedDisk disk) {
-        if (isScanPlanned || !needsScans(disk)) return;
+    private void planScan(FollowedDisk disk) {
+        if (isScanPlanned || !disk.needsScans()) return;
         isScanPlanned = true;
         kernel.clock().after(STORE_SCAN_INTERVAL.toNanos(), () -> Unchecked.run(this::scan));
     }
 
-    private static boolean needsScans(SimulatedDisk disk) {
-        return disk.medium.model().rules().hasJournal()
-                && disk.medium.followed().hasMappedFiles();
-    }
-
     private void scan() throws IOException {
         isScanPlanned = false;
-        for (SimulatedDisk disk : all()) {
-            if (needsScans(disk)) disk.medium.followed().refresh();
+        for (FollowedDisk disk : all()) {
+            if (disk.needsScans()) disk.followed().refresh();
             planScan(disk);
         }
     }

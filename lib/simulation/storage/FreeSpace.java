@@ -1,5 +1,6 @@
 package simulation.storage;
 
+import crash.live.FollowedDisk;
 import disk.live.Space;
 import java.util.Optional;
 import simulation.kernel.Call;
@@ -17,10 +18,9 @@ record FreeSpace(Disks disks) implements CallHandler {
 
     @Override
     public void handle(Call call) {
-        for (SimulatedDisk disk : disks.all()) {
+        for (FollowedDisk disk : disks.all()) {
             Space space = disk.live.space();
-            if (space.isLimited()
-                    && file(call).filter(disk.medium.followed()::holds).isPresent())
+            if (space.isLimited() && file(call).filter(disk.followed()::holds).isPresent())
                 call.onResult(result -> {
                     if (result == 0) report(call, space.free());
                 });

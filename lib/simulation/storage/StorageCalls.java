@@ -1,5 +1,6 @@
 package simulation.storage;
 
+import crash.live.DiskCall;
 import crash.record.FollowedFolders;
 import crash.record.RecordingFailure;
 import disk.live.Refused;
@@ -69,9 +70,8 @@ public final class StorageCalls {
     private void follow(Call call) throws IOException {
         SyncTimes.noteOpen(call);
         List<DiskCall> parts = disks.follow(call);
-        boolean syncs = parts.isEmpty()
-                ? SyncTimes.isSync(call)
-                : !parts.getFirst().syncs.isEmpty();
+        boolean syncs =
+                parts.isEmpty() ? SyncTimes.isSync(call) : parts.getFirst().hasSyncs();
         if (parts.isEmpty() && !syncs) {
             disks.log.declined(call);
             return;

@@ -1,4 +1,4 @@
-package simulation.storage;
+package crash.live;
 
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -1,7 +1,8 @@
-package simulation.storage;
+package crash.live;
 
 import crash.record.Event;
 import crash.record.FolderModel;
+import crash.record.FollowedFolder;
 import crash.record.FollowedFolders;
 import disk.Content;
 import disk.FileOp;
@@ -12,28 +13,25 @@ import disk.live.FaultyDisk;
 import disk.live.Refused;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
-import simulation.kernel.SimNode;
 
 /**
- * A lossy disk on a folder of the simulation. A call changes the real folder first, and the model afterwards. If the
+ * A lossy disk on a plain folder. A call changes the real folder first, and the model afterwards. If the
  * power is cut before it, the call does not return, and the power loss undoes it.
  */
-final class SimulatedDisk implements FolderModel {
+public final class FollowedDisk implements FolderModel {
     private static final long MAX_DIRTY_BYTES = 256 << 20;
     /** These commands are polled, and need no comparison of mapped files. */
     private static final Set<String> QUERIES = Set.of("dark", "errors", "moments", "point");
 
-    final Path folder;
-    final FolderMedium medium;
-    final FaultyDisk live;
-    /** The nodes that have changed it, and whose {@code sync} therefore covers it. */
-    final Set<SimNode> users = new HashSet<>();
+    /** The folder as its servers name it. */
+    public final Path folder;
 
+    public final FaultyDisk live;
+    private final FolderMedium medium;
     private final UnnamedFiles unnamed;
     private final Consumer<String> log;
     private Optional<DiskCall> current = Optional.empty();
@@ -43,7 +41,8 @@ final class SimulatedDisk implements FolderModel {
     /** A sync in progress, with the content that it is going to make durable. */
     record BegunSync(String path, FileOp op, Content content, long shrinks) {}
 
-    SimulatedDisk(Path folder, Path outer, FollowedFolders folders, LongSupplier now, Consumer<String> log)
+    /** This JVM reaches the folder by the outer path. */
+    public FollowedDisk(Path folder, Path outer, FollowedFolders folders, LongSupplier now, Consumer<String> log)
             throws IOException {
         this.folder = folder;
         this.log = log;
@@ -54,8 +53,35 @@ final class SimulatedDisk implements FolderModel {
         medium.follow();
     }
 
+    public FollowedFolder followed() {
+        return medium.followed();
+    }
+
+    public void stopFollowing() {
+        medium.stopFollowing();
+    }
+
+    /** Whether its files can change without a call, while a timer is to write such changes back. */
+    public boolean needsScans() {
+        return medium.model().rules().hasJournal() && followed().hasMappedFiles();
+    }
+
+    /** Takes over what untraced processes have changed. If there is any such change, the whole folder becomes durable. */
+    void adoptForeignChanges() throws IOException {
+        if (medium.followAnew()) return;
+        live.reload(medium::reload);
+        unnamed.clear();
+        shrinks++;
+    }
+
+    /** Begins a program's sync of the whole disk. */
+    public void beginSyncOfAll() throws IOException {
+        followed().refresh();
+        apply("sync", "", new FileOp.SyncAll());
+    }
+
     /** Answers a command of {@code cluster.LossyDisk}. */
-    String command(String verb, String argument) throws IOException {
+    public String command(String verb, String argument) throws IOException {
         if (QUERIES.contains(verb)) return live.command(verb, 0);
         medium.followed().refresh();
         String answer = "done";
@@ -96,7 +122,7 @@ final class SimulatedDisk implements FolderModel {
     }
 
     /** Ends the operations of a call, and returns that if it has used this disk. */
-    Optional<DiskCall> takeCall() {
+    public Optional<DiskCall> takeCall() {
         Optional<DiskCall> taken = current;
         current = Optional.empty();
         if (!live.faults().isDark()) unnamed.collect();

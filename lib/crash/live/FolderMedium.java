@@ -1,4 +1,4 @@
-package simulation.storage;
+package crash.live;
 
 import crash.record.FolderModel;
 import crash.record.FollowedFolder;
@@ -36,6 +36,23 @@ final class FolderMedium implements Medium {
         folders.remove(followed);
     }
 
+    /** Matches the model with the files that now have its paths. Returns false if the folder has another content. */
+    boolean followAnew() throws IOException {
+        followed.refresh();
+        if (!followed.equalsModel()) return false;
+        stopFollowing();
+        follow();
+        return true;
+    }
+
+    /** Starts over with the real folder, all of which is durable. */
+    void reload() throws IOException {
+        stopFollowing();
+        model = new LiveDisk(model.rules(), followed.read());
+        afterCut = Optional.empty();
+        follow();
+    }
+
     FollowedFolder followed() {
         return followed;
     }
@@ -65,6 +82,7 @@ final class FolderMedium implements Medium {
         followed.verify();
         stopFollowing();
         model.durable().storeChanges(root, shown().visible());
+        FolderOwner.restore(root);
         model = new LiveDisk(model.rules(), model.durable());
         afterCut = Optional.empty();
         follow();
