@@ -4,7 +4,7 @@ import java.util.List;
 import kit.simulated.Simulator;
 
 /** The real or simulated machine on which the programs of one local node run. Internal. */
-public sealed interface Machine permits RealMachine, SimulatedMachine {
+public sealed interface Machine permits GuardedMachine, RealMachine, SimulatedMachine {
     /** A machine that shares its network addresses with the case. */
     static Machine ofCase(String nodeId) {
         return Simulator.isInside() ? SimulatedMachine.onSharedHost(nodeId) : new RealMachine(List.of());

@@ -71,7 +71,7 @@ public final class BorrowedFiles {
         for (Path entry : Leftovers.entries(from)) {
             Path own = to.resolve(entry.getFileName());
             if (Files.isDirectory(own, NOFOLLOW_LINKS)) {
-                if (isSmall(entry)) fill(entry, own);
+                if (isCopied(entry)) fill(entry, own);
             } else if (!Files.exists(own, NOFOLLOW_LINKS)) add(entry, own);
         }
     }
@@ -79,7 +79,7 @@ public final class BorrowedFiles {
     private void add(Path entry, Path own) throws IOException {
         boolean isDatabase = Files.isRegularFile(entry) && FileKinds.isDatabase(entry);
         if (isDatabase && !words.contains(entry.getFileName().toString())) leftOut.add(asSeen(entry));
-        else if (!isDatabase && !isSmall(entry)) borrowed.add(Files.createSymbolicLink(own, asSeen(entry)));
+        else if (!isDatabase && !isCopied(entry)) borrowed.add(Files.createSymbolicLink(own, asSeen(entry)));
         else if (Files.isDirectory(entry)) {
             borrowed.add(Files.createDirectory(own));
             fill(entry, own);
@@ -91,16 +91,24 @@ public final class BorrowedFiles {
 
     /** The data folder of an earlier run stays empty, since a part of a database is worse than none. */
     private void fill(Path folder, Path own) throws IOException {
-        boolean isData = Leftovers.tree(folder).anyMatch(FileKinds::isDatabase)
+        boolean isData = hasDatabase(folder)
                 && Leftovers.below(folder).stream()
                         .noneMatch(file -> words.contains(folder.getFileName() + "/" + file));
         if (isData) leftOut.add(asSeen(folder));
         else include(folder, own);
     }
 
-    /** Whether it is a small file or folder without code. Hidden ones may hold credentials, and are never copied. */
+    private static boolean hasDatabase(Path folder) {
+        return Leftovers.tree(folder).anyMatch(FileKinds::isDatabase);
+    }
+
+    /** Hidden files may hold credentials, so a hidden entry is linked unless it is a data folder. */
+    private boolean isCopied(Path entry) {
+        return isSmall(entry) && (!entry.getFileName().toString().startsWith(".") || hasDatabase(entry));
+    }
+
+    /** Whether it is a small file or folder without code. */
     private boolean isSmall(Path entry) {
-        if (entry.getFileName().toString().startsWith(".")) return false;
         // Casebook's own files
         if (entry.endsWith("runs") || entry.endsWith(HuntOptions.CORPUS) || parent.startsWith(entry)) return false;
         if (Files.isRegularFile(entry, NOFOLLOW_LINKS))

@@ -15,6 +15,7 @@ public final class Launch {
     private Map<String, String> environment = Map.of();
     private List<Port> ports = List.of();
     private List<Path> visibleFolders = List.of();
+    private List<Path> userFolders = List.of();
     private boolean inNodeFolder;
     private boolean unprivileged;
 
@@ -64,6 +65,12 @@ public final class Launch {
         return this;
     }
 
+    /** Keeps a local node from changing these folders of the user. */
+    public Launch protecting(List<Path> folders) {
+        userFolders = List.copyOf(folders);
+        return this;
+    }
+
     /** If the server refuses root and the case runs as root, the user nobody runs the node and owns its folder. */
     public Launch refusingRoot(boolean refuses) {
         unprivileged = refuses;
@@ -92,6 +99,10 @@ public final class Launch {
 
     List<Path> visibleFolders() {
         return visibleFolders;
+    }
+
+    List<Path> userFolders() {
+        return userFolders;
     }
 
     boolean runsInNodeFolder() {

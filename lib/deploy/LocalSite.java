@@ -1,7 +1,9 @@
 package deploy;
 
+import cluster.GuardedMachine;
 import cluster.Node;
 import cluster.Port;
+import deploy.guard.WriteGuard;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -68,11 +70,13 @@ public final class LocalSite implements Site {
         List<Placed> placed = plan.ids().stream()
                 .map(id -> prepare(plan.c(), contexts.get(id), launches.get(id)))
                 .toList();
-        for (Placed node : placed)
+        for (Placed node : placed) {
             deployment
                     .privateNetwork()
                     .ifPresent(own ->
                             node.process().runsOn(own.host(node.context().id()).machine()));
+            protect(plan.c(), node, launches.get(node.context().id()).userFolders());
+        }
         CaseLinks.of(plan.c()).open();
         return placed;
     }
@@ -100,6 +104,15 @@ public final class LocalSite implements Site {
         c.context().find(Probes.class).ifPresent(probes -> addProbe(c, probes, node, launch));
         context.servesAt(node.address());
         return new Placed(context, node);
+    }
+
+    private static void protect(Case c, Placed node, List<Path> folders) {
+        if (folders.isEmpty() || Simulator.isInside()) return;
+        Path data = node.context().folder();
+        node.process()
+                .runsOn(new GuardedMachine(
+                        node.process().machine(),
+                        program -> WriteGuard.of(c, folders, data).protect(program)));
     }
 
     /** A runtime that sees one CPU, such as Go's, runs no other task while a thread is preempted. */

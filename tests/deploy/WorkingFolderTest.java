@@ -63,6 +63,13 @@ class WorkingFolderTest {
         assertThat(Leftovers.below(node), contains("project/data/meta", "project/store.db"));
     }
 
+    @Test
+    void aHiddenDataFolderIsEmpty() throws IOException {
+        write("project/.data/bank.db", "old");
+        assertThat(run("cd .data; echo new >>$(echo bank).db; cat *"), is("new"));
+        assertThat(Files.readString(home.resolve("project/.data/bank.db")), is("old"));
+    }
+
     @ParameterizedTest
     @CsvSource({
         "python3 -m store, true",

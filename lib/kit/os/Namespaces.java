@@ -116,7 +116,7 @@ public final class Namespaces {
                         .findFirst());
     }
 
-    static boolean isRoot() {
+    public static boolean isRoot() {
         return Unchecked.get(() -> Files.getAttribute(
                         OperatingSystem.here().folder(ProcessHandle.current().pid()), "unix:uid"))
                 .equals(0);

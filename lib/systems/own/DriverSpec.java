@@ -63,7 +63,14 @@ final class DriverSpec implements ServerSpec {
                 .withSidecars(server.sidecars(node, members))
                 .withEnvironment(server.environment(node))
                 .inStandInFor(visibleFolders(node))
+                .protecting(userFolders())
                 .refusingRoot(server.refusesRoot());
+    }
+
+    private List<Path> userFolders() {
+        Stream<Path> ofDriver =
+                c.options().driver().stream().map(file -> file.toAbsolutePath().getParent());
+        return Stream.concat(Stream.of(Path.of("").toAbsolutePath()), ofDriver).toList();
     }
 
     private List<Path> visibleFolders(Place node) {

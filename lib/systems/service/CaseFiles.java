@@ -48,6 +48,19 @@ record CaseFiles(Case c, Path beside, Path nodeFolder, Function<Path, String> sh
         return copy.toString();
     }
 
+    /** The case's one copy of a data file, which need not exist yet. Anything else stands for itself. */
+    static synchronized Path shared(Case c, Path file) {
+        if (Files.isDirectory(file) || !DATA.matcher(file.toString()).matches()) return file;
+        Path copy = c.workspace().newDataFolder("beside").resolve(file.getRoot().relativize(file));
+        if (Files.exists(copy)) return copy;
+        Unchecked.run("cannot copy " + file, () -> {
+            Files.createDirectories(copy.getParent());
+            for (String suffix : List.of("", "-wal", "-journal"))
+                if (Files.exists(Path.of(file + suffix))) Files.copy(Path.of(file + suffix), Path.of(copy + suffix));
+        });
+        return copy;
+    }
+
     /** A configuration may name further files by paths that are relative to itself. */
     private void copyWithIncludes(Path file, Path copy) throws IOException {
         if (!copy.startsWith(nodeFolder) || Files.exists(copy)) return;

@@ -159,9 +159,10 @@ public final class ServicePlace implements AutoCloseable {
         return line;
     }
 
-    /** The absolute path of a file or folder beside the case. All nodes that get it share it, and may change it. */
+    /** The absolute path of a file or folder beside the case. For a data file it is that of a copy, which all nodes share. */
     public String beside(String path) {
-        return node.shipped(caseFolder().resolve(path).normalize());
+        Path file = caseFolder().resolve(path).normalize();
+        return node.shipped(deployment.site().isLocal() ? CaseFiles.shared(c, file) : file);
     }
 
     private Path caseFolder() {
@@ -180,6 +181,7 @@ public final class ServicePlace implements AutoCloseable {
                 .withSidecars(sidecars.toList())
                 .withEnvironment(environment(service))
                 .refusingRoot(service.refusesRoot)
+                .protecting(List.of(Path.of("").toAbsolutePath(), caseFolder()))
                 .inNodeFolder();
     }
 

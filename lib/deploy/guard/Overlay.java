@@ -1,0 +1,110 @@
+package deploy.guard;
+
+import static kit.cli.CommandText.quoted;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import kit.ChildProcess;
+import kit.Unchecked;
+import kit.os.Namespaces;
+
+/**
+ * A mount namespace in which the user's folders are copied on write, into memory. A process holds it, which ends when
+ * this JVM does.
+ */
+final class Overlay implements AutoCloseable {
+    /** Descriptor 3 keeps the real folder within reach while a tmpfs covers it. */
+    private static final String MOUNT_FOLDER = """
+        exec 3<%1$s
+        "$0" -n -t tmpfs tmpfs %1$s
+        cd %1$s
+        mkdir upper work view
+        chmod --reference=/dev/fd/3 upper
+        "$0" -n -t overlay -o userxattr,lowerdir=/dev/fd/3,upperdir=upper,workdir=work overlay view
+        """;
+
+    private final Process holder;
+    private final List<Mounts.Mount> inherited;
+
+    private Overlay(Process holder, List<Mounts.Mount> inherited) {
+        this.holder = holder;
+        this.inherited = inherited;
+    }
+
+    /** Empty if this machine does not allow it, or if it would hide a mount within the folders. */
+    static Optional<Overlay> mount(UserFolders folders) {
+        if (folders.roots().stream().anyMatch(root -> !Mounts.below(root).isEmpty())) return Optional.empty();
+        return Unchecked.orElse(Optional.empty(), () -> start(folders));
+    }
+
+    private static Optional<Overlay> start(UserFolders folders) throws IOException {
+        String mount = Namespaces.program("mount");
+        // the host names of a private network may be mounted later
+        if (Namespaces.isInside()) ChildProcess.output(List.of(mount, "-n", "--make-rshared", "/"));
+        List<Mounts.Mount> inherited = Mounts.all();
+        List<String> line = new ArrayList<>(List.of(Namespaces.program("unshare"), "--mount", "--propagation=slave"));
+        if (needsUserNamespace()) line.addAll(List.of("--user", "--map-current-user", "--keep-caps"));
+        line.addAll(List.of("sh", "-ec", script(folders), mount));
+        Process holder = ChildProcess.of(line)
+                .redirectError(ProcessBuilder.Redirect.DISCARD)
+                .start();
+        var overlay = new Overlay(holder, inherited);
+        if ("ready".equals(holder.inputReader(StandardCharsets.UTF_8).readLine())) return Optional.of(overlay);
+        overlay.close();
+        return Optional.empty();
+    }
+
+    private static String script(UserFolders folders) {
+        var script = new StringBuilder();
+        for (Path root : folders.roots()) {
+            String path = quoted(root.toString());
+            if (!Files.isDirectory(root)) {
+                script.append("\"$0\" -n --bind -o ro %1$s %1$s\n".formatted(path));
+                continue;
+            }
+            script.append(MOUNT_FOLDER.formatted(path));
+            for (Path own : folders.writable())
+                if (own.startsWith(root))
+                    script.append("\"$0\" -nc --rbind /dev/fd/3/%1$s view/%1$s\n"
+                            .formatted(quoted(root.relativize(own).toString())));
+            script.append("\"$0\" -n --rbind view %s\n".formatted(path));
+        }
+        return script.append("cd /; echo ready; read -r never").toString();
+    }
+
+    private static boolean needsUserNamespace() {
+        return !Namespaces.isRoot() && !Namespaces.isInside();
+    }
+
+    /** Whether a program can enter it, and finds the disk that is mounted on this folder now. */
+    boolean serves(Path dataFolder) {
+        Path real = Unchecked.orElse(dataFolder, dataFolder::toRealPath);
+        return holder.isAlive()
+                && Mounts.all().stream()
+                        .filter(mount -> mount.point().equals(real))
+                        .toList()
+                        .equals(inherited.stream()
+                                .filter(mount -> mount.point().equals(real))
+                                .toList());
+    }
+
+    /** The words before a command that runs inside. Only {@code unshare} changes the directory after entering. */
+    List<String> enter(Path directory) {
+        List<String> words =
+                new ArrayList<>(List.of(Namespaces.program("nsenter"), "--target=" + holder.pid(), "--mount"));
+        if (needsUserNamespace()) words.addAll(List.of("--user", "--preserve-credentials"));
+        words.addAll(List.of(Namespaces.program("unshare"), "--wd=" + directory, "--"));
+        return words;
+    }
+
+    /** Programs that run inside keep their view. */
+    @Override
+    public void close() {
+        holder.destroyForcibly().onExit().join();
+    }
+}

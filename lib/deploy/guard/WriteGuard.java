@@ -1,0 +1,88 @@
+package deploy.guard;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import kit.Case;
+import kit.Unchecked;
+import kit.os.OperatingSystem;
+import kit.simulated.Simulator;
+
+/**
+ * Starts programs so that they cannot change the user's folders (docs/reference/yaml-drivers.md#your-files). These are
+ * copied on write where the machine allows an {@link Overlay}, and else read-only. A simulation has its own sandbox.
+ */
+public final class WriteGuard implements AutoCloseable {
+    private static final Pattern BUILD_TOOL =
+            Pattern.compile("(^|[\\s/])(cargo|mvnw?|gradlew?|sbt|lein|make|uv|poetry|mix|dotnet)(\\s|$)");
+    /** These tools fail if they cannot write there, also when everything is built. */
+    private static final List<String> BUILD_OUTPUTS =
+            List.of("target", "build", "_build", ".gradle", "bin", "obj", ".venv");
+
+    private final List<Path> projects;
+    private final UserFolders folders;
+    private final Optional<Overlay> overlay;
+
+    WriteGuard(List<Path> projects, List<Path> own, boolean triesOverlay) {
+        this.projects = projects;
+        folders = Simulator.isInside() ? new UserFolders(List.of(), List.of()) : UserFolders.of(projects, own);
+        overlay = triesOverlay && !folders.roots().isEmpty() ? Overlay.mount(folders) : Optional.empty();
+    }
+
+    /** For programs outside a case. */
+    public static WriteGuard of(List<Path> projects) {
+        return new WriteGuard(projects, List.of(), true);
+    }
+
+    /** The guard that the programs of a case share. A disk that was mounted after it needs a new one. */
+    public static WriteGuard of(Case c, List<Path> projects, Path dataFolder) {
+        synchronized (c) {
+            return c.open(WriteGuard.class).reversed().stream()
+                    .filter(guard -> guard.projects.containsAll(projects))
+                    .filter(guard -> guard.overlay.stream().allMatch(overlay -> overlay.serves(dataFolder)))
+                    .findFirst()
+                    .orElseGet(() -> c.closeAtEnd(new WriteGuard(projects, ownFolders(c), true)));
+        }
+    }
+
+    private static List<Path> ownFolders(Case c) {
+        Path cache = c.repository().cache();
+        Unchecked.quietly(() -> Files.createDirectories(cache));
+        Path cacheOfTools = Path.of(System.getProperty("user.home"), ".cache");
+        return List.of(c.workspace().caseFolder(), c.workspace().dataFolder(), cache, cacheOfTools);
+    }
+
+    /** Changes the command of this program, and returns it. */
+    public ProcessBuilder protect(ProcessBuilder program) {
+        if (folders.roots().isEmpty()) return program;
+        Path directory =
+                (program.directory() == null ? Path.of("") : program.directory().toPath()).toAbsolutePath();
+        List<String> line = new ArrayList<>(program.command());
+        String name = line.getFirst();
+        Optional<Path> file = name.contains("/") ? Optional.of(directory.resolve(name)) : OperatingSystem.onPath(name);
+        if (file.filter(Files::isExecutable).isEmpty()) return program; // it must fail to start
+        if (!Objects.equals(program.environment().get("PATH"), System.getenv("PATH")))
+            line.set(0, file.get().toAbsolutePath().toString());
+        if (overlay.isPresent()) line.addAll(0, overlay.get().enter(directory));
+        else if (Landlock.isAvailable()) line.addAll(0, Landlock.words(folders.roots(), writableFor(line)));
+        else program.environment().putIfAbsent("PYTHONDONTWRITEBYTECODE", "1");
+        return program.command(line);
+    }
+
+    private List<Path> writableFor(List<String> line) {
+        if (line.stream().noneMatch(BUILD_TOOL.asPredicate())) return folders.writable();
+        Stream<Path> outputs =
+                projects.stream().flatMap(project -> BUILD_OUTPUTS.stream().map(project::resolve));
+        return Stream.concat(folders.writable().stream(), outputs).toList();
+    }
+
+    @Override
+    public void close() {
+        overlay.ifPresent(Overlay::close);
+    }
+}

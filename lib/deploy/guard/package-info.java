@@ -1,0 +1,2 @@
+/** Keeps nodes and client programs from changing the user's folders. */
+package deploy.guard;
