@@ -9,6 +9,8 @@ import driver.FaultModel;
 import fault.BreakableNode;
 import fault.MissedFaults;
 import fault.states.Rollback;
+import java.net.InetAddress;
+import java.net.NetworkInterface;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.Collections;
@@ -26,8 +28,10 @@ import kit.NetworkChoice;
 import kit.SetupError;
 import kit.Skipped;
 import kit.Together;
+import kit.Unchecked;
 import kit.UsageError;
 import kit.os.Sockets;
+import kit.simulated.Simulator;
 import links.Links;
 import netns.Fabric;
 import search.Choices;
@@ -124,6 +128,21 @@ public final class Deployment implements Deployed, AutoCloseable {
         });
         if (!Fabric.here().isEntered()) throw c.relaunchOnPrivateNetwork(reason);
         return usePrivateNetwork();
+    }
+
+    /** Keeps a server that binds all interfaces out of reach. The case may start again in a network namespace. */
+    public Deployment requireIsolation(String reason) {
+        if (Simulator.isInside() || Fabric.here().isEntered() || hasOnlyLoopback()) return this;
+        PrivateNetwork.unavailable(c).ifPresent(why -> {
+            throw new SetupError(reason + ", so it runs only in a network namespace, and there is none: " + why);
+        });
+        throw c.relaunchOnPrivateNetwork(reason);
+    }
+
+    private static boolean hasOnlyLoopback() {
+        return Unchecked.get(() -> NetworkInterface.networkInterfaces()
+                .flatMap(NetworkInterface::inetAddresses)
+                .allMatch(InetAddress::isLoopbackAddress));
     }
 
     private Deployment usePrivateNetwork() {

@@ -54,6 +54,7 @@ public final class ChronikDriver extends DeployedDriver implements Driver {
         binary = Program.executable("Chronik's binary", c.options().chronikBinary().or(c.options()::binary)
             .orElseThrow(() -> new Skipped("no Chronik binary; give --binary FILE or CHRONIK_BIN")));
         if (!c.options().defects().isEmpty()) throw new UsageError("--defect: the target chronik has none");
+        deployment.requireIsolation("Chronik listens on all interfaces");
         if (c.options().baseHttpPort() != 0) c.note("--base-http-port: not mapped, Chronik derives the ports of HTTP from the ids of its nodes");
         if (config.links()) openLinks(addresses.between());
         terms = deployment.add(NodeGroup.numbered(config.name(), config.ids()), node -> prepare(node.id(), node.name()))
