@@ -21,6 +21,7 @@ import systems.redis.RedisStore;
 import systems.rimio.Profile;
 import systems.rimio.Rimio;
 import systems.rimio.RimioCluster;
+import systems.s3.MadeOnS3;
 import systems.s3.S3Bucket;
 import systems.s3.S3Sdk;
 
@@ -39,7 +40,7 @@ class ArchiveS3 {
         this.c = c;
         this.bucket = bucket;
         sdk = S3Sdk.of(c, bucket);
-        c.closeAtEnd(() -> keys(box).forEach(key -> sdk.delete(bucket.name(), key).orThrow()));
+        MadeOnS3.removeAtEnd(c, bucket, prefix(box));
         c.settingUp(() -> keys(box)); // a key that S3 refuses is no fault of the server under test
     }
 
@@ -56,10 +57,11 @@ class ArchiveS3 {
 
     private String key(String path, long generation) { return Profile.named(c.options().profile()).archiveKey(path, generation); }
 
+    private String prefix(String path) { return key(path, 1).replaceFirst("g\\.1$", ""); }
+
     /** Keys of all generations at or below a path. */
     private List<String> keys(String path) {
-        String prefix = key(path, 1).replaceFirst("g\\.1$", "");
-        return sdk.ask(s3 -> s3.listObjectsV2Paginator(r -> r.bucket(bucket.name()).prefix(prefix)).contents().stream().map(o -> o.key()).toList()).orThrow();
+        return sdk.ask(s3 -> s3.listObjectsV2Paginator(r -> r.bucket(bucket.name()).prefix(prefix(path))).contents().stream().map(o -> o.key()).toList()).orThrow();
     }
 
     /** The archived value, or null. */

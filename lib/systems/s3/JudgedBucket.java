@@ -132,8 +132,7 @@ public final class JudgedBucket implements Deployed {
     /** What is on a server that Casebook started goes with it. */
     private static void toBeRemoved(Case c, JudgedServer server, S3Bucket bucket, String prefix) {
         if (server.served().isPresent()) return;
-        String told = MadeOnS3.tell(bucket, prefix);
-        c.closeAtEnd(() -> removed(c, told));
+        MadeOnS3.removeAtEnd(c, bucket, prefix);
     }
 
     private static S3Bucket create(S3Bucket bucket) {
@@ -142,15 +141,6 @@ public final class JudgedBucket implements Deployed {
                 () -> S3Objects.made(bucket),
                 e -> new SetupError(
                         e.getMessage() + "; if buckets cannot be created, name an existing one with --s3-bucket", e));
-    }
-
-    /** A server that cannot delete has failed a check already. */
-    private static void removed(Case c, String told) {
-        try {
-            new MadeOnS3().remove(told);
-        } catch (SetupError e) {
-            c.note("left behind, to be removed by hand: " + e.getMessage());
-        }
     }
 
     /** Whether the disk of a server that Casebook started has less room than this. */

@@ -4,6 +4,7 @@ import http.Listener;
 import http.NoAnswer;
 import http.Reply;
 import java.util.List;
+import kit.Case;
 import kit.Removal;
 import kit.SetupError;
 import kit.cleanup.Lifeline;
@@ -15,7 +16,18 @@ import kit.cleanup.Lifeline;
 public final class MadeOnS3 implements Removal {
     private static final int ROUNDS = 1000; // a server that never runs out of keys to delete deletes none
 
-    /** From now on it is removed, also by kill -9. @param prefix empty for a bucket of the case's own */
+    /** Removes it when the case ends, also by kill -9. The prefix is empty for a bucket of the case's own. */
+    public static void removeAtEnd(Case c, S3Bucket bucket, String prefix) {
+        String what = tell(bucket, prefix);
+        c.closeAtEnd(() -> {
+            try {
+                new MadeOnS3().remove(what);
+            } catch (SetupError e) { // a server that cannot delete has failed a check already
+                c.note("left behind, to be removed by hand: " + e.getMessage());
+            }
+        });
+    }
+
     static String tell(S3Bucket bucket, String prefix) {
         String what = String.join(
                 "\t",
