@@ -15,6 +15,7 @@ import kit.cleanup.CommandEnd;
 import kit.cli.CommandText;
 import kit.cli.Commands;
 import kit.cli.Subcommand;
+import kit.text.OwnFile;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -110,6 +111,7 @@ public final class LoadCommand implements Subcommand {
     }
 
     private int measure(List<Threshold> thresholds, Consumer<Path> report, PrintStream out) {
+        if (folder != null) OwnFile.require(folder.resolve("report.html"), "<title>Load</title>", "--out");
         LoadResult result = load(rate(), seconds()).run();
         out.println(result.told());
         tellCost(result, out);

@@ -2,6 +2,7 @@ package runner;
 
 import com.fasterxml.jackson.databind.node.TextNode;
 import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
@@ -28,6 +29,7 @@ import kit.Symptom;
 import kit.TextFile;
 import kit.Unchecked;
 import kit.Verdict;
+import kit.text.ResultFile;
 import kit.text.StableCause;
 
 /**
@@ -164,8 +166,8 @@ record AcceptedRows(Repository repository, Options options, PrintStream out) imp
                         && isRace(entry.check(), attempted)
                         && set(lines, entry.row(), RACE)) changed++;
             if (added + changed == 0) return;
-            Files.createDirectories(file.getParent());
-            Files.write(file, lines);
+            byte[] text = (String.join("\n", lines) + "\n").getBytes(StandardCharsets.UTF_8);
+            ResultFile.replace(Files.exists(file) ? file.toRealPath() : file, text);
             out.println(file.getFileName() + ": " + added + " rows are new, " + changed
                     + " gained answers or were marked as races; from now on only new"
                     + " failures are red. Check that each deviation is acceptable: "

@@ -14,17 +14,21 @@ import java.util.stream.Stream;
 import kit.Leftovers;
 import kit.Unchecked;
 import kit.UsageError;
+import kit.text.OwnFile;
 import kit.text.ResultFile;
 import org.apache.commons.lang3.StringUtils;
 
 /** Merges the corpora of shards into one, and reports on it (docs/reference/corpus.md#many-machines). */
 public record CorpusMerge(Path root, PrintStream out, PrintStream err) {
+    private static final String HEADING = "# Hunts\n\nCorpora merged: ";
+
     /** Returns the exit code: 1 if a finding is unreadable, or still seen and in no ledger. */
     public int run(List<Path> sources) {
         List<Corpus> parts = sources.stream()
                 .flatMap(source -> partsBelow(source).stream())
                 .map(this::open)
                 .toList();
+        OwnFile.require(root.resolve("report.md"), HEADING, "--corpus");
         Unchecked.run("cannot write the corpus " + root, () -> {
             for (Corpus shard : parts) {
                 open(root.resolve(Corpus.FORMAT).resolve(shard.folder().getFileName()))
@@ -32,7 +36,7 @@ public record CorpusMerge(Path root, PrintStream out, PrintStream err) {
             }
         });
         List<Corpus> merged = partsOf(root).map(this::open).toList();
-        String report = "# Hunts\n\nCorpora merged: " + parts.size() + ".\n"
+        String report = HEADING + parts.size() + ".\n"
                 + merged.stream().map(CorpusMerge::section).collect(Collectors.joining());
         Unchecked.run(
                 "cannot write the report", () -> ResultFile.replace(root.resolve("report.md"), report.getBytes(UTF_8)));
