@@ -118,12 +118,7 @@ final class ComposeProject extends RemoteSite {
 
     /** A new project would share folders and volumes of fixed names with the user's own, and remove the volumes. */
     private void requireOwnData() {
-        var shared = new TreeSet<String>();
-        for (JsonNode service : config.path("services"))
-            for (JsonNode mount : service.path("volumes"))
-                if (mount.path("type").asText().equals("bind")
-                        && !mount.path("read_only").asBoolean())
-                    shared.add(mount.path("source").asText());
+        Set<String> shared = writableMounts(config);
         String other = Host.ownName();
         for (JsonNode volume :
                 local.json(compose + " -p " + other + " config --format json").path("volumes"))
@@ -133,6 +128,21 @@ final class ComposeProject extends RemoteSite {
         if (!shared.isEmpty())
             throw new UsageError(on + ": a new project would write to " + shared + ". Use plain volumes and read-only"
                     + " folders, or bring the project up and add --yes: cases then join it, and keep its data");
+    }
+
+    /** The folders of the host, and the volumes of other containers, to which the services may write. */
+    static Set<String> writableMounts(JsonNode config) {
+        var shared = new TreeSet<String>();
+        for (JsonNode service : config.path("services")) {
+            for (JsonNode mount : service.path("volumes"))
+                if (mount.path("type").asText().equals("bind")
+                        && !mount.path("read_only").asBoolean())
+                    shared.add(mount.path("source").asText());
+            for (JsonNode source : service.path("volumes_from"))
+                if (source.asText().startsWith("container:") && !source.asText().endsWith(":ro"))
+                    shared.add(source.asText());
+        }
+        return shared;
     }
 
     @Override
