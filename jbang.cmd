@@ -21,7 +21,7 @@ where mvn >nul 2>nul || (echo jbang: neither jbang nor mvn is on PATH; install o
 mkdir "%cache%" 2>nul
 echo jbang: fetching JBang %version% from Maven Central (once) 1>&2
 > "%cache%\pom.xml" echo ^<project^>^<modelVersion^>4.0.0^</modelVersion^>^<groupId^>boot^</groupId^>^<artifactId^>jbang^</artifactId^>^<version^>1^</version^>^<packaging^>pom^</packaging^>^<dependencies^>^<dependency^>^<groupId^>dev.jbang^</groupId^>^<artifactId^>jbang-cli^</artifactId^>^<version^>%version%^</version^>^<classifier^>all^</classifier^>^<exclusions^>^<exclusion^>^<groupId^>*^</groupId^>^<artifactId^>*^</artifactId^>^</exclusion^>^</exclusions^>^</dependency^>^</dependencies^>^</project^>
-call mvn -B -q -f "%cache%\pom.xml" org.apache.maven.plugins:maven-dependency-plugin:3.6.1:build-classpath "-Dmdep.outputFile=%cache%\cp" 1>&2
+call mvn -B -q --strict-checksums -f "%cache%\pom.xml" org.apache.maven.plugins:maven-dependency-plugin:3.6.1:build-classpath "-Dmdep.outputFile=%cache%\cp" 1>&2
 if errorlevel 1 (echo jbang: Maven could not fetch JBang 1>&2& exit /b 3)
 
 :run
