@@ -50,6 +50,11 @@ public final class Image {
         return new ImageReader(true, dataPages).read(folder);
     }
 
+    /** Reads a real file or folder into this image, in place of the entry with this path. */
+    public Image withCopy(String path, Path source) throws IOException {
+        return new ImageReader(false, _ -> Extents.ALL).readInto(this, nameOf(path), source);
+    }
+
     /** Writes this image into a new or empty folder, and returns that. Unchanged files keep their times. */
     public Path store(Path folder) throws IOException {
         try (var entries = Files.list(Files.createDirectories(folder))) {

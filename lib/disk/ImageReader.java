@@ -33,6 +33,12 @@ final class ImageReader {
         return image;
     }
 
+    Image readInto(Image base, Name name, Path source) throws IOException {
+        image = base;
+        add(source, name);
+        return image;
+    }
+
     /** The name is null for the root. */
     private void add(Path path, Name name) throws IOException {
         var stat = Files.readAttributes(path, "unix:mode,fileKey,lastModifiedTime", LinkOption.NOFOLLOW_LINKS);

@@ -8,6 +8,9 @@ public record FileStatus(Id id, int mode, int links, long size, Instant modified
     private static final int REGULAR = 0100000;
     private static final int DIRECTORY = 0040000;
     private static final int SYMLINK = 0120000;
+    private static final int FIFO = 0010000;
+    private static final int SOCKET = 0140000;
+    private static final int CHARACTER_DEVICE = 0020000;
 
     /** Identifies a file under any name and mount. Its time of birth tells it from most that reuse its inode. */
     public record Id(long device, long inode, int birthNanos) {}
@@ -22,6 +25,18 @@ public record FileStatus(Id id, int mode, int links, long size, Instant modified
 
     public boolean isSymlink() {
         return (mode & TYPE) == SYMLINK;
+    }
+
+    public boolean isFifo() {
+        return (mode & TYPE) == FIFO;
+    }
+
+    public boolean isSocket() {
+        return (mode & TYPE) == SOCKET;
+    }
+
+    public boolean isCharacterDevice() {
+        return (mode & TYPE) == CHARACTER_DEVICE;
     }
 
     public int permissions() {
