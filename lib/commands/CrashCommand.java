@@ -81,6 +81,12 @@ public final class CrashCommand implements Subcommand {
             description = "checks at once, if they share no port or outside file (default: 1)")
     int jobs = 1;
 
+    @Option(
+            names = "--allow",
+            paramLabel = "PATH|PORT",
+            description = "an outside path that may really change, or the socket or port of a running daemon")
+    String[] allowed = {};
+
     @Option(names = "--seed", paramLabel = "LONG", description = "seed for the choice of states (default: random)")
     long seed = new SplittableRandom().nextLong(1, Integer.MAX_VALUE);
 
@@ -116,7 +122,7 @@ public final class CrashCommand implements Subcommand {
     }
 
     private void run(Case c) {
-        CrashTest test = CrashTest.of(c, folder).jobs(jobs);
+        CrashTest test = CrashTest.of(c, folder).jobs(jobs).allow(allowed);
         if (check != null) test.check(check);
         if (recovery != null) test.recover(recovery);
         if (faults != null) test.faults(faults);

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.stream.Stream;
 import kit.Case;
 import kit.UsageError;
 
@@ -91,6 +92,16 @@ public final class CrashTest {
     /** Runs so many checks at once. They must share no port and no file outside the folder. */
     public CrashTest jobs(int count) {
         settings.jobs = count;
+        return this;
+    }
+
+    /**
+     * Lets the programs really change these paths outside the folder, and use the running daemons at these sockets or
+     * TCP ports. No crash affects what they do there.
+     */
+    public CrashTest allow(String... pathsOrPorts) {
+        settings.allowed = Stream.concat(settings.allowed.stream(), Stream.of(pathsOrPorts))
+                .toList();
         return this;
     }
 

@@ -1,5 +1,6 @@
 package crash.command;
 
+import crash.command.Sandbox.Role;
 import crash.state.Violation;
 import disk.Image;
 import java.time.Duration;
@@ -33,21 +34,32 @@ record Checker(Settings settings, Sandboxes sandboxes, Duration timeout, boolean
         return sandboxes.use(sandbox -> {
             sandbox.load(image, printed);
             return settings.recovery
-                    .flatMap(line -> run(sandbox, line).violation(RECOVERY_SUCCEEDS, "recovery"))
-                    .or(() -> settings.shellCheck.flatMap(
-                            line -> run(sandbox, line).violation(CHECK_HOLDS, "check")))
-                    .or(() -> settings.javaCheck.flatMap(check -> runInJava(sandbox, check, printed)));
+                    .flatMap(line -> run(sandbox, Role.RECOVERY, line).violation(RECOVERY_SUCCEEDS, "recovery"))
+                    .or(() -> runCheck(sandbox, printed));
         });
     }
 
-    private Exit run(Sandbox sandbox, String line) {
-        return sandbox.run(Sandbox.shell(line), timeout, guardsReads);
+    Optional<Violation> checkWithoutRecovery(Image image, Printed printed) {
+        return sandboxes.use(sandbox -> {
+            sandbox.load(image, printed);
+            return runCheck(sandbox, printed);
+        });
+    }
+
+    private Optional<Violation> runCheck(Sandbox sandbox, Printed printed) {
+        return settings.shellCheck
+                .flatMap(line -> run(sandbox, Role.CHECK, line).violation(CHECK_HOLDS, "check"))
+                .or(() -> settings.javaCheck.flatMap(check -> runInJava(sandbox, check, printed)));
+    }
+
+    private Exit run(Sandbox sandbox, Role role, String line) {
+        return sandbox.run(role, Sandbox.shell(line), timeout, guardsReads);
     }
 
     /** This JVM is outside the mount, so an absolute link would lead it to the user's folder. */
     private Optional<Violation> runInJava(Sandbox sandbox, FolderCheck check, Printed printed) {
         Image recovered = Unchecked.get(() -> Image.readForcibly(sandbox.copy()));
-        Image relocated = settings.folder.relocatable(recovered);
+        Image relocated = sandboxes.links().relocatable(recovered);
         if (relocated.hash() != recovered.hash()) sandbox.load(relocated, printed);
         return JavaCheck.run(check, sandbox.copy(), printed, timeout);
     }

@@ -5,6 +5,7 @@ import static org.hamcrest.Matchers.empty;
 import crash.record.Event;
 import crash.record.Recorder;
 import crash.record.RecordingFailure;
+import crash.record.Trespass;
 import crash.report.FindingFolder;
 import crash.state.Plan;
 import crash.state.Run;
@@ -19,11 +20,13 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import kit.Case;
 import kit.Inconclusive;
 import kit.SetupError;
 import kit.Unchecked;
 import kit.UsageError;
+import kit.cli.CommandText;
 import kit.text.Secrets;
 import kit.verdict.KitFailure;
 
@@ -35,7 +38,7 @@ public record CommandRun(Case c, Settings settings) {
     public void run(List<String> command) {
         if (command.isEmpty()) throw new UsageError("the command is empty");
         Secrets.keepArguments(command);
-        inSandboxes(sandboxes -> {
+        inSandboxes(this::initialImage, sandboxes -> {
             Run<Printed> run = record(sandboxes, command);
             if (settings.hasCheck()) new CommandSearch(c, new Checker(settings, sandboxes), run, command).run();
             else listUnsafeFiles(run);
@@ -47,21 +50,21 @@ public record CommandRun(Case c, Settings settings) {
         if (!settings.hasCheck()) throw new UsageError("a replay needs a check");
         Path printed = finding.resolve(Reproducers.PRINTED);
         if (!Files.isRegularFile(printed)) throw new UsageError(finding + " is not the folder of a command's finding");
-        inSandboxes(sandboxes -> {
-            Image image =
-                    Unchecked.get("cannot read " + finding, () -> Image.readForcibly(FindingFolder.state(finding)));
-            var violation = new Checker(settings, sandboxes).check(sandboxes.adapt(image), Printed.read(printed));
+        Supplier<Image> state =
+                () -> Unchecked.get("cannot read " + finding, () -> Image.readForcibly(FindingFolder.state(finding)));
+        inSandboxes(state, sandboxes -> {
+            var violation = new Checker(settings, sandboxes).check(sandboxes.initialImage(), Printed.read(printed));
             String check = violation.map(Violation::check).orElse(Checker.CHECK_HOLDS);
             c.check(check, violation.map(Violation::counterexample).stream().toList(), empty());
         });
     }
 
-    private void inSandboxes(Consumer<Sandboxes> work) {
+    private void inSandboxes(Supplier<Image> files, Consumer<Sandboxes> work) {
         settings.validate();
         Optional<String> unavailable = Recorder.unavailable();
         if (unavailable.isPresent()) throw new SetupError("cannot record a command: " + unavailable.get());
-        try (var sandboxes = new Sandboxes(c, settings)) {
-            work.accept(sandboxes);
+        try (var sandboxes = new Sandboxes(c, settings, new Links(settings.folder, files.get()))) {
+            repeatAfterEachLink(sandboxes, work);
         } catch (RecordingFailure e) {
             throw switch (e.reason()) {
                 case LIMIT -> new UsageError(e.getMessage());
@@ -73,26 +76,56 @@ public record CommandRun(Case c, Settings settings) {
         }
     }
 
+    /** Starts over whenever a program tries to change the target of a link, which is then part of the copy. */
+    private void repeatAfterEachLink(Sandboxes sandboxes, Consumer<Sandboxes> work) {
+        while (true) {
+            try {
+                work.accept(sandboxes);
+                return;
+            } catch (Trespass e) {
+                if (e.kind == Trespass.Kind.DAEMON) throw daemonInUse(e.target);
+                Links.Link link = sandboxes.links().leadingTo(Path.of(e.target)).orElseThrow(() -> readOnly(e.target));
+                sandboxes.links().copy(link);
+                c.announce("the link " + link.name() + " is replaced by a copy of " + link.target());
+            }
+        }
+    }
+
+    private static Inconclusive daemonInUse(String address) {
+        return new Inconclusive("the program was stopped before it reached the running daemon at " + address
+                + ", which would work on the real files and cannot be recorded. Stop that daemon, and start it within"
+                + " the command; if it changes none of your files, pass --allow " + CommandText.quoted(address));
+    }
+
+    private UsageError readOnly(String path) {
+        return new UsageError(
+                "the program tried to change " + path + ", which is outside the copy of " + settings.folder.path()
+                        + "\n"
+                        + "To test that file, choose a folder that contains it, and use its path there. To really"
+                        + " change it, pass --allow with it or its folder.");
+    }
+
     private Run<Printed> record(Sandboxes sandboxes, List<String> command) {
         SourceFolder folder = settings.folder;
-        c.announce("recording in a copy of " + folder.path() + "; changes outside that folder are real");
-        Disk disk = Disk.of(sandboxes.adapt(initialImage(folder)), settings.rules());
+        Disk disk = Disk.of(sandboxes.initialImage(), settings.rules());
         Duration limit = Collections.max(List.of(MIN_COMMAND_TIMEOUT, settings.timeLimit));
         Sandbox.Recorded recorded = sandboxes.use(sandbox -> {
             sandbox.load(disk.visible(), Printed.NOTHING);
-            return sandbox.record(command, disk, "command", limit);
+            return sandbox.record(Sandbox.Role.COMMAND, command, disk, limit);
         });
         if (!recorded.exit().succeeded())
             throw new UsageError(
                     recorded.exit().describe("command") + "\nIt must exit with 0 within " + limit.toSeconds() + " s.");
-        new BlindSpots(c, settings, recorded).report();
+        new BlindSpots(c, settings, sandboxes.surroundings()).report(recorded);
         if (recorded.recording().events().stream().noneMatch(CommandRun::isChange))
             throw new Inconclusive("the command changed nothing in " + folder.path() + ". Its standard input is"
                     + " empty; for redirections and pipes, use sh -c 'COMMAND < IN > OUT'");
         return new Run<>(Plan.FIXED, Optional.empty(), recorded.recording(), recorded.printed(), List.of());
     }
 
-    private Image initialImage(SourceFolder folder) {
+    private Image initialImage() {
+        SourceFolder folder = settings.folder;
+        c.announce("recording in a copy of " + folder.path());
         Image image = folder.read();
         if (folder.contains(c.workspace().caseFolder()))
             image = folder.without(image, c.repository().runs());

@@ -7,6 +7,7 @@ import crash.report.CrashReport;
 import crash.search.CrashSearch;
 import crash.search.Statistics;
 import crash.state.Run;
+import disk.CrashKind;
 import java.time.Duration;
 import java.util.List;
 import kit.Case;
@@ -58,7 +59,7 @@ final class CommandSearch {
             c.untested("there are too many crash states to try all; use a smaller workload, or accept a sample with"
                     + " --states "
                     + total.checked());
-        else if (!hasFinding) doubtInsensitiveCheck();
+        else if (!hasFinding) doubtPass();
         recordPass(Checker.CHECK_HOLDS);
         if (settings.recovery.isPresent()) recordPass(Checker.RECOVERY_SUCCEEDS);
     }
@@ -93,12 +94,22 @@ final class CommandSearch {
         if (!report.isKnown(finding)) hasNewFinding = true;
     }
 
-    /** A program may rightly survive any damage, as to a cache. Outside a mount, the check may have missed the copy. */
-    private void doubtInsensitiveCheck() {
-        if (controls.noticesDamage(checker)) return;
-        String doubt = "the check also holds if the command's files are overwritten or deleted";
-        if (checker.sandboxes().mounts() && settings.javaCheck.isEmpty()) c.announce("warning: " + doubt);
-        else c.untested(doubt + ", so it may be reading " + settings.folder.path() + " in place of the copy");
+    private void doubtPass() {
+        if (!controls.noticesDamage(checker)) {
+            boolean seesOnlyCopy = checker.sandboxes().mounts() && settings.javaCheck.isEmpty();
+            c.untested("the check cannot fail: it also holds if the command's files are overwritten or deleted. It must"
+                    + " exit with another code than 0 on damage, and a pipe has that of its last command"
+                    + (seesOnlyCopy
+                            ? ""
+                            : ". It may also be reading " + settings.folder.path() + " in place of the copy"));
+        } else if (settings.states.isEmpty() && settings.kinds().contains(CrashKind.KILL)) {
+            controls.dependsOnStoreOrder(checker)
+                    .ifPresent(
+                            path -> c.untested("the check fails with only some of the stores to the mapped file " + path
+                                    + ", whose order is not recorded; put a call such as msync between them, or accept"
+                                    + " the recorded states with --states "
+                                    + search.statistics().checked()));
+        }
     }
 
     private void recordPass(String check) {

@@ -62,7 +62,7 @@ final class CommandSubject implements Subject<Printed> {
         Disk disk = origin.disk();
         Sandbox.Recorded recorded = checker.sandboxes().use(sandbox -> {
             sandbox.load(disk.visible(), Printed.before(origin));
-            return sandbox.record(command, disk, "recovery", checker.timeout());
+            return sandbox.record(Sandbox.Role.RECOVERY, command, disk, checker.timeout());
         });
         Optional<Violation> violation = recorded.exit().violation(Checker.RECOVERY_SUCCEEDS, "recovery");
         return new Run<>(

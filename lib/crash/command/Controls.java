@@ -10,12 +10,14 @@ import disk.Image;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import kit.Inconclusive;
 import kit.UsageError;
 
 /** Tests the user's check itself, on states whose outcome is known. */
 record Controls(Run<Printed> run) {
     private static final int REPEATS = 3;
+    private static final int MAX_SINGLE_FILES = 10;
 
     private static final String GARBAGE = "damaged by Casebook\n";
 
@@ -54,19 +56,56 @@ record Controls(Run<Printed> run) {
         }
     }
 
-    /** Whether the check fails if the command's changes are lost, or its files are overwritten or deleted. */
+    /**
+     * Whether the check fails if the command's changes are lost, or its files are damaged. A recovery may repair any
+     * damage, so the check is also tried without it.
+     */
     boolean noticesDamage(Checker checker) {
-        Disk overwritten = last();
-        Disk deleted = last();
-        Image image = last().visible();
-        for (String path : image.differences(first()).reversed()) {
-            Optional<Long> inode = image.inodeAt(path);
-            if (inode.isEmpty()) continue;
+        List<String> changed = last().visible().differences(first());
+        return Stream.concat(damaged(last(), changed), Stream.of(first()))
+                        .anyMatch(image -> fails(checker, image, run.promises()))
+                || damaged(run.recording().diskAt(0), changed)
+                        .anyMatch(image -> fails(checker, image, Printed.NOTHING));
+    }
+
+    private static boolean fails(Checker checker, Image image, Printed printed) {
+        return checker.check(image, printed).isPresent()
+                || (checker.settings().recovery.isPresent()
+                        && checker.checkWithoutRecovery(image, printed).isPresent());
+    }
+
+    /** All of the paths are damaged at once, and then single ones, since a check may compare them. */
+    private static Stream<Image> damaged(Disk disk, List<String> paths) {
+        List<String> present = paths.stream()
+                .filter(path -> disk.visible().find(path).isPresent())
+                .toList();
+        return Stream.concat(
+                        Stream.of(present),
+                        present.stream().limit(MAX_SINGLE_FILES).map(List::of))
+                .distinct()
+                .flatMap(chosen -> damagedAtOnce(disk, chosen));
+    }
+
+    private static Stream<Image> damagedAtOnce(Disk disk, List<String> paths) {
+        Disk overwritten = disk;
+        Disk emptied = disk;
+        Disk deleted = disk;
+        for (String path : paths.reversed()) {
+            long inode = disk.visible().inodeAt(path).orElseThrow();
             deleted = deleted.apply(new FileOp.Unlink(path));
-            if (image.inode(inode.get()).isFile())
-                overwritten = overwritten.apply(new FileOp.Write(inode.get(), 0, GARBAGE.getBytes(UTF_8)));
+            if (!disk.visible().inode(inode).isFile()) continue;
+            overwritten = overwritten.apply(new FileOp.Write(inode, 0, GARBAGE.getBytes(UTF_8)));
+            emptied = emptied.apply(new FileOp.Truncate(inode, 0));
         }
-        return List.of(overwritten.visible(), deleted.visible(), first()).stream()
-                .anyMatch(damaged -> checker.check(damaged, run.promises()).isPresent());
+        return Stream.of(overwritten, deleted, emptied).map(Disk::visible);
+    }
+
+    /** A mapped file that fails the check with only some of the stores between two system calls. */
+    Optional<String> dependsOnStoreOrder(Checker checker) {
+        return MappedStores.partialStates(run.recording()).stream()
+                .filter(state -> checker.check(state.image(), Printed.upTo(run, state.position()))
+                        .isPresent())
+                .map(MappedStores.Partial::path)
+                .findFirst();
     }
 }

@@ -32,6 +32,7 @@ record Reproducers(Case c, Settings settings, List<String> command) {
         flags.addAll(List.of("--folder", lastingFolder().toString()));
         settings.recovery.ifPresent(line -> flags.addAll(List.of("--recover", line)));
         flags.addAll(List.of("--check", settings.shellCheck.orElseThrow()));
+        settings.allowed.forEach(place -> flags.addAll(List.of("--allow", place)));
         settings.checkTimeout.ifPresent(limit -> flags.add("--check-timeout=" + Math.max(1, limit.toSeconds())));
         c.announce("check this state again: " + FailureText.again(CommandText.command("crash"), 0, flags));
     }
@@ -93,6 +94,7 @@ record Reproducers(Case c, Settings settings, List<String> command) {
         if (!settings.disk.equals(Settings.DEFAULT_DISK)) calls.add("disk(" + literal(settings.disk) + ")");
         settings.checkTimeout.ifPresent(
                 limit -> calls.add("checkTimeout(Duration.ofMillis(" + limit.toMillis() + "L))"));
+        if (!settings.allowed.isEmpty()) calls.add("allow(" + literals(settings.allowed) + ")");
         settings.states.ifPresent(count -> calls.add("states(" + count + ")"));
         if (settings.jobs > 1) calls.add("jobs(" + settings.jobs + ")");
         calls.add("timeLimit(Duration.ofSeconds(" + Math.max(1, settings.timeLimit.toSeconds()) + "))");

@@ -1,10 +1,11 @@
 package crash.command;
 
+import crash.record.ConfinedStart;
 import crash.record.Recorder;
 import crash.record.Recording;
-import crash.record.RecordingFailure;
 import disk.Disk;
 import disk.Image;
+import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -12,53 +13,74 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.Stream;
 import kit.ChildProcess;
 import kit.Leftovers;
-import kit.Patience;
+import kit.SetupError;
 import kit.TextFile;
 import kit.Unchecked;
 import kit.UsageError;
 import kit.os.BindMount;
 import kit.text.Secrets;
 import kit.verdict.KitFailure;
+import trace.PseudoTerminal;
 
 /**
  * A copy of the user's folder, in which one program runs at a time. The copy is mounted over the folder, or else the
- * tracer refuses changes to that. Every program is traced, so none leaves a process behind.
+ * tracer refuses changes to that. Every program is traced, so none leaves a process behind or changes more than its
+ * {@link Surroundings} allow.
  */
 final class Sandbox {
     private static final int MAX_OUTPUT_MIB = 64;
     private static final int MAX_COPY_GIB = 2;
     private static final int TAIL_BYTES = 16_384;
     private static final int SHOWN_LINES = 6;
-    private static final Duration POLL = Duration.ofMillis(50);
-    private static final Duration BACKGROUND_GRACE = Duration.ofSeconds(2);
     /** The marker file distinguishes a failed mount from a failed program. */
     private static final String MARK_AND_RUN = ": >\"$1\" && shift && exec \"$@\" </dev/null";
 
-    /** A recorded run, and whether processes were still there after it. */
-    record Recorded(
-            Exit exit, Recording recording, Printed printed, boolean leftProcesses, Set<String> syncedOutside) {}
+    /** On a terminal, programs would otherwise start a pager or use colors. */
+    private static final Map<String, String> PLAIN_TERMINAL =
+            Map.of("TERM", "dumb", "NO_COLOR", "1", "PAGER", "cat", "GIT_PAGER", "cat");
+
+    enum Role {
+        COMMAND,
+        RECOVERY,
+        CHECK;
+
+        String noun() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    record Recorded(Exit exit, Recording recording, Printed printed, Set<String> syncedOutside) {}
 
     private final SourceFolder folder;
     private final boolean mounts;
+    private final Surroundings surroundings;
     private final Path copy;
     private final Path printedFile;
     private final Path stdout;
     private final Path stderr;
     private final Path marker;
 
-    Sandbox(SourceFolder folder, Path scratch, boolean mounts) {
+    Sandbox(SourceFolder folder, Path scratch, boolean mounts, Surroundings surroundings) {
         this.folder = folder;
         this.mounts = mounts;
+        this.surroundings = surroundings;
         copy = scratch.resolve("copy");
         printedFile = scratch.resolve("printed");
         stdout = scratch.resolve("stdout");
         stderr = scratch.resolve("stderr");
         marker = scratch.resolve("started");
+    }
+
+    /** Whether the path is one of the files by which a sandbox in this folder talks to its programs. */
+    static boolean isOwnFile(Path sandboxes, Path path) {
+        return sandboxes.relativize(path).toString().matches("[^/]+/(printed|stdout|stderr|started)");
     }
 
     static List<String> shell(String line) {
@@ -78,21 +100,37 @@ final class Sandbox {
         });
     }
 
-    Exit run(List<String> command, Duration limit, boolean guardsReads) {
+    Exit run(Role role, List<String> command, Duration limit, boolean guardsReads) {
         try (Recorder recorder = newRecorder()) {
-            return execute(recorder.guardReads(guardsReads), command, limit);
+            var confined = new ConfinedStart(folder.path(), copy, surroundings, guardsReads);
+            var start = new Start(role, recorder.guardReads(guardsReads), confined, this::requireShortOutput);
+            return exit(start.run(builder(command), limit));
         }
     }
 
     /** The disk's visible image must be loaded. */
-    Recorded record(List<String> command, Disk disk, String activity, Duration limit) {
+    Recorded record(Role role, List<String> command, Disk disk, Duration limit) {
         try (Recorder recorder = newRecorder()) {
-            recorder.output(stdout).callers(true).begin(copy, disk, activity);
-            Exit exit = execute(recorder, command, limit);
-            boolean left = exit.succeeded() && Patience.lastWhile(any -> any, BACKGROUND_GRACE, recorder::hasProcesses);
-            recorder.killProcesses();
+            recorder.output(stdout).callers(true).begin(copy, disk, role.noun());
+            var confined = new ConfinedStart(folder.path(), copy, surroundings, true);
+            var start = new Start(role, recorder, confined, this::requireShortOutput);
+            Exit exit = exit(
+                    role == Role.COMMAND ? runOnTerminal(start, command, limit) : start.run(builder(command), limit));
             requireSmallCopy();
-            return new Recorded(exit, recorder.end(), Printed.read(stdout), left, recorder.syncedOutside());
+            return new Recorded(exit, recorder.end(), Printed.read(stdout), recorder.syncedOutside());
+        }
+    }
+
+    /** Most programs delay their output unless it goes to a terminal, and so would seem to acknowledge late. */
+    private OptionalInt runOnTerminal(Start start, List<String> command, Duration limit) {
+        try (var terminal = new PseudoTerminal(stdout)) {
+            start.recorder().output(terminal.device());
+            ProcessBuilder builder = builder(command)
+                    .redirectOutput(Redirect.appendTo(terminal.device().toFile()));
+            builder.environment().putAll(PLAIN_TERMINAL);
+            return start.run(builder, limit);
+        } catch (IOException e) {
+            throw new SetupError("cannot give the command a terminal: " + e.getMessage());
         }
     }
 
@@ -115,19 +153,14 @@ final class Sandbox {
         return new Recorder().standIn(folder.path(), copy, mounts);
     }
 
-    private Exit execute(Recorder recorder, List<String> command, Duration limit) {
-        Process process = Unchecked.get("cannot start " + command.getFirst(), () -> recorder.start(builder(command)));
-        var patience = Patience.of(limit);
-        boolean ended;
-        do {
-            ended = Unchecked.get(() -> process.waitFor(POLL));
-            RecordingFailure failure = recorder.failure().getNow(null);
-            if (failure != null) throw failure;
-            if (stdout.toFile().length() + stderr.toFile().length() > (long) MAX_OUTPUT_MIB << 20)
-                throw new UsageError(String.join(" ", command) + " printed more than " + MAX_OUTPUT_MIB + " MiB");
-        } while (!ended && !patience.isOver());
-        if (ended && !Files.exists(marker)) throw new KitFailure("copy of the folder", lastOutput());
-        return new Exit(ended ? OptionalInt.of(process.exitValue()) : OptionalInt.empty(), lastOutput());
+    private void requireShortOutput(Role role) {
+        if (stdout.toFile().length() + stderr.toFile().length() > (long) MAX_OUTPUT_MIB << 20)
+            throw new UsageError("the " + role.noun() + " printed more than " + MAX_OUTPUT_MIB + " MiB");
+    }
+
+    private Exit exit(OptionalInt code) {
+        if (code.isPresent() && !Files.exists(marker)) throw new KitFailure("copy of the folder", lastOutput());
+        return new Exit(code, lastOutput());
     }
 
     private ProcessBuilder builder(List<String> command) {
@@ -136,7 +169,9 @@ final class Sandbox {
         ProcessBuilder builder = ChildProcess.of(mounts ? new BindMount(copy, folder.path()).around(line) : line);
         if (!mounts) builder.environment().replaceAll((_, value) -> folder.redirect(value, copy));
         builder.environment().put(Printed.VARIABLE, printedFile.toString());
-        // Git would otherwise find an enclosing repository, and really change it
+        builder.environment()
+                .putIfAbsent("TMPDIR", surroundings.temporaryFolder().toString());
+        // Git would otherwise find an enclosing repository, and try to change it
         builder.environment().put("GIT_CEILING_DIRECTORIES", folder.path().getParent() + ":" + copy.getParent());
         return builder.directory(copy.toFile())
                 .redirectOutput(Redirect.appendTo(stdout.toFile()))

@@ -1,6 +1,7 @@
 package crash.command;
 
 import disk.Image;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
@@ -19,12 +20,16 @@ final class Sandboxes implements AutoCloseable {
 
     private final Path scratch = Lifeline.get().newFolder("casebook-crash-");
     private final BlockingQueue<Sandbox> idle = new LinkedBlockingQueue<>();
-    private final SourceFolder folder;
+    private final Links links;
+    private final Surroundings surroundings;
     private final boolean mounts;
     private final int count;
 
-    Sandboxes(Case c, Settings settings) {
-        folder = settings.folder;
+    Sandboxes(Case c, Settings settings, Links links) {
+        SourceFolder folder = settings.folder;
+        this.links = links;
+        surroundings = new Surroundings(settings, scratch, links);
+        Unchecked.run(() -> Files.createDirectory(surroundings.temporaryFolder()));
         Optional<String> noMount = c.options()
                 .environment(MOUNT_VARIABLE)
                 .filter("no"::equals)
@@ -34,7 +39,8 @@ final class Sandboxes implements AutoCloseable {
                 + " replaces the folder's in arguments and variables, and one check runs at a time"));
         mounts = noMount.isEmpty();
         count = mounts ? settings.jobs : 1;
-        for (int i = 0; i < count; i++) idle.add(new Sandbox(folder, scratch.resolve("job-" + i), mounts));
+        for (int i = 0; i < count; i++)
+            idle.add(new Sandbox(folder, scratch.resolve("job-" + i), mounts, surroundings));
     }
 
     boolean mounts() {
@@ -45,9 +51,17 @@ final class Sandboxes implements AutoCloseable {
         return count;
     }
 
-    /** Makes an image of the user's folder fit for these sandboxes. */
-    Image adapt(Image image) {
-        return mounts ? image : folder.relocatable(image);
+    Links links() {
+        return links;
+    }
+
+    Surroundings surroundings() {
+        return surroundings;
+    }
+
+    /** The first files, made fit for these sandboxes. */
+    Image initialImage() {
+        return mounts ? links.image() : links.relocatable(links.image());
     }
 
     <T> T use(Function<Sandbox, T> work) {

@@ -21,6 +21,7 @@ public final class Settings {
     public Optional<FolderCheck> javaCheck = Optional.empty();
     public Optional<String> recovery = Optional.empty();
     public List<String> faults = ALL_FAULTS;
+    public List<String> allowed = List.of();
     public String disk = DEFAULT_DISK;
     public Duration timeLimit = Duration.ofMinutes(1);
     public Optional<Duration> checkTimeout = Optional.empty();
@@ -41,6 +42,7 @@ public final class Settings {
         if (kinds().isEmpty()) throw new UsageError("choose at least one of the faults " + ALL_FAULTS);
         if (shellCheck.filter(String::isBlank).isPresent()) throw new UsageError("the check is empty");
         if (recovery.isPresent() && !hasCheck()) throw new UsageError("a recovery needs a check");
+        if (allowed.stream().anyMatch(String::isBlank)) throw new UsageError("an allowed path or port is empty");
         if (jobs < 1) throw new UsageError("the number of jobs must be at least 1");
         if (states.orElse(1) < 1) throw new UsageError("the number of states must be at least 1");
         if (!checkTimeout.map(Duration::isPositive).orElse(true))

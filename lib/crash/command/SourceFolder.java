@@ -5,7 +5,6 @@ import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 import disk.Disk;
 import disk.FileOp;
 import disk.Image;
-import disk.Inode;
 import disk.Rules;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -13,12 +12,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kit.Unchecked;
 import kit.UsageError;
+import kit.cli.CommandText;
+import org.apache.commons.lang3.function.FailableSupplier;
 
 /** The user's folder, which is only read. */
 public final class SourceFolder {
@@ -55,12 +59,18 @@ public final class SourceFolder {
 
     /** Refuses a folder that would contain its own copies. */
     public void requireRoomOutside() {
-        Path temporary = Path.of(System.getProperty("java.io.tmpdir"));
+        Path temporary = temporaryFolder();
         if (contains(temporary))
             throw new UsageError(path + " contains the temporary folder " + temporary + "; choose a smaller folder");
     }
 
-    private static Path resolved(Path file) {
+    /** The real path of the folder that holds the copies. */
+    static Path temporaryFolder() {
+        return resolved(Path.of(System.getProperty("java.io.tmpdir")));
+    }
+
+    /** The real path, as far as it exists. */
+    static Path resolved(Path file) {
         Path absolute = file.toAbsolutePath();
         if (Files.exists(absolute)) return Unchecked.get(absolute::toRealPath);
         return resolved(absolute.getParent()).resolve(absolute.getFileName()).normalize();
@@ -68,30 +78,46 @@ public final class SourceFolder {
 
     /** Refuses a folder beyond the limits before any content is read. */
     Image read() {
+        return read(List.of(path), path.toString(), "choose a smaller folder", () -> Image.read(path));
+    }
+
+    /** Puts a link's target in its place. The limits hold for the folder together with all copied targets. */
+    Image readTarget(Image image, Links.Link link, Set<Path> copiedTargets) {
+        return read(
+                Stream.concat(Stream.of(path), copiedTargets.stream()).toList(),
+                "the folder with the target of its link " + link.name(),
+                "link to a smaller folder, or let the program really change it with --allow "
+                        + CommandText.quoted(link.target().toString()),
+                () -> image.withCopy(link.name(), link.target()));
+    }
+
+    private static Image read(
+            List<Path> trees, String name, String remedy, FailableSupplier<Image, IOException> reader) {
         try {
-            requireWithinLimits();
-            return Image.read(path);
+            Optional<String> limit = exceededLimit(trees);
+            if (limit.isEmpty()) return reader.get();
+            throw new UsageError(
+                    name + " has more than " + limit.get() + ", and each crash state needs a copy of it; " + remedy);
         } catch (IOException | UncheckedIOException e) {
-            throw new UsageError("cannot copy " + path + ": " + (e.getCause() == null ? e : e.getCause()));
+            throw new UsageError("cannot copy " + name + ": " + (e.getCause() == null ? e : e.getCause()));
         }
     }
 
-    private void requireWithinLimits() throws IOException {
-        try (Stream<Path> tree = Files.walk(path)) {
-            long bytes = 0;
-            Iterator<Path> files = tree.iterator();
-            for (int count = 0; files.hasNext(); count++) {
-                Path file = files.next();
-                if (Files.isRegularFile(file, NOFOLLOW_LINKS)) bytes += Files.size(file);
-                if (count > MAX_FILES) throw tooLarge(MAX_FILES + " files");
-                if (bytes > (long) MAX_MIB << 20) throw tooLarge(MAX_MIB + " MiB");
+    private static Optional<String> exceededLimit(List<Path> trees) throws IOException {
+        long bytes = 0;
+        int count = 0;
+        for (Path root : trees) {
+            if (!Files.exists(root)) continue;
+            try (Stream<Path> tree = Files.walk(root)) {
+                for (Iterator<Path> files = tree.iterator(); files.hasNext(); count++) {
+                    Path file = files.next();
+                    if (Files.isRegularFile(file, NOFOLLOW_LINKS)) bytes += Files.size(file);
+                    if (count > MAX_FILES) return Optional.of(MAX_FILES + " files");
+                    if (bytes > (long) MAX_MIB << 20) return Optional.of(MAX_MIB + " MiB");
+                }
             }
         }
-    }
-
-    private UsageError tooLarge(String limit) {
-        return new UsageError(path + " has more than " + limit + ", and each crash state needs a copy of it;"
-                + " choose a smaller folder");
+        return Optional.empty();
     }
 
     /** The image without this file or folder, if it is inside. */
@@ -105,28 +131,5 @@ public final class SourceFolder {
     /** Replaces this folder's absolute path in an argument or variable. */
     String redirect(String text, Path copy) {
         return spellings.matcher(text).replaceAll(Matcher.quoteReplacement(copy.toString()));
-    }
-
-    /** Rewrites the symbolic links that leave the folder, so that they work in a copy and none leads back here. */
-    Image relocatable(Image image) {
-        Disk disk = Disk.of(image, Rules.EXT4);
-        for (var entry : image.paths().entrySet()) {
-            Inode inode = image.inode(entry.getValue());
-            if (inode.type() != Inode.Type.SYMLINK) continue;
-            Path lexical =
-                    Path.of(entry.getKey()).resolveSibling(inode.target()).normalize();
-            if (!lexical.isAbsolute() && !lexical.startsWith("..")) continue;
-            String target = portableTarget(
-                    path.resolve(entry.getKey()), path.resolve(lexical).normalize());
-            disk = disk.apply(new FileOp.Unlink(entry.getKey()));
-            disk = disk.apply(new FileOp.Symlink(entry.getKey(), disk.visible().nextInode(), target));
-        }
-        return disk.visible();
-    }
-
-    private String portableTarget(Path link, Path target) {
-        Path inside = target.startsWith(path) ? target : resolved(target);
-        if (!inside.startsWith(path)) return target.toString();
-        return Path.of(".").resolve(link.getParent().relativize(inside)).toString();
     }
 }

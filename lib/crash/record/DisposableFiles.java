@@ -1,9 +1,9 @@
 package crash.record;
 
 import java.nio.file.Path;
-import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.IntFunction;
 import kit.Leftovers;
 import trace.FileStatus;
@@ -13,8 +13,8 @@ import trace.NativeFiles;
  * The files that may be deleted with a copy: those that the program has created, or has taken out of that copy. File
  * times are too coarse to distinguish them from the user's files.
  */
-final class DisposableFiles {
-    private final Set<FileStatus.Id> files = new HashSet<>();
+public final class DisposableFiles {
+    private final Set<FileStatus.Id> files = ConcurrentHashMap.newKeySet();
 
     /** Adds the file that this call creates, if there is one. */
     void follow(FileCall call) {
@@ -50,10 +50,12 @@ final class DisposableFiles {
         files.add(file.id());
     }
 
+    boolean contains(FileStatus file) {
+        return files.contains(file.id());
+    }
+
     /** Whether the entry exists, and is not disposable. */
     boolean mustKeep(String path) {
-        return NativeFiles.linkStatus(path)
-                .filter(it -> !files.contains(it.id()))
-                .isPresent();
+        return NativeFiles.linkStatus(path).filter(it -> !contains(it)).isPresent();
     }
 }

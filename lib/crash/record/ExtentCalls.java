@@ -17,9 +17,14 @@ record ExtentCalls(Session session, FileCall call) {
     private static final int PUNCH_HOLE = 0x02;
     private static final int ZERO_RANGE = 0x10;
 
+    static boolean clones(FileCall ioctl) {
+        int request = ioctl.syscall().intArgument(1);
+        return request == FICLONE || request == FICLONERANGE;
+    }
+
     void record() throws IOException {
         int request = call.syscall().intArgument(1);
-        if (call.type() == FileSyscall.IOCTL && request != FICLONE && request != FICLONERANGE) return;
+        if (call.type() == FileSyscall.IOCTL && !clones(call)) return;
         Optional<FileStatus> file = call.status(call.target()).filter(FileStatus::isRegular);
         if (file.isEmpty() && call.type() == FileSyscall.TRUNCATE) session.runWithoutEffect(call);
         Optional<Long> inode = file.flatMap(session.folder::inodeOf);

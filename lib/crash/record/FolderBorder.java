@@ -22,8 +22,8 @@ record FolderBorder(FolderCopy folder, DisposableFiles disposable) {
         if (call.type().family != FileSyscall.Family.NAME
                 || call.type().operands.size() < 2) return Optional.empty();
         Location source = call.locate(call.source());
-        boolean follows = call.type() == FileSyscall.LINKAT && call.syscall().intArgument(FLAGS_ARGUMENT) != 0;
-        if (follows && NativeFiles.linkTarget(source.path()).isPresent()) return Optional.empty();
+        if (NameCalls.followsSource(call)
+                && NativeFiles.linkTarget(source.path()).isPresent()) return Optional.empty();
         Optional<Entry> from = entry(source);
         Optional<Entry> to = entry(call.locate(call.target()));
         if (from.isEmpty() || to.isEmpty() || from.get().isInside == to.get().isInside) return Optional.empty();
@@ -36,7 +36,7 @@ record FolderBorder(FolderCopy folder, DisposableFiles disposable) {
         boolean exchanges = NameCalls.exchanges(call);
         if (from.isInside || exchanges) disposable.addTree(inside.path);
         if (folder.overlapsOriginal(outside.path) || folder.isBesideCopy(outside.path)) return Optional.empty();
-        boolean links = call.type() == FileSyscall.LINK || call.type() == FileSyscall.LINKAT;
+        boolean links = NameCalls.links(call);
         if (!links && (to.isInside || exchanges) && disposable.mustKeep(outside.path))
             throw RecordingFailure.unsupported("it moves " + outside.path + " into the folder, where that would be"
                     + " deleted with the copy; choose a folder that contains both");

@@ -30,6 +30,11 @@ record FolderCopy(String original, String copy, boolean isMounted) {
         return isWithin(path, copy);
     }
 
+    /** The original is hidden by a mount, or has a {@link FolderGuard}. */
+    boolean isOutside(String path) {
+        return !isInCopy(path) && !isInOriginal(path);
+    }
+
     /** Without a mount, {@code ..} leads there. */
     boolean isBesideCopy(String path) {
         return isWithin(path, Path.of(copy).getParent().toString());

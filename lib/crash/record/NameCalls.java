@@ -33,6 +33,15 @@ record NameCalls(Session session, FileCall call) {
                 .map(path -> call.files().locate(ThreadFiles.WORKING_DIRECTORY, path, false));
     }
 
+    static boolean links(FileCall call) {
+        return call.type() == FileSyscall.LINK || call.type() == FileSyscall.LINKAT;
+    }
+
+    /** Whether a hard link is made to the target of a symbolic link, or to an open file. */
+    static boolean followsSource(FileCall call) {
+        return call.type() == FileSyscall.LINKAT && call.syscall().intArgument(FLAGS_ARGUMENT) != 0;
+    }
+
     static boolean exchanges(FileCall call) {
         return call.type() == FileSyscall.RENAMEAT2 && call.hasFlag(FLAGS_ARGUMENT, RENAME_EXCHANGE);
     }

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import trace.FileStatus;
 import trace.NativeFiles;
+import trace.ThreadFiles.Description;
 import trace.ThreadFiles.Location;
 
 /** Records the opening of a file if that creates or empties it. That of a FIFO is not awaited, as it can block. */
@@ -53,6 +54,19 @@ record OpenCalls(Session session, FileCall call) {
                 : call.files().locate(call.descriptor(), path, true);
     }
 
+    static boolean isUnnamed(FileCall call) {
+        return (flags(call) & O_TMPFILE) != 0;
+    }
+
+    /** Whether the program may just want to read or lock an existing file. */
+    static boolean mayOnlyRead(FileCall call) {
+        return (flags(call) & (O_WRONLY | O_TRUNC)) == 0;
+    }
+
+    static boolean isWritable(Description open) {
+        return (open.flags() & (O_WRONLY | O_RDWR)) != 0;
+    }
+
     /** Whether the call is known to make a new file if it succeeds. */
     static boolean creates(FileCall call) {
         long flags = flags(call);
@@ -68,7 +82,7 @@ record OpenCalls(Session session, FileCall call) {
         Optional<FileStatus> existing = NativeFiles.status(location.path());
         if (existing.isEmpty()) new NameCalls(session, call).recordAt(location);
         else if ((flags & O_TMPFILE) != 0) createUnnamed(existing.get());
-        else if (session.asOutput(existing.get()).isPresent()) keepOutput(flags);
+        else if (session.isOutput(existing.get())) keepOutput(flags);
         else if (existing.get().isRegular()) reopen(existing.get(), flags);
     }
 

@@ -4,7 +4,6 @@ import disk.Disk;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -35,7 +34,7 @@ public final class Recorder implements AutoCloseable {
 
     private volatile EventLog.Limits limits = new EventLog.Limits(MAX_EVENTS, MAX_WRITTEN_BYTES);
     private volatile Optional<FolderCopy> standIn = Optional.empty();
-    private volatile Map<FileStatus.Id, String> output = Map.of();
+    private volatile Optional<FileStatus.Id> output = Optional.empty();
     private volatile boolean wantsCallers;
     volatile boolean guardsReads = true;
     private volatile CompletableFuture<RecordingFailure> failure = new CompletableFuture<>();
@@ -67,13 +66,11 @@ public final class Recorder implements AutoCloseable {
         return this;
     }
 
-    /** Each write to this existing file outside the folder becomes an {@link Event.Output}. */
+    /** Each write to this existing file or terminal outside the folder becomes an {@link Event.Output}. */
     public Recorder output(Path file) {
-        String path = file.toAbsolutePath().toString();
-        FileStatus status = NativeFiles.status(path)
-                .filter(FileStatus::isRegular)
-                .orElseThrow(() -> new IllegalArgumentException(file + " is not a regular file"));
-        output = Map.of(status.id(), path);
+        FileStatus status = NativeFiles.status(file.toAbsolutePath().toString())
+                .orElseThrow(() -> new IllegalArgumentException(file + " does not exist"));
+        output = Optional.of(status.id());
         return this;
     }
 
@@ -210,8 +207,8 @@ public final class Recorder implements AutoCloseable {
         return wantsCallers ? callers.of(thread) : List.of();
     }
 
-    Optional<String> outputPath(FileStatus.Id file) {
-        return Optional.ofNullable(output.get(file));
+    boolean isOutput(FileStatus.Id file) {
+        return output.filter(file::equals).isPresent();
     }
 
     private RecordingSession current() {

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import trace.FileStatus;
 import trace.Syscall;
@@ -42,8 +41,8 @@ final class RecordingSession extends Session {
     }
 
     @Override
-    Optional<String> asOutput(FileStatus file) {
-        return recorder.outputPath(file.id());
+    boolean isOutput(FileStatus file) {
+        return recorder.isOutput(file.id());
     }
 
     Recording finish() throws IOException {

@@ -6,7 +6,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Supplier;
 import trace.FileStatus;
@@ -24,6 +23,8 @@ abstract class Session {
     final AsyncCalls async = new AsyncCalls(this);
     /** The inodes of the writes that wait for their data, and so run outside the lock. */
     final List<Long> blockedWrites = new ArrayList<>();
+
+    long printedBytes;
 
     Session(Path root, OperationLog log, OutsideFiles outside, Supplier<Collection<ThreadFiles>> processes) {
         this.log = log;
@@ -99,8 +100,8 @@ abstract class Session {
         }
     }
 
-    /** The path of the file if it is the one that gets the printed output. */
-    Optional<String> asOutput(FileStatus file) {
-        return Optional.empty();
+    /** Whether it is the file or terminal that gets the printed output. */
+    boolean isOutput(FileStatus file) {
+        return false;
     }
 }

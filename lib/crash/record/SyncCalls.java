@@ -23,7 +23,7 @@ record SyncCalls(Session session, FileCall call) {
         Optional<Long> inode = session.folder.inodeOf(file);
         if (inode.isPresent() && session.succeeds(call))
             session.log.add(name(), new FileOp.Sync(inode.get(), call.type() == FileSyscall.FDATASYNC));
-        else if (inode.isEmpty() && file.isRegular() && session.asOutput(file).isEmpty())
+        else if (inode.isEmpty() && file.isRegular() && !session.isOutput(file))
             session.outside.noteSync(file, call.resolve(call.target()));
     }
 

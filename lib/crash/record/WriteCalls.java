@@ -7,7 +7,6 @@ import java.util.Arrays;
 import java.util.Optional;
 import java.util.OptionalLong;
 import trace.FileStatus;
-import trace.NativeFiles;
 import trace.NativeReader;
 import trace.Syscall;
 import trace.ThreadFiles.Description;
@@ -31,15 +30,15 @@ record WriteCalls(Session session, FileCall call) {
     private static final int MIN_FILL_BYTES = 512;
 
     void record() throws IOException {
-        Optional<FileStatus> target = call.status(call.target()).filter(FileStatus::isRegular);
+        Optional<FileStatus> target =
+                call.status(call.target()).filter(file -> file.isRegular() || session.isOutput(file));
         if (target.isPresent()) record(target.get());
     }
 
     void record(FileStatus file) throws IOException {
         Optional<Long> inode = session.folder.inodeOf(file);
-        Optional<String> output = session.asOutput(file);
         if (inode.isPresent()) write(inode.get(), file);
-        else if (output.isPresent()) print(output.get(), file.size());
+        else if (session.isOutput(file)) print();
         else if (session.folder.sharesFileSystemWith(file)) writeOutside(file);
     }
 
@@ -49,11 +48,12 @@ record WriteCalls(Session session, FileCall call) {
                 && call.status(call.source()).filter(FileStatus::isRegular).isEmpty();
     }
 
-    private void print(String path, long sizeBefore) throws IOException {
-        Syscall.Return noteSize = _ -> NativeFiles.status(path)
-                .map(FileStatus::size)
-                .filter(size -> size > sizeBefore)
-                .ifPresent(session.log::output);
+    private void print() throws IOException {
+        Syscall.Return noteSize = result -> {
+            if (result.orElse(0) <= 0) return;
+            session.printedBytes += result.getAsLong();
+            session.log.output(session.printedBytes);
+        };
         if (mayBlock()) {
             session.onReturn(call, noteSize);
         } else {

@@ -2,6 +2,7 @@ package crash.command;
 
 import static crash.command.Trial.OLD_OR_NEW;
 import static crash.command.Trial.SAFE_SAVE;
+import static java.util.stream.Collectors.joining;
 import static kit.Verdict.ERROR;
 import static kit.Verdict.FAIL;
 import static kit.Verdict.INCONCLUSIVE;
@@ -22,6 +23,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import kit.ChildProcess;
 import kit.Verdict;
 import org.junit.jupiter.api.BeforeEach;
@@ -68,27 +70,56 @@ class CommandRunTest {
     }
 
     @Test
-    void aSafeSaveHasNoUnsafeFilesAndItsDaemonIsKilled() {
+    void aFileThatIsSyncedOutsideIsNoPass() {
+        String script = "touch $TMPDIR/wal; sync $TMPDIR/wal; " + SAFE_SAVE;
         assertThat(
-                trial.expect(PASS, test -> test.run("sh", "-c", SAFE_SAVE + "; setsid sleep 600 &")),
-                containsString("left a process running"));
+                trial.expect(INCONCLUSIVE, test -> test.run("sh", "-c", script)), containsString("/wal, but no crash"));
     }
 
     @Test
-    void blindSpotsAreNamed() {
-        String script = "mkdir d; seq 2; cd " + trial.root + "; touch wal; sync wal";
-        assertThat(
-                trial.expect(PASS, test -> test.check("cat $PRINTED").states(1).run("sh", "-c", script)),
-                allOf(containsString("all its lines at once"), containsString("synced " + trial.root.resolve("wal"))));
+    void bufferedOutputIsSeenAsOnATerminal() {
+        FolderCheck saved = (folder, printed) -> printed.isEmpty() || Files.exists(folder.resolve("made"));
+        String script = "import os; print('saved'); os.mkdir('made')";
+        trial.expect(FAIL, test -> test.check(saved).faults("kill").run("python3", "-ESc", script));
+    }
+
+    @Test
+    void theTerminalLeavesTheTextAsItIs() {
+        String text = IntStream.rangeClosed(1, 20_000).mapToObj(i -> i + "\n").collect(joining()) + "red\r\n";
+        FolderCheck exact = (folder, printed) -> printed.equals(text) || Files.exists(folder.resolve("f"));
+        String script = "seq 20000 | cat; cat <&1; printf '\\033[31mred\\033[m\\r\\n' >/dev/stdout; rm f";
+        trial.expect(PASS, test -> test.check(exact).faults("kill").run("sh", "-c", script));
     }
 
     @ParameterizedTest
-    @CsvSource({"sync $0; mv $0 f; sync ., PASS", "sync $0; mv $0 f, FAIL", "mv $0 f; sync ., FAIL"})
+    @CsvSource(delimiter = ';', textBlock = """
+        echo new >f        ; grep new f | cat         ; INCONCLUSIVE
+        rm f && rm data    ; test -e data || ! test -e f ; PASS
+        """)
+    void aCheckMustNoticeSomeDamage(String command, String check, Verdict verdict) {
+        trial.write("data", "");
+        trial.expect(verdict, test -> test.check(check).faults("kill").run("sh", "-c", command));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"pass, INCONCLUSIVE", "m.flush(), PASS"})
+    void theOrderOfMappedStoresMustNotMatter(String between, Verdict verdict) {
+        trial.write("f", "-".repeat(64));
+        FolderCheck flagFollowsData =
+                (folder, _) -> Files.readString(folder.resolve("f")).matches("-{63}[-d]|F-{62}d");
+        String script =
+                "import mmap; f = open('f', 'r+b'); m = mmap.mmap(f.fileno(), 0); m[63] = ord('d'); %s; m[0] = ord('F')"
+                        .formatted(between);
+        trial.expect(verdict, test -> test.check(flagFollowsData).faults("kill").run("python3", "-Sc", script));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"sync $t; mv $t f; sync ., PASS", "sync $t; mv $t f, FAIL", "mv $t f; sync ., FAIL"})
     void aFileFromOutsideNeedsBothSyncs(String steps, Verdict verdict) {
         FolderCheck saved = (folder, printed) ->
                 Files.readString(folder.resolve("f")).matches(printed.isEmpty() ? "(old|new)\n" : "new\n");
-        String script = "echo new >$0; " + steps + "; echo saved";
-        trial.expect(verdict, test -> test.check(saved).run("sh", "-ec", script, trial.root + "/tmp"));
+        String script = "t=$(mktemp); echo new >$t; " + steps + "; echo saved";
+        trial.expect(verdict, test -> test.check(saved).run("sh", "-ec", script));
     }
 
     @Test
@@ -140,9 +171,11 @@ class CommandRunTest {
 
     @Test
     void aHangingCheckIsEnded() {
-        var sandbox = new Sandbox(new SourceFolder(trial.folder), trial.root.resolve("job"), false);
+        var folder = new SourceFolder(trial.folder);
+        var surroundings = new Surroundings(new Settings(folder), trial.root, new Links(folder, Image.EMPTY));
+        var sandbox = new Sandbox(folder, trial.root.resolve("job"), false, surroundings);
         sandbox.load(Image.EMPTY, Printed.NOTHING);
-        Exit exit = sandbox.run(Sandbox.shell("sleep 600"), Duration.ZERO, false);
+        Exit exit = sandbox.run(Sandbox.Role.CHECK, Sandbox.shell("sleep 600"), Duration.ZERO, false);
         assertThat(exit.describe("check"), is("the check did not end in time"));
     }
 
@@ -162,7 +195,7 @@ class CommandRunTest {
     void anExistingFileIsNotMovedIntoTheCopy() throws Exception {
         Path input = Files.writeString(trial.root.resolve("input"), "new\n");
         assertThat(
-                trial.expect(ERROR, test -> test.run("mv", input.toString(), "f")),
+                trial.expect(ERROR, test -> test.allow(input.toString()).run("mv", input.toString(), "f")),
                 containsString("it moves " + input));
         assertThat(Files.readString(input), is("new\n"));
     }

@@ -1,0 +1,64 @@
+package crash.command;
+
+import crash.command.Sandbox.Role;
+import crash.record.ConfinedStart;
+import crash.record.Recorder;
+import crash.record.RecordingFailure;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.function.Consumer;
+import kit.Inconclusive;
+import kit.Patience;
+import kit.Unchecked;
+import trace.TracedProcess;
+
+/**
+ * One run of a command, recovery or check, until all its processes have ended.
+ *
+ * @param outputLimit throws if the program has printed too much
+ */
+record Start(Role role, Recorder recorder, ConfinedStart confined, Consumer<Role> outputLimit) {
+    private static final Duration POLL = Duration.ofMillis(50);
+    private static final Duration BACKGROUND_LIMIT = Duration.ofSeconds(10);
+
+    /** Returns the exit code, or none after the time limit. */
+    OptionalInt run(ProcessBuilder builder, Duration limit) {
+        var background = new BackgroundWork();
+        try {
+            Process process = Unchecked.get(
+                    "cannot start the " + role.noun(),
+                    () -> TracedProcess.start(builder, List.of(confined, recorder.newListener(), background)));
+            var patience = Patience.of(limit);
+            boolean ended;
+            do {
+                ended = Unchecked.get(() -> process.waitFor(POLL));
+                requireSound();
+            } while (!ended && !patience.isOver());
+            if (ended && process.exitValue() == 0 && role != Role.CHECK) await(background);
+            return ended ? OptionalInt.of(process.exitValue()) : OptionalInt.empty();
+        } finally {
+            recorder.killProcesses();
+        }
+    }
+
+    private void await(BackgroundWork background) {
+        Optional<String> busy = Patience.lastWhile(Optional::isPresent, BACKGROUND_LIMIT, () -> {
+            Optional<String> process = background.busyProcess();
+            requireSound();
+            return process;
+        });
+        if (busy.isPresent())
+            throw new Inconclusive(
+                    "the %s left the process %s at work, and it was killed after %d s; wait for it, or stop it, within the %s"
+                            .formatted(role.noun(), busy.get(), BACKGROUND_LIMIT.toSeconds(), role.noun()));
+    }
+
+    private void requireSound() {
+        confined.requireObeyed();
+        RecordingFailure failure = recorder.failure().getNow(null);
+        if (failure != null) throw failure;
+        outputLimit.accept(role);
+    }
+}
