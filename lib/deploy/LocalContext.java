@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import kit.ChildProcess;
 import kit.Skipped;
+import kit.Workspace;
 import kit.os.ClassPath;
 import kit.os.OperatingSystem;
 import search.Choices;
@@ -125,7 +126,8 @@ final class LocalContext implements NodeContext, AutoCloseable {
 
     @Override
     public Path hosts() {
-        return addresses.writeHosts(id, plan.c().workspace().file("nodes").resolve(name() + ".hosts"));
+        Path nodes = plan.c().workspace().caseFolder().resolve(Workspace.NODES); // another user may have to read it
+        return addresses.writeHosts(id, nodes.resolve(name() + ".hosts"));
     }
 
     @Override

@@ -38,7 +38,8 @@ public final class ChildCase implements AutoCloseable {
         line.addAll(List.of(options));
         return Unchecked.get("cannot start case " + number, () -> {
             Files.createDirectories(run);
-            var builder = ChildProcess.of(line).directory(c.repository().root().toFile()).redirectErrorStream(true).redirectOutput(run.resolve("console.log").toFile());
+            Path console = Files.createDirectories(c.workspace().privateFile(name)).resolve("console.log");
+            var builder = ChildProcess.of(line).directory(c.repository().root().toFile()).redirectErrorStream(true).redirectOutput(console.toFile());
             builder.environment().putAll(variables);
             Path folder = run.resolve(file.getFileName().toString().replace(".java", ""));
             return c.closeAtEnd(new ChildCase(folder, temporary, Lifeline.get().start(builder)));

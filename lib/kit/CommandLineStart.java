@@ -1,15 +1,18 @@
 package kit;
 
+import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.ServiceLoader;
+import java.util.function.IntSupplier;
 import kit.cleanup.CommandEnd;
 import kit.cleanup.Lifeline;
 import kit.cleanup.SharedProcesses;
 import kit.cli.CommandText;
 import kit.cli.Commands;
 import kit.cli.OptionsShown;
+import kit.text.MaskedFiles;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 
@@ -56,13 +59,27 @@ final class CommandLineStart {
                 SqliteLibrary.properties(repository).forEach(System::setProperty);
                 options.requireJudgedBy(header, repository);
                 TestedSystems.of(header).flatMap(system -> system.announcement(options)).ifPresent(System.out::println);
-                if (options.simulation().isPending())
-                    return simulate(repository, header, options, Optional.empty()).verdict().exitCode();
-                return run(new CaseRun(repository, header, options, Optional.empty()), body, mainClass, args);
+                return withMaskedConsole(() -> options.simulation().isPending()
+                    ? simulate(repository, header, options, Optional.empty()).verdict().exitCode()
+                    : run(new CaseRun(repository, header, options, Optional.empty()), body, mainClass, args));
             }));
         } catch (UsageError | Header.Broken e) {
             System.err.println(e.getMessage());
             CommandEnd.with(Commands.USAGE);
+        }
+    }
+
+    /** Also masks what the case itself prints. */
+    private static int withMaskedConsole(IntSupplier work) {
+        PrintStream out = System.out;
+        PrintStream err = System.err;
+        System.setOut(new PrintStream(MaskedFiles.console(out), true, out.charset()));
+        System.setErr(new PrintStream(MaskedFiles.console(err), true, err.charset()));
+        try {
+            return work.getAsInt();
+        } finally {
+            System.setOut(out);
+            System.setErr(err);
         }
     }
 

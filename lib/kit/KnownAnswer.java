@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import kit.text.Secrets;
 
 /**
  * What a target is known to answer at a check, in the words of the failure's {@code got}, with places for what differs from run to run:
@@ -71,8 +72,11 @@ public record KnownAnswer(String text) {
         return new KnownAnswer(got);
     }
 
+    /** What a failure got is masked, and a secret may happen to be a word of this text. */
     public boolean is(String got) {
-        return pattern(text).matcher(got).matches();
+        return pattern(text).matcher(got).matches()
+                || (got.contains(Secrets.MASK)
+                        && pattern(Secrets.mask(text)).matcher(got).matches());
     }
 
     /** Whether a value that was expected would match, too: then the row excuses what is right, and tells nothing. */

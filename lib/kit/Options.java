@@ -214,7 +214,7 @@ public final class Options {
     public String secret(String variable) {
         String value = environment(variable).orElseThrow(() -> new UsageError(
             "the driver needs the variable " + variable + ": set it with export " + variable + "=…"));
-        Secrets.keep(value);
+        Secrets.declare(variable, value);
         return value;
     }
 

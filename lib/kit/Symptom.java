@@ -81,6 +81,11 @@ public record Symptom(
 
     Symptom masked() {
         return new Symptom(
-                Secrets.mask(anomaly), Secrets.mask(key), node, Excerpt.of(cause), family, Secrets.mask(calls));
+                Secrets.maskIdentifier(anomaly),
+                Secrets.mask(key),
+                node,
+                Excerpt.of(cause),
+                family,
+                Secrets.mask(calls));
     }
 }

@@ -1,5 +1,6 @@
 package kit;
 
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -7,34 +8,45 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import kit.cleanup.Lifeline;
 import kit.cleanup.RunFolders;
+import kit.simulated.Simulator;
+import kit.text.MaskedMirror;
 import kit.text.ResultFile;
-import kit.text.SecretFiles;
+import org.apache.commons.lang3.function.FailableConsumer;
 
 /**
  * The folders of one case: {@code runs/<time>/<case>/} keeps the result, logs and configs;
  * a folder of its own below the system's temporary one holds the servers' data and is deleted at the end.
+ * Programs write their output to a third, private folder, of which the run keeps a masked copy.
  */
 public final class Workspace {
+    /** The folder with the logs and configurations of the nodes. */
+    public static final String NODES = "nodes";
     private static final long NEEDED_BYTES = 64 << 20;
     /** With less than this free, sqlite and logs are cut short at any moment. */
     private static final long FULL_BYTES = 1 << 20;
 
     private final Path caseFolder;
     private final Path dataFolder;
+    private final Path privateFolder;
+    /** Empty in a simulation, whose files are masked when they leave the sandbox. */
+    private final Optional<MaskedMirror> mirror;
     private volatile boolean holdsEvidence;
     private int pictures;
 
     private Workspace(Path caseFolder, Path dataFolder) {
         this.caseFolder = caseFolder;
         this.dataFolder = dataFolder;
+        privateFolder = Simulator.isInside() ? caseFolder : Lifeline.get().newFolder(dataFolder.getFileName() + "-");
+        mirror = Simulator.isInside() ? Optional.empty() : Optional.of(MaskedMirror.start(privateFolder, caseFolder));
     }
 
     /** @param disk where its servers keep their data */
     static Workspace make(Path runFolder, String caseName, Path disk) {
         return Unchecked.get("cannot make the folders of the case", () -> {
             Path caseFolder = Files.createDirectories(runFolder.resolve(caseName));
-            Files.createDirectories(caseFolder.resolve("nodes"));
+            Files.createDirectories(caseFolder.resolve(NODES));
             var workspace = new Workspace(caseFolder, Lifeline.get().newFolder(disk, "casebook-" + caseName.substring(0, Math.min(3, caseName.length())) + "-"));
+            Files.createDirectories(workspace.file(NODES));
             workspace.requireSpace();
             return workspace;
         });
@@ -55,7 +67,7 @@ public final class Workspace {
     }
 
     private Optional<Path> diskWithLessThan(long freeBytes) {
-        return Stream.of(dataFolder, caseFolder).map(Path::getParent).filter(disk -> disk.toFile().getUsableSpace() < freeBytes).findFirst();
+        return Stream.of(dataFolder, caseFolder, privateFolder).map(Path::getParent).filter(disk -> disk.toFile().getUsableSpace() < freeBytes).findFirst();
     }
 
     /** Makes {@code runs/<time>/}, lets {@code runs/latest} point at it and drops the oldest runs beyond 30. */
@@ -69,7 +81,25 @@ public final class Workspace {
 
     public Path dataFolder() { return dataFolder; }
 
-    public Path file(String name) { return caseFolder.resolve(name); }
+    /** A file beside the result, whose writer masks its secrets. Each one below {@code nodes/} is a {@link #privateFile}. */
+    public Path file(String name) {
+        return name.equals(NODES) || name.startsWith(NODES + "/") ? privateFile(name) : caseFolder.resolve(name);
+    }
+
+    /** A file that may hold secrets, and ends with the case. A masked copy of this name appears beside the result. */
+    public Path privateFile(String name) { return privateFolder.resolve(name); }
+
+    /** Lets a writer that knows nothing of secrets fill a file beside the result. */
+    public void write(String name, FailableConsumer<Path, IOException> writer) throws IOException {
+        if (mirror.isPresent()) mirror.get().write(privateFile(name), writer);
+        else writer.accept(privateFile(name));
+    }
+
+    /** Brings the masked copies up to date. */
+    public void updateCopies() { mirror.ifPresent(MaskedMirror::update); }
+
+    /** Completes a masked copy and deletes its original, so that the copy can be moved or deleted. */
+    public void detach(Path copy) { mirror.ifPresent(it -> it.detach(copy)); }
 
     /** Writes a fragment of HTML beside the result and returns the name of its file. */
     synchronized String keepPicture(String html) {
@@ -96,8 +126,9 @@ public final class Workspace {
      * @param isLast whether nobody writes there any more; else the reaper looks again when this JVM is gone
      */
     void close(boolean keep, boolean isLast) {
+        mirror.ifPresent(MaskedMirror::close);
+        if (mirror.isPresent() && isLast && !Files.exists(privateFolder)) Lifeline.get().deleted(privateFolder);
         renameForStores();
-        SecretFiles.maskBelow(caseFolder);
         if (keep || holdsEvidence) move(dataFolder, file("data"));
         if (Leftovers.deleteTree(dataFolder) && isLast) Lifeline.get().deleted(dataFolder);
     }

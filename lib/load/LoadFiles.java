@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import kit.Unchecked;
 import kit.text.Json;
+import kit.text.ResultFile;
 import org.HdrHistogram.Histogram;
 
 /**
@@ -29,7 +30,7 @@ public final class LoadFiles {
     static void write(LoadResult result, Path folder) {
         Unchecked.run(() -> {
             Files.createDirectories(folder);
-            Files.write(folder.resolve("load-" + result.name() + ".json"), Json.indented(tree(result)));
+            ResultFile.keep(folder.resolve("load-" + result.name() + ".json"), Json.indented(tree(result)));
             for (Map.Entry<String, Latencies> operation : result.whole().operations().entrySet())
                 try (var out = new PrintStream(folder.resolve("load-" + result.name() + "-" + operation.getKey() + ".hgrm").toFile(), StandardCharsets.UTF_8)) {
                     operation.getValue().corrected().outputPercentileDistribution(out, 1e6);

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
 import kit.Leftovers;
 import kit.text.SecretCopies;
 import kit.text.SecretCopies.Outcome;
@@ -20,6 +21,8 @@ import runner.inputs.Inputs;
 /** Fills the archive of a finding, and lists what it holds and lacks. */
 final class ArchiveContents {
     private static final long MAX_DATA_BYTES = 1L << 30;
+    static final String UNMASKABLE = "it holds a secret, and masking would damage it";
+    private static final Pattern CONFIGURATION = Pattern.compile(".*\\.(cfg|conf|ini|properties|sh|toml|ya?ml)");
 
     private final FileSystem zip;
     private final Set<String> listing = new LinkedHashSet<>();
@@ -63,13 +66,26 @@ final class ArchiveContents {
     void addSource(Path file, Path name, String reason) throws IOException {
         if (!Files.exists(file)) return;
         Path copy = entry(name);
-        String remark = switch (SecretCopies.copySource(file, copy)) {
-            case UNCHANGED -> "";
-            case MASKED -> "; secrets are replaced by " + SecretCopies.PLACEHOLDER;
-            case NOT_SEARCHED -> "; binary, and not masked";
-        };
+        Outcome outcome = SecretCopies.copySource(file, copy);
+        if (outcome == Outcome.LEFT_OUT) {
+            leaveOut(name, UNMASKABLE);
+            return;
+        }
+        String remark = outcome == Outcome.MASKED ? "; secrets are replaced by " + SecretCopies.PLACEHOLDER : "";
         listing.add(name + ": " + reason + remark);
         if (Files.isExecutable(file)) Files.setPosixFilePermissions(copy, PosixFilePermissions.fromString("rwxr-xr-x"));
+    }
+
+    /** A replay opens a saved crash state, so that only its configuration may be masked. */
+    void addState(Path top, Path caseFolder) throws IOException {
+        for (Path file : Leftovers.tree(top).toList()) {
+            boolean isData = Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)
+                    && !CONFIGURATION.matcher(file.getFileName().toString()).matches();
+            if (!isData || !SecretCopies.holdsSecret(file)) continue;
+            leaveOut(caseFolder.relativize(top), UNMASKABLE + " (" + top.relativize(file) + ")");
+            return;
+        }
+        addEvidence(top, caseFolder);
     }
 
     /** Adds a log, a history or a data folder from the folder of a case. */
@@ -89,14 +105,19 @@ final class ArchiveContents {
         }
     }
 
-    /** A history was masked when its case ended, and must stay whole. */
+    /** A history was masked when it was written, and must stay whole. */
     private void addEvidenceFile(Path file, Path name) throws IOException {
         if (name.startsWith("nodes")) Attachment.copy(file, entry(name));
         else if (!name.startsWith("data")) Files.copy(file, entry(name));
         else if (SecretCopies.holdsCredentials(name) || withheld.stream().anyMatch(name::endsWith))
             leaveOut(name, "it may hold credentials, or is excluded");
-        else if (SecretCopies.copyData(file, entry(name)) == Outcome.MASKED)
-            listing.add(name + ": secrets are replaced by stars");
+        else addData(file, name);
+    }
+
+    private void addData(Path file, Path name) throws IOException {
+        Outcome outcome = SecretCopies.copyData(file, entry(name));
+        if (outcome == Outcome.MASKED) listing.add(name + ": secrets are replaced by stars");
+        if (outcome == Outcome.LEFT_OUT) leaveOut(name, UNMASKABLE);
     }
 
     private void leaveOut(Path name, String reason) {

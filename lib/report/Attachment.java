@@ -42,12 +42,13 @@ final class Attachment {
         List<Path> files = o.files();
         try (var zip = FileSystems.newFileSystem(file(o), Map.of("create", true))) {
             Files.createDirectories(zip.getPath("nodes"));
-            Files.writeString(
-                    zip.getPath("README.md"),
-                    SummaryMarkdown.bugReport(o, version).stripLeading());
+            String readme = SummaryMarkdown.bugReport(o, version).stripLeading();
             Files.writeString(zip.getPath("report.html"), HtmlReport.of(alone));
-            if (Files.exists(o.file().file()))
-                SecretCopies.copySource(o.file().file(), zip.getPath(o.name() + ".java"));
+            Path source = zip.getPath(o.name() + ".java");
+            if (Files.exists(o.file().file())
+                    && SecretCopies.copySource(o.file().file(), source) == SecretCopies.Outcome.LEFT_OUT)
+                readme += "\n" + source + " is left out: " + ArchiveContents.UNMASKABLE + ".\n";
+            Files.writeString(zip.getPath("README.md"), readme);
             for (Path file : files)
                 copy(file, zip.getPath(o.folder().relativize(file).toString()));
         }

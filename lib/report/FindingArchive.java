@@ -2,6 +2,7 @@ package report;
 
 import hunt.finding.ReplayFlags;
 import hunt.finding.SavedFinding;
+import hunt.finding.SavedState;
 import java.io.IOException;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
@@ -12,6 +13,7 @@ import java.util.function.UnaryOperator;
 import kit.Header;
 import kit.Repository;
 import kit.text.Json;
+import kit.text.MaskedFiles;
 import runner.CaseOutcome;
 
 /** Writes the report of a finding, and beside it an archive that replays it from any folder. */
@@ -27,10 +29,10 @@ record FindingArchive(CaseOutcome outcome, SavedFinding finding, String buildVer
                 fill(contents);
             } finally {
                 report = new FindingReport(outcome, portable, buildVersion).markdown(contents.buildCommands());
-                Files.writeString(outcome.folder().resolve(finding.name() + ".md"), report);
+                MaskedFiles.write(outcome.folder().resolve(finding.name() + ".md"), report);
             }
             Files.write(zip.getPath("finding.json"), Json.indented(portable));
-            Files.writeString(zip.getPath("README.md"), report + FindingReport.contents(contents.listing()));
+            MaskedFiles.write(zip.getPath("README.md"), report + FindingReport.contents(contents.listing()));
         }
     }
 
@@ -43,8 +45,11 @@ record FindingArchive(CaseOutcome outcome, SavedFinding finding, String buildVer
         contents.addSource(Repository.find().folder().resolve(origin.ledger()), origin.ledger(), "the ledger");
         Path foundCase = outcome.folder().resolve(origin.foundCase());
         contents.addSource(foundCase, foundCase.getFileName(), "the case that replays the finding");
+        Path state =
+                SavedState.of(outcome.folder(), finding.sighting().cluster()).folder();
         for (Path top : SavedFinding.filesOf(finding.sighting().cluster(), outcome.folder())) {
-            contents.addEvidence(top, outcome.folder());
+            if (top.equals(state)) contents.addState(top, outcome.folder());
+            else contents.addEvidence(top, outcome.folder());
         }
     }
 

@@ -134,6 +134,6 @@ record FindingReport(CaseOutcome outcome, SavedFinding finding, String buildVers
                         : "")
                 + "\n"
                 + "The archive has the driver, the logs, the history and the data; its `README.md` lists them."
-                + " Known secrets are masked in text. **Binary files in `data/` are not masked.**\n";
+                + " Known secrets are masked, and a file that masking would damage is left out.\n";
     }
 }

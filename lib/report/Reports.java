@@ -8,7 +8,6 @@ import java.nio.file.StandardOpenOption;
 import java.util.Map;
 import java.util.Optional;
 import kit.cleanup.RunFolders;
-import kit.text.SecretFiles;
 import org.apache.commons.lang3.function.FailableConsumer;
 import runner.RunListener;
 import runner.RunResult;
@@ -33,7 +32,6 @@ public final class Reports implements RunListener {
     }
 
     @Override public void runEnded(RunResult result) {
-        SecretFiles.maskBelow(result.folder()); // a case masks its own files, unless its worker is lost
         if (!result.bad().isEmpty()) write(result.folder(), RunFolders::markFailed);
         write(result.folder().resolve("junit.xml"), file -> JUnitXml.write(result, file));
         write(result.folder().resolve("summary.md"), file -> Files.writeString(file, SummaryMarkdown.of(result, SUMMARY_LIMIT_BYTES)));

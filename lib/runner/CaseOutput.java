@@ -3,8 +3,8 @@ package runner;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
+import kit.text.MaskedFiles;
 
 /** Takes what a case prints into its {@code output.log}, up to a limit; the file appears with the first byte. */
 final class CaseOutput extends OutputStream {
@@ -26,7 +26,7 @@ final class CaseOutput extends OutputStream {
 
     @Override public synchronized void write(byte[] bytes, int from, int length) throws IOException {
         if (file == null || writtenBytes >= LIMIT_BYTES) return;
-        if (out == null) out = Files.newOutputStream(file);
+        if (out == null) out = MaskedFiles.open(file);
         int taken = Math.min(length, LIMIT_BYTES - writtenBytes);
         out.write(bytes, from, taken);
         writtenBytes += taken;

@@ -19,6 +19,7 @@ import kit.cli.Commands;
 import kit.cli.Ink;
 import kit.cli.StatusLine;
 import kit.cli.TargetValidator;
+import kit.text.SecretWords;
 import kit.text.Secrets;
 
 /** Selects the cases that a command asks for, and runs or describes them. */
@@ -115,7 +116,7 @@ public final class RunAll {
         Path folder = Workspace.newRun(repository);
         Ink ink = asked.printsJson() ? new Ink(false) : Ink.forStandardOutput();
         var status = new StatusLine(out);
-        String commandLine = Secrets.mask(Stream.concat(Stream.of(CommandText.script("run_all.java")), args.stream()).collect(Collectors.joining(" ")));
+        String commandLine = Secrets.mask(Stream.concat(Stream.of(CommandText.script("run_all.java")), SecretWords.of(args).masked().stream()).collect(Collectors.joining(" ")));
         var past = new PastRuns(repository, asked.options.target());
         List<RunListener> listeners = new ArrayList<>(List.of(new RunJson(repository), past));
         if (asked.recordDurations) listeners.add(RecordedDurations.recorder(repository));

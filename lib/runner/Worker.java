@@ -140,7 +140,8 @@ public final class Worker implements Case.Host {
     }
 
     private void report(Wire.Report.Kind kind, String text, boolean spent) {
-        byte[] line = Wire.line(new Wire.Report(kind, text, spent)).getBytes(StandardCharsets.UTF_8);
+        String masked = kind == Wire.Report.Kind.SECRET ? text : Secrets.mask(text);
+        byte[] line = Wire.line(new Wire.Report(kind, masked, spent)).getBytes(StandardCharsets.UTF_8);
         runner.write(line, 0, line.length);
         runner.flush();
     }

@@ -18,6 +18,7 @@ import kit.Unchecked;
 import kit.UsageError;
 import kit.text.ConfigNode;
 import kit.text.Json;
+import kit.text.MaskedFiles;
 
 /**
  * What happens to a cluster in one run. It is stored as {@code schedule.json} (docs/reference/runner.md#random-runs).
@@ -67,7 +68,7 @@ public record FaultSchedule(long seed, int nodes, List<ScheduleStep> steps) {
                 .put("hash", hash());
         steps.forEach(step -> all.withArray("steps").add(step.toString()));
         observedMs.forEach(at -> all.withArray("observedMs").add(at));
-        Unchecked.run(() -> Json.MAPPER.writerWithDefaultPrettyPrinter().writeValue(file.toFile(), all));
+        Unchecked.run(() -> Files.write(file, MaskedFiles.masked(file, Json.indented(all))));
     }
 
     /** Reads a stored or handwritten schedule, which needs only nodes and steps. */

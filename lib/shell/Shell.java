@@ -61,7 +61,7 @@ public final class Shell {
             live = c;
             out.println(byHand.start(c));
             out.println("log " + c.workspace().file("case.log"));
-            converse(byHand.script(), c.workspace().file("startup.jsh"), out);
+            converse(byHand.script(), c.workspace().privateFile("startup.jsh"), out);
         });
         SharedProcesses.endAll();
         Lifeline.get().close();

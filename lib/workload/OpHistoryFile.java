@@ -6,7 +6,6 @@ import history.linear.Outcome;
 import java.io.IOException;
 import java.io.OutputStreamWriter;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -17,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import kit.text.Json;
+import kit.text.MaskedFiles;
 import kit.text.Secrets;
 
 /** Writes a history with one line for each invocation and each completion, in the order of time. */
@@ -40,8 +40,8 @@ final class OpHistoryFile {
 
     void write(Path file) throws IOException {
         // unlike Files.newBufferedWriter, it does not throw on a lone surrogate
-        try (var out = new OutputStreamWriter(Files.newOutputStream(file), StandardCharsets.UTF_8)) {
-            for (Line line : lines) out.write(Secrets.mask(json(line).toString()) + "\n");
+        try (var out = new OutputStreamWriter(MaskedFiles.open(file), StandardCharsets.UTF_8)) {
+            for (Line line : lines) out.write(json(line) + "\n");
         }
     }
 
@@ -53,7 +53,7 @@ final class OpHistoryFile {
                 .put("type", line.invokes() ? "invoke" : type(event.outcome()))
                 .put("f", event.op().operation());
         json.set("value", tree(line.invokes() ? event.op().arguments() : event.result()));
-        if (!line.invokes() && !event.error().isEmpty()) json.put("error", event.error());
+        if (!line.invokes() && !event.error().isEmpty()) json.put("error", Secrets.mask(event.error()));
         return json.put("time", line.nanos() - lines.getFirst().nanos())
                 .put("client", event.client())
                 .put("node", event.node());

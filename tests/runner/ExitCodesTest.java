@@ -50,7 +50,7 @@ class ExitCodesTest {
         assertThat(ended.exitCode(), is(1));
         assertThat(ended.verdicts(), is(Map.of("013_fails", "FAIL")));
         assertThat(ended.output(), containsString("1 FAIL, 1 not run in "));
-        assertThat(ended.output(), containsString("again    ./jbang cases/013_fails.java --seed 7 --redis-url redis://me:***@host"));
+        assertThat(ended.output(), containsString("again    ./jbang cases/013_fails.java --seed 7 --redis-url redis://me:\"${URL_PASSWORD:?}\"@host"));
         String summary = Files.readString(repository.root.resolve("runs/latest/run.json"));
         assertThat(summary, both(containsString("redis://me:***@host")).and(not(containsString("geheim"))));
     }

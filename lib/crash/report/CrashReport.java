@@ -1,7 +1,5 @@
 package crash.report;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import crash.cause.Cause.Mechanism;
 import crash.cause.CrashFinding;
 import crash.state.CrashState;
@@ -22,6 +20,7 @@ import kit.Symptom;
 import kit.Unchecked;
 import kit.cli.CommandText;
 import kit.text.Excerpt;
+import kit.text.MaskedFiles;
 import org.hamcrest.Description;
 import org.hamcrest.TypeSafeMatcher;
 
@@ -91,7 +90,7 @@ public final class CrashReport {
         FindingFolder.save(finding, folder);
         Path file = c.workspace().file(prefix + number + ".txt");
         String text = FindingText.of(finding) + "\n\n" + FindingText.calls(finding);
-        Unchecked.run("cannot write " + file, () -> Files.write(file, text.getBytes(UTF_8)));
+        Unchecked.run("cannot write " + file, () -> MaskedFiles.write(file, text));
         return folder;
     }
 

@@ -74,6 +74,7 @@ final class ClientProgram implements AutoCloseable {
         this.log = log;
         this.timeout = timeout;
         this.onFailure = onFailure;
+        Secrets.keepArguments(command.command());
         process = Lifeline.get().start(command.redirectError(ProcessBuilder.Redirect.appendTo(log.toFile())));
         threads = Stream.<Runnable>of(this::write, this::read, this::watch)
                 .map(Thread.ofPlatform().daemon().name("client-program")::unstarted)

@@ -64,8 +64,9 @@ record Placeholders(DriverFile file, Place node, int id, List<Integer> members) 
                 .results()
                 .map(found -> found.group(2))
                 .filter(name -> name != null && name.startsWith(SECRET))
-                .flatMap(name -> Stream.ofNullable(System.getenv(name.substring(SECRET.length()))))
-                .forEach(Secrets::keep);
+                .map(name -> name.substring(SECRET.length()))
+                .filter(variable -> StringUtils.isNotBlank(System.getenv(variable)))
+                .forEach(variable -> Secrets.declare(variable, System.getenv(variable)));
     }
 
     /** The client belongs to no node, so it gets only the driver's folder and secrets. Other braces stay. */

@@ -118,7 +118,7 @@ public final class YamlCustom extends YamlServer {
         if (!file.has(key)) return Optional.empty();
         String name = "the " + key + " '" + String.join(" ", file.command(key)) + "'";
         return Optional.of(c.closeAtEnd(
-                new CheckerProgram(c, name, programCommand(key), c.workspace().file(key + ".log"))));
+                new CheckerProgram(c, name, programCommand(key), c.workspace().privateFile(key + ".log"))));
     }
 
     @Override

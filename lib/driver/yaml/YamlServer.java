@@ -23,6 +23,7 @@ import java.util.stream.Stream;
 import kit.Case;
 import kit.ChildProcess;
 import kit.UsageError;
+import kit.text.Secrets;
 
 /** What the YAML drivers of all kinds share: how a node starts, and the client program. */
 public abstract class YamlServer implements Server {
@@ -74,7 +75,7 @@ public abstract class YamlServer implements Server {
         if (c.open(ClientProgram.class).isEmpty()) {
             Duration timeout = c.options().requestTimeout(Duration.ofMillis(TIMEOUT_MS));
             c.closeAtEnd(new ClientProgram(
-                            programCommand("client"), c.workspace().file("client.log"), timeout, c::abort))
+                            programCommand("client"), c.workspace().privateFile("client.log"), timeout, c::abort))
                     .greet();
         }
         program = c.open(ClientProgram.class).getFirst();
@@ -168,7 +169,9 @@ public abstract class YamlServer implements Server {
         for (var entry : file.map("files").entrySet()) {
             Path written = node.folder().resolve(entry.getKey());
             Files.createDirectories(written.getParent());
-            Files.writeString(written, placeholders.fill(entry.getValue()));
+            String text = placeholders.fill(entry.getValue());
+            Secrets.keepAssignments(text);
+            Files.writeString(written, text);
             if (entry.getValue().startsWith("#!") && !written.toFile().setExecutable(true))
                 throw new IOException("cannot make " + written + " executable");
         }

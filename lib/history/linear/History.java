@@ -1,6 +1,5 @@
 package history.linear;
 
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -9,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import kit.Unchecked;
+import kit.text.MaskedFiles;
 
 /** What clients asked of a key-value store and what they were told, in the order of the calls. */
 public record History(List<Operation> operations) {
@@ -37,6 +37,6 @@ public record History(List<Operation> operations) {
                 o.outcome(), o.answer(), o.callNanos(), o.returnNanos());
             lines.addAll(List.of(OperationLines.begun(numbered), OperationLines.ended(numbered)));
         }
-        Unchecked.run(() -> Files.write(file, lines));
+        Unchecked.run(() -> MaskedFiles.write(file, lines));
     }
 }

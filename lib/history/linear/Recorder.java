@@ -2,13 +2,13 @@ package history.linear;
 
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import kit.Unchecked;
+import kit.text.MaskedFiles;
 
 /**
  * Takes down what clients do while they do it, from any thread (docs/reference/linearizability.md). Each call and each end is a line of the file
@@ -20,7 +20,7 @@ public final class Recorder implements AutoCloseable {
     private long batches;
 
     /** @param file is begun anew */
-    public Recorder(Path file) { this.file = Unchecked.get(() -> Files.newOutputStream(file)); }
+    public Recorder(Path file) { this.file = Unchecked.get(() -> MaskedFiles.open(file)); }
 
     /** A client; the thread that uses it may change, but it asks one thing at a time. */
     public Client client(String name) { return new Client(name); }

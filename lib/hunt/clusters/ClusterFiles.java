@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import kit.Case;
 import kit.Leftovers;
 import kit.Unchecked;
+import kit.Workspace;
 import search.FaultSchedule;
 
 /** The logs, data and histories of one cluster. Those that are no evidence would fill the disk in a long hunt. */
@@ -42,8 +43,9 @@ public final class ClusterFiles {
     }
 
     private Stream<Path> all() {
+        c.workspace().updateCopies();
         Stream<Path> ofNodes = Stream.of(
-                        c.workspace().dataFolder(), c.workspace().file("nodes"))
+                        c.workspace().dataFolder(), c.workspace().caseFolder().resolve(Workspace.NODES))
                 .flatMap(folder -> Leftovers.entries(folder).stream());
         Stream<Path> ofClients = Leftovers.entries(c.workspace().caseFolder()).stream()
                 .filter(file -> file.getFileName().toString().startsWith(prefix));
@@ -61,8 +63,8 @@ public final class ClusterFiles {
         List<String> exchanges = c.trail().takeUnloggedExchanges();
         if (!exchanges.isEmpty()) round.histories().put("requests.txt", file -> Files.write(file, exchanges));
         round.histories()
-                .forEach((name, writer) ->
-                        Unchecked.quietly(() -> writer.write(c.workspace().file(prefix + round.name() + "-" + name))));
+                .forEach((name, writer) -> Unchecked.quietly(
+                        () -> c.workspace().write(prefix + round.name() + "-" + name, writer::write)));
     }
 
     /** The next cluster may have the same names, so kept files get the prefix. */
@@ -74,6 +76,7 @@ public final class ClusterFiles {
     }
 
     private void setAside(Path file) {
+        c.workspace().detach(file);
         String name = file.getFileName().toString();
         String keptName = name.startsWith(prefix) ? name : prefix + name;
         if (file.startsWith(c.workspace().dataFolder())) c.workspace().keepData(file, keptName);
@@ -82,7 +85,7 @@ public final class ClusterFiles {
 
     /** Deletes the logs and data that have come since its creation. */
     public void deleteOwn() {
-        all().filter(file -> !ofOthers.contains(file)).forEach(Leftovers::deleteTree);
+        all().filter(file -> !ofOthers.contains(file)).forEach(this::delete);
     }
 
     void deleteKept() {
@@ -92,6 +95,11 @@ public final class ClusterFiles {
 
     /** Is called only when a further cluster starts, so that the last one's logs stay. */
     void deleteIfSpent() {
-        spent.forEach(Leftovers::deleteTree);
+        spent.forEach(this::delete);
+    }
+
+    private void delete(Path file) {
+        c.workspace().detach(file);
+        Leftovers.deleteTree(file);
     }
 }

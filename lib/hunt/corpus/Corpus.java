@@ -23,6 +23,7 @@ import java.util.function.Consumer;
 import kit.Digests;
 import kit.Leftovers;
 import kit.text.Json;
+import kit.text.MaskedFiles;
 import kit.text.ResultFile;
 
 /** The corpus of one case and target. Files are replaced whole, and under a lock that ends with its process. */
@@ -118,7 +119,7 @@ public final class Corpus {
     }
 
     private static void write(Path file, Object value) throws IOException {
-        ResultFile.replace(file, Json.indented(value));
+        ResultFile.replace(file, MaskedFiles.masked(file, Json.indented(value)));
     }
 
     private void prune() throws IOException {

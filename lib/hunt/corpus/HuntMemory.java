@@ -123,7 +123,7 @@ public final class HuntMemory {
                         isSimulated() ? rate.replaySeeds() : 0),
                 Secrets.mask(group.first().failure().counterexample()),
                 script.steps().stream()
-                        .map(step -> Secrets.mask(step.toString()))
+                        .map(step -> Secrets.maskIdentifier(step.toString()))
                         .toList(),
                 known.isPresent() ? KeptFinding.Status.KNOWN : KeptFinding.Status.NEW,
                 false,

@@ -32,7 +32,8 @@ import kit.cli.CommandText;
 import kit.cli.FailureText;
 import kit.text.Json;
 import kit.text.ResultFile;
-import kit.text.Secrets;
+import kit.text.SecretCopies;
+import kit.text.SecretWords;
 import search.FaultSchedule;
 import search.ScheduleStep;
 
@@ -103,7 +104,7 @@ public record FoundCase(
                 hunt,
                 c.options().target(header),
                 release,
-                flags().stream().map(Secrets::mask).toList(),
+                SecretWords.of(flags()).masked(),
                 source().getFileName().toString());
     }
 
@@ -145,7 +146,8 @@ public record FoundCase(
                 attempts,
                 "steps(" + steps + ")",
                 "of");
-        CaseSource.wrapBody(Unchecked.orElse("", () -> TextFile.typed(c.header().file())), replay)
+        String hunt = Unchecked.orElse("", () -> TextFile.typed(c.header().file()));
+        CaseSource.wrapBody(SecretCopies.maskSource(hunt), replay)
                 .ifPresent(
                         text -> ResultFile.keep(source(), withHeader(text, rate).getBytes(UTF_8)));
     }

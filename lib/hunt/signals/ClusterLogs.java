@@ -79,7 +79,7 @@ public final class ClusterLogs implements AutoCloseable {
 
     /** A line is masked before it is cut, since half a secret would not be recognised later. */
     private static String cut(String line) {
-        return line.length() <= MAX_LINE_CHARS ? line : StringUtils.abbreviate(Secrets.mask(line), MAX_LINE_CHARS);
+        return StringUtils.abbreviate(Secrets.mask(line), MAX_LINE_CHARS);
     }
 
     private void add(StoryEvent event) {

@@ -74,10 +74,10 @@ final class LogReports {
 
     void add(String raw) {
         if (lines.isEmpty() && WORDS.stream().noneMatch(raw::contains)) return;
-        String line = TextFile.plain(Secrets.mask(raw)).replace("\0", "");
+        String line = TextFile.plain(Secrets.maskIdentifier(raw)).replace("\0", "");
         if (beginsReport(line) || lines.isEmpty()) return;
         confirmed |= lines.size() <= LINES_BEFORE_STACKS && STACKS.matcher(line).find();
-        lines.add(StringUtils.abbreviate(line, MAX_LINE_CHARS));
+        lines.add(StringUtils.abbreviate(Secrets.mask(line), MAX_LINE_CHARS));
         if (lines.size() == LINES_SHOWN) endReport();
     }
 
@@ -93,8 +93,8 @@ final class LogReports {
 
     private void beginReport(String line, int start, boolean certain) {
         endReport();
-        prefix = StringUtils.right(line.substring(0, start), MAX_PREFIX_CHARS);
-        lines.add(StringUtils.abbreviate(line.substring(start), MAX_LINE_CHARS));
+        prefix = StringUtils.right(Secrets.mask(line.substring(0, start)), MAX_PREFIX_CHARS);
+        lines.add(StringUtils.abbreviate(Secrets.mask(line.substring(start)), MAX_LINE_CHARS));
         confirmed = certain;
     }
 

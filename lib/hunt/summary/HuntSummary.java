@@ -11,7 +11,6 @@ import java.util.function.Supplier;
 import kit.Case;
 import kit.text.Json;
 import kit.text.ResultFile;
-import kit.text.Secrets;
 import probe.FunctionCoverage;
 
 /** The closing lines of a hunt, and its files {@code hunt.json} and {@code functions.json}. */
@@ -64,8 +63,7 @@ public final class HuntSummary {
         ObjectNode json = figures.deepCopy();
         findings.addTo(json);
         memory.addTo(json);
-        ResultFile.keep(
-                c.workspace().file("hunt.json"), Secrets.mask(json.toString()).getBytes(UTF_8));
+        ResultFile.keep(c.workspace().file("hunt.json"), json.toString().getBytes(UTF_8));
     }
 
     private void saveFunctions() {

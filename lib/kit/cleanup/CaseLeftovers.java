@@ -84,7 +84,8 @@ public final class CaseLeftovers {
         List<String> left = new ArrayList<>();
         if (folder == null) return left;
         for (Path entry : Leftovers.entries(Path.of(folder))) {
-            if (SharedProcesses.contains(entry) || entry.equals(data)) continue;
+            boolean ofWorkspace = entry.getFileName().toString().startsWith(data.getFileName().toString());
+            if (SharedProcesses.contains(entry) || ofWorkspace) continue;
             left.add(entry.getFileName().toString());
             Leftovers.deleteTree(entry);
         }

@@ -5,6 +5,7 @@ import java.util.function.IntSupplier;
 import java.util.function.ToIntFunction;
 import kit.SetupError;
 import kit.UsageError;
+import kit.text.Secrets;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -84,7 +85,7 @@ public final class Commands {
         try {
             return work.getAsInt();
         } catch (CommandLine.ParameterException e) {
-            err.println(e.getMessage());
+            err.println(Secrets.mask(e.getMessage()));
             CommandLine.UnmatchedArgumentException.printSuggestions(e, err);
             CommandSpec command = e.getCommandLine().getCommandSpec();
             if (command.parent() != null) err.println("See: " + CommandText.command("help " + command.name()));

@@ -8,6 +8,7 @@ import kit.Result;
 import kit.Result.CheckResult;
 import kit.Result.Failure;
 import kit.Verdict;
+import kit.text.SecretWords;
 import kit.text.Secrets;
 
 /** A failed result as lines for a person: the first wrong answer with what was asked, expected and got, what followed from it in a line each. */
@@ -33,11 +34,16 @@ public final class FailureText {
         return lines;
     }
 
-    /** The command line of one case, by which it {@link CommandText#aCase starts}; {@code flags} are those of the run. */
+    /**
+     * The command line of one case, by which it {@link CommandText#aCase starts}; {@code flags} are those of the run.
+     * A variable stands for each secret, and the shell names it if it is not set.
+     */
     public static String again(String start, long seed, List<String> flags) {
-        StringBuilder line = new StringBuilder(start);
+        UnaryOperator<String> variable = name -> "\"${" + name + ":?}\"";
+        StringBuilder line = new StringBuilder(start.contains("'") ? start
+            : SecretWords.of(List.of(start)).withVariables(part -> part, variable).getFirst());
         if (seed != 0) line.append(" --seed ").append(seed);
-        for (String flag : flags) line.append(' ').append(CommandText.quoted(flag));
+        for (String flag : SecretWords.of(flags).withVariables(CommandText::quoted, variable)) line.append(' ').append(flag);
         return Secrets.mask(line.toString());
     }
 

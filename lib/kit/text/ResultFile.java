@@ -30,11 +30,12 @@ public final class ResultFile {
         Unchecked.quietly(() -> replace(file, content)); // the next write has all that this one had
     }
 
-    /** The same for what exists nowhere else: it waits for a minute while the disk is full, or cannot be written. */
+    /** Writes a result with its secrets masked. It waits for a minute while the disk is full, or cannot be written. */
     public static void keep(Path file, byte[] content) {
+        byte[] masked = MaskedFiles.masked(file, content);
         for (long begin = System.nanoTime(); ; LockSupport.parkNanos(PAUSE_NANOS)) {
             try {
-                replace(file, content);
+                replace(file, masked);
                 return;
             } catch (IOException e) {
                 if (System.nanoTime() - begin > PATIENCE_NANOS)

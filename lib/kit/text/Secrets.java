@@ -1,121 +1,152 @@
 package kit.text;
 
-import http.Percent;
-import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import kit.UsageError;
 import kit.cleanup.CommandEnd;
+import kit.text.SecretIndex.Scope;
 
-/**
- * Keeps secrets out of logs and reports: passwords in URLs, values of options whose name says so, and wherever they turn up
- * the values of such environment variables and of {@link #keep}.
- */
+/** The secrets that this process knows, and their removal from text (docs/reference/secrets.md). */
 public final class Secrets {
-    private static final String MASK = "***";
-    static final int SHORTEST = 6; // a shorter value would blank out half of a report
+    public static final String MASK = "***";
+
+    /** A private key in PEM. Its first line alone may be a constant or a message. */
+    static final Pattern KEY_BLOCK = Pattern.compile("-----BEGIN [A-Z ]*PRIVATE KEY-----"
+            + "([\\s\\w+/=:,\"'\\\\#-]*?-----END [A-Z ]*-----|[\\s\\w+/=\\\\]{40,})");
+
+    /** A variable in a printed command is no secret. */
+    private static final String NO_VARIABLE = "(?![\"'\\\\]*\\$\\{\\w+:\\?\\})";
     /** A slash belongs to it unless a port comes before. */
-    private static final String PASSWORD = "([^\\s/@]+|(?!\\d{1,5}[/?#])[^\\s@\"]+)@";
-    private static final Pattern URL_PASSWORD = Pattern.compile("(\\b[a-z][a-z0-9+.-]*://[^\\s/@:]*):" + PASSWORD);
+    private static final String PASSWORD = NO_VARIABLE + "([^\\s/@\0]+|(?!\\d{1,5}[/?#])[^\\s@\"\0]+)@";
+
+    private static final Pattern URL_PASSWORD = Pattern.compile("(://[^\\s/@:]*):" + PASSWORD);
     private static final Pattern PASSWORD_IN_URL = Pattern.compile("(?:^(?!.*://)|://)[^/@:]*:" + PASSWORD);
     /**
-     * Parameters of JDBC URLs that are secret by the drivers' manuals: password, sslpassword (PostgreSQL); password1 to 3,
-     * keyStorePassword, keyPassword, trustStorePassword and their older names, secretKey (MariaDB, MySQL).
+     * Parameters of JDBC URLs that are secret by the drivers' manuals: password, sslpassword (PostgreSQL); password1 to
+     * 3, keyStorePassword, keyPassword, trustStorePassword and their older names, secretKey (MariaDB, MySQL).
      */
     private static final Pattern PARAMETER = Pattern.compile(
-        "(?i)([?&][\\w.-]*(?:password\\d?|secretkey|token)=)([^&\\s,\"]+)");
-    private static final Pattern OPTION = Pattern.compile("(--[a-z0-9-]*(?:secret|password|token)[a-z0-9-]*)(=|\\s+)(\\S+)");
-    private static final Predicate<String> TELLING =
-        Pattern.compile("SECRET|PASSWORD|PASSPHRASE|TOKEN|_PWD$").asPredicate();
-    /** A NAME=VALUE that is a setting about secrets, such as MAX_TOKENS or PASSWORD_FILE. */
-    private static final Predicate<String> SETTING = Pattern.compile(
-        "\\w*(_TOKENS|_TTL|_TIMEOUT|_MS|_SECONDS|_LENGTH|_SIZE)=\\d+|\\w*_(FILE|PATH|DIR)=.*").asMatchPredicate();
-    /** Not a token: that of etcd's cluster, for example, is only a name. */
-    private static final Pattern PASSWORD_ARGUMENT =
-        Pattern.compile("(?<![^\0])--(?!no-)[a-z0-9-]*(?:secret|password)(?:-access)?(?:-key)?[=\0]([^-\0][^\0]*)");
-    /** One secret may contain another. */
-    private static final Comparator<String> LONGEST_FIRST = Comparator.comparingInt(String::length).reversed();
-    private static volatile List<String> known = inherited();
+            "(?i)([?&][\\w.-]*(?:password\\d?|secretkey|token|api_?key)=)" + NO_VARIABLE + "([^&\\s,\"]+)");
+
+    private static final Pattern OPTION = Pattern.compile(
+            "(--(?!no-)[a-z0-9-]*(?:secret|password|token)(?:-access)?(?:-key)?(?:=|\\h++))" + NO_VARIABLE + "\\S+");
+    private static final Pattern AUTHORIZATION =
+            Pattern.compile("(uthorization\\W{1,6}(?:Basic|Bearer) )[\\w+/=.~-]{4,}");
+
+    /** The name of each secret's variable, or an empty string. */
+    private static final Map<String, String> VARIABLES = new LinkedHashMap<>();
+
+    private static volatile SecretIndex index = SecretIndex.EMPTY;
     private static volatile Consumer<String> listener = _ -> {};
 
-    static { CommandEnd.thenForget(() -> known = inherited()); }
+    static {
+        reset();
+        CommandEnd.thenForget(Secrets::reset);
+    }
 
     private Secrets() {}
 
-    /** From now on, this value is masked, too, also in its escaped forms. */
-    public static synchronized void keep(String value) {
-        List<String> added = forms(value).filter(form -> !known.contains(form)).toList();
-        if (added.isEmpty()) return;
-        known = Stream.concat(known.stream(), added.stream()).sorted(LONGEST_FIRST).toList();
-        listener.accept(value);
+    private static synchronized void reset() {
+        VARIABLES.clear();
+        index = SecretIndex.EMPTY;
+        System.getenv().forEach((name, value) -> {
+            if (SecretNames.isSecret(name, value)) add(name, value);
+        });
+    }
+
+    /** Returns whether it is new. */
+    private static boolean add(String variable, String value) {
+        boolean isNew = !VARIABLES.containsKey(value);
+        if (isNew) index = index.with(value);
+        VARIABLES.merge(value, variable, (earlier, later) -> earlier.isEmpty() ? later : earlier);
+        return isNew;
+    }
+
+    /** From now on, this value is masked, also in its encodings. */
+    public static void keep(String value) {
+        keep("", value);
+    }
+
+    static synchronized void keep(String variable, String value) {
+        if (add(variable, value)) listener.accept(value);
+    }
+
+    /** Keeps the value of a variable that the user has declared secret, or refuses it if it cannot be masked. */
+    public static void declare(String variable, String value) {
+        if (!SecretForms.isMaskable(value))
+            throw new UsageError("the secret in " + variable + " cannot be masked: it needs at least "
+                    + SecretForms.MIN_CHARS + " characters, and must not be a verdict or a word such as true or null");
+        keep(variable, value);
     }
 
     /** Keeps the secrets among the variables that a server is given. */
-    public static void keepVariables(Map<String, String> variables) { secretsAmong(variables).forEach(Secrets::keep); }
+    public static void keepVariables(Map<String, String> variables) {
+        variables.forEach((name, value) -> {
+            if (value != null && SecretNames.isSecret(name, value)) keep(name, value);
+        });
+    }
 
-    /** Keeps the passwords in the command of a server, which may quote them in any form. */
+    /** Keeps the secrets in a command line, which its program may quote in any form. */
     public static void keepArguments(List<String> command) {
-        PASSWORD_ARGUMENT.matcher(String.join("\0", command)).results().forEach(option -> keep(option.group(1)));
+        SecretWords.of(command).keep();
+    }
+
+    /** Keeps the secrets that a line for a shell, a script or a configuration spells out. */
+    public static void keepAssignments(String text) {
+        keepArguments(List.of("-c", text));
     }
 
     /** Passes each new secret on, for another process that has to mask it, too. */
-    public static void shareWith(Consumer<String> other) { listener = other; }
-
-    private static List<String> inherited() { return values(System.getenv()).stream().sorted(LONGEST_FIRST).toList(); }
-
-    public static List<String> known() { return known; }
-
-    private static Stream<String> forms(String value) {
-        if (value.length() < SHORTEST) return Stream.of(Percent.query(value)).filter(form -> form.length() >= SHORTEST);
-        return Stream.concat(SecretForms.of(value), Stream.of(SecretForms.base64(value))).distinct()
-            .filter(form -> form.length() >= SHORTEST);
+    public static void shareWith(Consumer<String> other) {
+        listener = other;
     }
 
-    /** The text with every secret replaced by three stars. */
-    public static String mask(String text) { return mask(text, known); }
+    static SecretIndex index() {
+        return index;
+    }
 
-    static String mask(String text, List<String> values) {
+    static synchronized Map<String, String> variablesByValue() {
+        return new LinkedHashMap<>(VARIABLES);
+    }
+
+    /** Replaces known secrets by three stars, and also what looks like a password. Null stays null. */
+    public static String mask(String text) {
         if (text == null) return null;
-        String masked = maskValues(text, values);
+        String masked =
+                text.contains("PRIVATE KEY-----") ? KEY_BLOCK.matcher(text).replaceAll(MASK) : text;
+        masked = index.replace(masked, Scope.TEXT, _ -> MASK);
         if (masked.contains("@")) masked = URL_PASSWORD.matcher(masked).replaceAll("$1:" + MASK + "@");
         if (masked.contains("?") || masked.contains("&"))
-            masked = PARAMETER.matcher(masked).replaceAll("$1" + Matcher.quoteReplacement(MASK));
-        if (masked.contains("--")) masked = OPTION.matcher(masked).replaceAll("$1$2" + Matcher.quoteReplacement(MASK));
+            masked = PARAMETER.matcher(masked).replaceAll("$1" + MASK);
+        if (masked.contains("--")) masked = OPTION.matcher(masked).replaceAll("$1" + MASK);
+        if (masked.contains("uthorization"))
+            masked = AUTHORIZATION.matcher(masked).replaceAll("$1" + MASK);
         return masked;
     }
 
-    public static String maskValues(String text, List<String> values) {
-        String masked = text;
-        for (String value : values) masked = masked.replace(value, MASK);
-        return masked;
+    /** For text that is compared or parsed later. A secret that is an ordinary word or number stays. */
+    public static String maskIdentifier(String text) {
+        return index.replace(text, Scope.IDENTIFIERS, _ -> MASK);
     }
 
     /** A key, and what is secret in URLs. */
-    @SafeVarargs public static List<String> of(Optional<String> key, List<String> urls, Optional<String>... others) {
+    @SafeVarargs
+    public static List<String> of(Optional<String> key, List<String> urls, Optional<String>... others) {
         Stream<String> all = Stream.concat(urls.stream(), Stream.of(others).flatMap(Optional::stream));
-        return Stream.concat(key.stream(), all.map(Secrets::of).flatMap(List::stream)).toList();
+        return Stream.concat(key.stream(), all.map(Secrets::of).flatMap(List::stream))
+                .toList();
     }
 
     /** The password of its user, and what its parameters have. */
     public static List<String> of(String url) {
-        return Stream.concat(PASSWORD_IN_URL.matcher(url).results().map(found -> found.group(1)),
-            PARAMETER.matcher(url).results().map(found -> found.group(2))).toList();
-    }
-
-    static List<String> values(Map<String, String> environment) {
-        return secretsAmong(environment).flatMap(Secrets::forms).toList();
-    }
-
-    private static Stream<String> secretsAmong(Map<String, String> variables) {
-        return variables.entrySet().stream()
-            .filter(e -> e.getValue() != null && TELLING.test(e.getKey().toUpperCase(Locale.ROOT)))
-            .filter(e -> !SETTING.test(e.getKey().toUpperCase(Locale.ROOT) + "=" + e.getValue()))
-            .map(Map.Entry::getValue);
+        return Stream.concat(
+                        PASSWORD_IN_URL.matcher(url).results().map(found -> found.group(1)),
+                        PARAMETER.matcher(url).results().map(found -> found.group(2)))
+                .toList();
     }
 }

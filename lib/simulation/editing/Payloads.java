@@ -19,18 +19,10 @@ final class Payloads {
         List<String> texts = packets.stream()
                 .map(data -> new String(data, StandardCharsets.ISO_8859_1))
                 .toList();
-        List<String> masked = texts.stream().map(Payloads::mask).toList();
-        if (!String.join("", masked).equals(mask(String.join("", texts))))
+        List<String> masked = texts.stream().map(Secrets::mask).toList();
+        if (!String.join("", masked).equals(Secrets.mask(String.join("", texts))))
             return Collections.nCopies(packets.size(), HIDDEN);
         return masked.stream().map(Payloads::escape).toList();
-    }
-
-    /** The text has one character for each byte. */
-    private static String mask(String text) {
-        List<String> secrets = Secrets.known().stream()
-                .map(secret -> new String(secret.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1))
-                .toList();
-        return Secrets.mask(Secrets.maskValues(text, secrets));
     }
 
     private static String escape(String text) {

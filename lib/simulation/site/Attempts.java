@@ -13,7 +13,6 @@ import kit.Result;
 import kit.Unchecked;
 import kit.Verdict;
 import kit.cli.CommandText;
-import kit.text.SecretFiles;
 import simulation.Outcome;
 import simulation.Simulation;
 import simulation.kernel.Ending;
@@ -105,7 +104,6 @@ final class Attempts implements AutoCloseable {
 
     private void copyFiles(Sandbox box) throws IOException {
         files.copy(box.outerPath(InnerJvm.RUN_FOLDER.resolve(c.header().name())), c.folder());
-        SecretFiles.maskBelow(c.folder());
     }
 
     private Attempt conclude(Outcome outcome, CaseEvents events, Sandbox box, long schedulerSeed) {

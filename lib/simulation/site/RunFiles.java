@@ -11,8 +11,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import kit.Leftovers;
 import kit.Unchecked;
+import kit.text.MaskedFiles;
 
-/** Copies a case's folder out of the sandbox, and replaces the inner run folder in its texts by the outer one. */
+/** Copies a case's folder out of the sandbox. It masks secrets, and replaces the inner run folder by the outer one. */
 record RunFiles(Path outerRun) {
     private static final long LARGEST_TEXT_BYTES = 64 << 20;
     private static final Pattern CASE_FILE = Pattern.compile(InnerJvm.RUN_FOLDER + "(/[^/\\s\"]+/(nodes/|data/)?)");
@@ -46,10 +47,16 @@ record RunFiles(Path outerRun) {
             Path target = to.resolve(rename.apply(name));
             boolean isFile = Files.isRegularFile(source, LinkOption.NOFOLLOW_LINKS);
             if (Files.isDirectory(source, LinkOption.NOFOLLOW_LINKS)) Files.createDirectories(target);
-            else if (isFile && !name.startsWith(DATA) && Files.size(source) <= LARGEST_TEXT_BYTES)
-                Files.write(target, translated(source));
+            else if (isFile && !name.startsWith(DATA)) copyMasked(source, target);
             else if (isFile || Files.isSymbolicLink(source))
                 Unchecked.quietly(() -> Files.copy(source, target, LinkOption.NOFOLLOW_LINKS));
+        }
+    }
+
+    private void copyMasked(Path source, Path target) throws IOException {
+        try (var out = MaskedFiles.open(target)) {
+            if (Files.size(source) <= LARGEST_TEXT_BYTES) out.write(translated(source));
+            else Files.copy(source, out);
         }
     }
 

@@ -28,6 +28,7 @@ import kit.UsageError;
 import kit.cli.CommandText;
 import kit.text.Json;
 import kit.text.ResultFile;
+import kit.text.SecretWords;
 import kit.text.Secrets;
 import org.apache.commons.lang3.exception.ExceptionUtils;
 import simulation.machine.RunInputs;
@@ -128,13 +129,13 @@ public record SavedRun(
         boolean isBundled =
                 c.header().file().toAbsolutePath().startsWith(c.repository().cases());
         var first = Stream.of(isBundled ? c.header().name() : file.toString(), "--seed", String.valueOf(c.seed()));
-        return Stream.of(
+        List<String> arguments = Stream.of(
                         first,
                         c.flagsWithout().stream(),
                         c.options().simulation().variables().stream().flatMap(name -> Stream.of("--pass-env", name)))
                 .flatMap(words -> words)
-                .map(Secrets::mask)
                 .toList();
+        return SecretWords.of(arguments).masked();
     }
 
     static Map<String, String> startOf(Sandbox box) {

@@ -9,7 +9,6 @@ import java.util.UUID;
 import kit.Case;
 import kit.SetupError;
 import kit.Unchecked;
-import kit.text.Secrets;
 import org.apache.iggy.identifier.StreamId;
 import systems.kafka.OneBroker;
 import systems.kafka.SharedBroker;
@@ -73,7 +72,6 @@ final class Broker implements AutoCloseable {
 
     /** Pipelines of other cases may be on the same server: each has a stream of its own. */
     private static Broker stream(Case c, IggyAddress server) {
-        Secrets.keep(server.password());
         new IggySession(server).close(); // an error now, and not in the log of a process
         String stream = fresh();
         c.note("log: stream " + stream + " of " + server + " (as given)");

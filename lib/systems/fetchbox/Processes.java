@@ -17,7 +17,6 @@ import kit.Skipped;
 import kit.Together;
 import kit.Unchecked;
 import kit.UsageError;
-import kit.text.Secrets;
 import systems.products.ReferenceServer;
 import systems.s3.WatchedBucket;
 import systems.service.Service;
@@ -103,7 +102,7 @@ final class Processes implements AutoCloseable {
         config.set("server", "bind_addr", first.address()).set("telemetry", "metrics_addr", first.at(METRICS))
             .set("server", "fjall_path", first.folder().resolve("ledger").toString());
         Path shown = c.workspace().file("nodes").resolve("fetchbox.toml");
-        Unchecked.run(() -> Files.writeString(shown, Secrets.mask(config.toml())));
+        Unchecked.run(() -> Files.writeString(shown, config.toml()));
     }
 
     private Map<String, String> environment(ServicePlace node) {

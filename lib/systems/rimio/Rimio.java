@@ -27,7 +27,6 @@ import kit.Case;
 import kit.Options;
 import kit.Skipped;
 import kit.Unchecked;
-import kit.text.Secrets;
 import systems.etcd.Etcd;
 import systems.products.ReferenceServer;
 import systems.redis.OwnRedis;
@@ -228,15 +227,13 @@ public final class Rimio {
     }
 
     private RimioNode node(Deployment deployment, Program program, RimioConfig config, RimioConfig.Member member, Port port) {
-        Path shown = c.workspace().file("nodes").resolve(member.id() + ".yaml");
+        Path file = c.workspace().file("nodes").resolve(member.id() + ".yaml");
         String yaml = config.yaml(member.id());
-        boolean secret = archiveBucket.isPresent() || !Secrets.mask(yaml).equals(yaml);
-        Path file = secret ? member.disk().resolveSibling("node.yaml") : shown; // credentials do not stay with the run
         UnaryOperator<List<String>> line = words -> program.with(withFlags(words));
         var start = line.apply(profile.arguments(file.toString(), member.id(), false));
         var process = deployment.add(member.id(),
             _ -> Launch.of(start).onPorts(List.of(port)).withEnvironment(environment(member, yaml)));
-        var node = new RimioNode(c, profile, process, member, file, shown, line, Optional.ofNullable(relays.get(member.id())));
+        var node = new RimioNode(c, profile, process, member, file, line, Optional.ofNullable(relays.get(member.id())));
         node.configure(config);
         return deployment.manage(NodeGroup.NODE, node);
     }

@@ -21,7 +21,6 @@ import java.util.stream.Stream;
 import kit.Case;
 import kit.SetupError;
 import kit.Unchecked;
-import kit.text.Secrets;
 import systems.s3.S3Bucket;
 import systems.s3.S3Sdk;
 
@@ -37,7 +36,6 @@ public final class RimioNode extends BreakableNode {
     private final Profile profile;
     private final RimioConfig.Member member;
     private final Path configFile;
-    private final Path shownFile;
     private final UnaryOperator<List<String>> line;
     private final Optional<Relay> relay;
     private Http http;
@@ -45,14 +43,13 @@ public final class RimioNode extends BreakableNode {
     /** Made when it is first asked for, which costs a second. */
     private S3Sdk sdk;
 
-    /** @param relay by which the other nodes reach it; @param shownFile what the run keeps of its configuration, without secrets; @param line makes a whole command line of the arguments of the server's program */
-    RimioNode(Case c, Profile profile, Node process, RimioConfig.Member member, Path configFile, Path shownFile, UnaryOperator<List<String>> line, Optional<Relay> relay) {
+    /** @param relay by which the other nodes reach it; @param line makes a whole command line of the arguments of the server's program */
+    RimioNode(Case c, Profile profile, Node process, RimioConfig.Member member, Path configFile, UnaryOperator<List<String>> line, Optional<Relay> relay) {
         super(c, process);
         this.relay = relay;
         this.profile = profile;
         this.member = member;
         this.configFile = configFile;
-        this.shownFile = shownFile;
         this.line = line;
         connect();
     }
@@ -71,14 +68,11 @@ public final class RimioNode extends BreakableNode {
     /** Rewrites this node's own configuration file; it counts from the next start on. */
     public void configure(RimioConfig config) {
         write(configFile, config.yaml(id()));
-        String unescaped = config.yaml(id()).replaceAll("\\\\(.)", "$1"); // else a secret with a quote would show
-        if (!shownFile.equals(configFile)) write(shownFile, Secrets.mask(unescaped));
     }
 
-    /** Ends what this node has open, and forgets a configuration that may hold secrets. */
+    /** Ends what this node has open. */
     void close() {
         closeClients();
-        if (!shownFile.equals(configFile)) configFile.toFile().delete();
     }
 
     private static void write(Path file, String text) { Unchecked.run(() -> Files.writeString(file, text)); }

@@ -27,9 +27,8 @@ class ExcerptTest {
                 "qz-second-line"
             })
     void aSecretIsMaskedInEachForm(String form) {
-        assertThat(
-                Secrets.mask("[" + form + "]", Secrets.values(Map.of("A_SECRET", "qz\"é<'x\r\nqz-second-line"))),
-                is("[***]"));
+        Secrets.keepVariables(Map.of("A_SECRET", "qz\"é<'x\r\nqz-second-line"));
+        assertThat(Secrets.mask("[" + form + "]"), is("[***]"));
     }
 
     @Test

@@ -77,7 +77,8 @@ class SecretCopiesTest {
         String key = "-----BEGIN PRIVATE KEY-----\nabc\n-----END PRIVATE KEY-----";
         SecretCopies.copyData(Files.writeString(from, KNOWN + "," + key + ";"), to);
         assertThat(Files.readString(to), is("*".repeat(KNOWN.length()) + "," + "*".repeat(key.length()) + ";"));
-        assertThat(SecretCopies.copyData(Files.writeString(from, "\0" + KNOWN), to), is(Outcome.NOT_SEARCHED));
+        assertThat(SecretCopies.copyData(Files.writeString(from, "\0" + KNOWN), to), is(Outcome.LEFT_OUT));
+        assertThat(SecretCopies.copyData(Files.writeString(from, "\0--password unknown"), to), is(Outcome.UNCHANGED));
         assertThat(Files.mismatch(from, to), is(-1L));
     }
 

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
 class SecretsTest {
-    private static String mask(String text) { return Secrets.mask(text, List.of()); }
+    private static String mask(String text) { return Secrets.mask(text); }
 
     @Test void passwordsInUrls() {
         assertThat(mask("redis: redis://me:geheim@h:6379 (given)"), is("redis: redis://me:***@h:6379 (given)"));
@@ -58,9 +58,8 @@ class SecretsTest {
     }
 
     @Test void valuesOfTellingVariables() {
-        List<String> values = Secrets.values(Map.of("RIMIO_S3_SECRET_ACCESS_KEY", "AKIAxyz", "MY_TOKEN", "ab", "HOME", "/srv/home"));
-        assertThat(values, contains("AKIAxyz", "QUtJQXh5eg"));
-        assertThat(Secrets.mask("signed with AKIAxyz in /srv/home", values), is("signed with *** in /srv/home"));
+        Secrets.keepVariables(Map.of("RIMIO_S3_SECRET_ACCESS_KEY", "AKIAxyz", "MY_TOKEN", "ab", "HOME", "/srv/home"));
+        assertThat(Secrets.mask("ab signed with AKIAxyz (QUtJQXh5eg) in /srv/home"), is("ab signed with *** (***) in /srv/home"));
     }
 
     @Test void valuesThatWereTold() {
