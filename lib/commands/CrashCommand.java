@@ -112,8 +112,8 @@ public final class CrashCommand implements Subcommand {
 
     @Override
     public int execute(ParseResult parsed, PrintStream out, PrintStream err) {
-        Secrets.keepArguments(command);
         List<String> words = parsed.originalArgs();
+        Secrets.keepArguments(words);
         String again = FailureText.again(
                 CommandText.command("crash"),
                 parsed.hasMatchedOption("--seed") ? 0 : seed,

@@ -12,6 +12,7 @@ import java.util.OptionalInt;
 import java.util.stream.Stream;
 import kit.Case;
 import kit.UsageError;
+import kit.text.Secrets;
 
 /**
  * Runs a command in a copy of a folder, and a check in each state that a crash could leave
@@ -38,6 +39,7 @@ public final class CrashTest {
     /** A shell command that must exit with 0. The file {@code $PRINTED} has the standard output before the crash. */
     public CrashTest check(String shellCommand) {
         requireNoCheck();
+        Secrets.keepAssignments(shellCommand);
         settings.shellCheck = Optional.of(shellCommand);
         return this;
     }
@@ -55,6 +57,7 @@ public final class CrashTest {
 
     /** A shell command that repairs the folder before each check. It must exit with 0, and is crashed, too. */
     public CrashTest recover(String shellCommand) {
+        Secrets.keepAssignments(shellCommand);
         settings.recovery = Optional.of(shellCommand);
         return this;
     }

@@ -27,6 +27,7 @@ import kit.SetupError;
 import kit.Unchecked;
 import kit.UsageError;
 import kit.cli.CommandText;
+import kit.text.MaskedFiles;
 import kit.text.Secrets;
 import kit.verdict.KitFailure;
 
@@ -149,7 +150,8 @@ public record CommandRun(Case c, Settings settings) {
             return;
         }
         lines.stream().limit(MAX_LISTED_LINES).forEach(c::announce);
-        Path all = Unchecked.get(() -> Files.write(c.workspace().file("unsafe-files.txt"), lines));
+        Path all = c.workspace().file("unsafe-files.txt");
+        Unchecked.run(() -> MaskedFiles.write(all, lines));
         if (lines.size() > MAX_LISTED_LINES) c.announce("and " + (lines.size() - MAX_LISTED_LINES) + " more in " + all);
         throw new Inconclusive("a crash may lose or damage the listed files; give a check to see whether it matters");
     }

@@ -7,7 +7,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
 import kit.Case;
 import kit.Repository;
 import kit.Unchecked;
@@ -15,7 +14,7 @@ import kit.cli.CommandText;
 import kit.cli.FailureText;
 import kit.text.Json;
 import kit.text.ResultFile;
-import kit.text.Secrets;
+import kit.text.SecretWords;
 
 /** Saves the means to repeat a finding. A check in Java cannot be saved: its own test is the case. */
 record Reproducers(Case c, Settings settings, List<String> command) {
@@ -87,11 +86,11 @@ record Reproducers(Case c, Settings settings, List<String> command) {
 
     private List<String> calls() {
         List<String> calls = new ArrayList<>();
-        calls.add("CrashTest.of(c, Path.of(" + literal(lastingFolder().toString()) + "))");
-        settings.recovery.ifPresent(line -> calls.add("recover(" + literal(line) + ")"));
-        calls.add("check(" + literal(settings.shellCheck.orElseThrow()) + ")");
+        calls.add("CrashTest.of(c, Path.of(" + literals(List.of(lastingFolder().toString())) + "))");
+        settings.recovery.ifPresent(line -> calls.add("recover(" + shellLine(line) + ")"));
+        calls.add("check(" + shellLine(settings.shellCheck.orElseThrow()) + ")");
         if (!settings.faults.equals(Settings.ALL_FAULTS)) calls.add("faults(" + literals(settings.faults) + ")");
-        if (!settings.disk.equals(Settings.DEFAULT_DISK)) calls.add("disk(" + literal(settings.disk) + ")");
+        if (!settings.disk.equals(Settings.DEFAULT_DISK)) calls.add("disk(" + Json.line(settings.disk) + ")");
         settings.checkTimeout.ifPresent(
                 limit -> calls.add("checkTimeout(Duration.ofMillis(" + limit.toMillis() + "L))"));
         if (!settings.allowed.isEmpty()) calls.add("allow(" + literals(settings.allowed) + ")");
@@ -102,13 +101,16 @@ record Reproducers(Case c, Settings settings, List<String> command) {
         return calls;
     }
 
-    private String literals(List<String> words) {
-        return words.stream().map(this::literal).collect(Collectors.joining(", "));
+    private static String literals(List<String> words) {
+        return String.join(", ", expressions(words));
     }
 
-    private String literal(String text) {
-        String masked = Secrets.mask(text);
-        if (!masked.equals(text)) c.note("the saved case has *** in place of a secret; pass that by a variable");
-        return Json.line(masked);
+    private static String shellLine(String line) {
+        return expressions(List.of("-c", line)).getLast();
+    }
+
+    /** The saved case reads each secret from a variable. */
+    private static List<String> expressions(List<String> words) {
+        return SecretWords.of(words).withVariables(Json::line, name -> "c.options().secret(\"" + name + "\")", " + ");
     }
 }

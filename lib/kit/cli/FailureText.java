@@ -41,9 +41,9 @@ public final class FailureText {
     public static String again(String start, long seed, List<String> flags) {
         UnaryOperator<String> variable = name -> "\"${" + name + ":?}\"";
         StringBuilder line = new StringBuilder(start.contains("'") ? start
-            : SecretWords.of(List.of(start)).withVariables(part -> part, variable).getFirst());
+            : SecretWords.of(List.of(start)).withVariables(part -> part, variable, "").getFirst());
         if (seed != 0) line.append(" --seed ").append(seed);
-        for (String flag : SecretWords.of(flags).withVariables(CommandText::quoted, variable)) line.append(' ').append(flag);
+        for (String flag : SecretWords.of(flags).withVariables(CommandText::quoted, variable, "")) line.append(' ').append(flag);
         return Secrets.mask(line.toString());
     }
 

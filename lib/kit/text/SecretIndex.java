@@ -6,7 +6,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import kit.text.SecretForms.Form;
 import kit.text.SecretForms.Kind;
@@ -133,22 +133,22 @@ final class SecretIndex {
         return merged;
     }
 
-    String replace(String text, Scope scope, Function<String, String> replacement) {
-        return replace(text, find(text, scope), between -> between, replacement);
+    String replace(String text, Scope scope, UnaryOperator<String> replacement) {
+        List<Span> spans = find(text, scope);
+        return spans.isEmpty() ? text : String.join("", parts(text, spans, between -> between, replacement));
     }
 
     /** Maps the text between the spans, and the text in each. */
-    static String replace(
-            String text, List<Span> spans, Function<String, String> between, Function<String, String> within) {
-        if (spans.isEmpty()) return between.apply(text);
-        var result = new StringBuilder();
+    static List<String> parts(
+            String text, List<Span> spans, UnaryOperator<String> between, UnaryOperator<String> within) {
+        List<String> parts = new ArrayList<>();
         int from = 0;
         for (Span span : spans) {
-            if (from < span.start) result.append(between.apply(text.substring(from, span.start)));
-            result.append(within.apply(text.substring(span.start, span.end)));
+            if (from < span.start) parts.add(between.apply(text.substring(from, span.start)));
+            parts.add(within.apply(text.substring(span.start, span.end)));
             from = span.end;
         }
-        if (from < text.length()) result.append(between.apply(text.substring(from)));
-        return result.toString();
+        if (from < text.length() || text.isEmpty()) parts.add(between.apply(text.substring(from)));
+        return parts;
     }
 }

@@ -5,7 +5,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -106,8 +106,9 @@ public final class SecretWords {
     /** The words with stars in place of secrets. An ordinary word stays where it is not given as a secret. */
     public List<String> masked() {
         return IntStream.range(0, words.size())
-                .mapToObj(i -> SecretIndex.replace(
+                .mapToObj(i -> SecretIndex.parts(
                         words.get(i), SecretIndex.merged(inlineSpans(i)), Secrets::maskIdentifier, _ -> Secrets.MASK))
+                .map(parts -> String.join("", parts))
                 .toList();
     }
 
@@ -116,21 +117,18 @@ public final class SecretWords {
      *
      * @param literal writes a part without secrets
      * @param variable writes the reference to a variable, given its name
+     * @param joint stands between the parts of a word
      */
-    public List<String> withVariables(Function<String, String> literal, Function<String, String> variable) {
+    public List<String> withVariables(UnaryOperator<String> literal, UnaryOperator<String> variable, String joint) {
         Map<String, String> variables = variablesByValue();
+        UnaryOperator<String> secret = value ->
+                variables.containsKey(value) ? variable.apply(variables.get(value)) : literal.apply(Secrets.MASK);
         List<String> written = new ArrayList<>();
         for (int i = 0; i < words.size(); i++) {
-            String word = words.get(i);
             List<Span> spans = inlineSpans(i);
-            spans.addAll(Secrets.index().find(word, Scope.TEXT));
-            written.add(SecretIndex.replace(
-                    word,
-                    SecretIndex.merged(spans),
-                    literal,
-                    value -> variables.containsKey(value)
-                            ? variable.apply(variables.get(value))
-                            : literal.apply(Secrets.MASK)));
+            spans.addAll(Secrets.index().find(words.get(i), Scope.TEXT));
+            written.add(
+                    String.join(joint, SecretIndex.parts(words.get(i), SecretIndex.merged(spans), literal, secret)));
         }
         return written;
     }
@@ -139,7 +137,10 @@ public final class SecretWords {
     private Map<String, String> variablesByValue() {
         Map<String, String> variables = Secrets.variablesByValue();
         inline.forEach((value, name) -> variables.merge(value, name, (known, _) -> known.isEmpty() ? name : known));
-        variables.keySet().removeIf(value -> words.stream().noneMatch(word -> word.contains(value)));
+        variables
+                .entrySet()
+                .removeIf(secret -> secret.getValue().isEmpty()
+                        && words.stream().noneMatch(word -> word.contains(secret.getKey())));
         Map<String, Integer> uses = new HashMap<>();
         variables.replaceAll((value, given) -> {
             String name = given.isEmpty() ? exportedAs(value) : SecretNames.variable(given);

@@ -230,4 +230,17 @@ class CommandRunTest {
         assertThat(shown, allOf(containsString("key ***"), not(containsString(secret))));
         assertThat(Files.readString(trial.saved("found_crash.java")), not(containsString(secret)));
     }
+
+    @Test
+    void aSavedCaseReadsThePasswordOfItsCheckFromAVariable() throws IOException {
+        String shown = trial.expect(
+                FAIL,
+                test -> test.check("export DB_PASS=only-in-the-check; echo $DB_PASS; " + OLD_OR_NEW)
+                        .faults("kill")
+                        .run("sh", "-c", "echo new >f"));
+        assertThat(shown, not(containsString("only-in-the-check")));
+        assertThat(
+                Files.readString(trial.saved("found_crash.java")),
+                containsString("check(\"export DB_PASS=\" + c.options().secret(\"DB_PASS\") + \"; echo"));
+    }
 }
