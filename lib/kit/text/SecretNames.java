@@ -4,6 +4,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import org.apache.commons.lang3.StringUtils;
 
 /** Decides by the name of a variable or an option whether its value is a secret. */
 final class SecretNames {
@@ -39,7 +40,10 @@ final class SecretNames {
 
     /** The name as that of a variable: {@code --db-password} is {@code DB_PASSWORD}. */
     static String variable(String name) {
-        return name.replaceFirst("^-+", "").replace('-', '_').replace('.', '_').toUpperCase(Locale.ROOT);
+        return StringUtils.stripStart(name, "-")
+                .replace('-', '_')
+                .replace('.', '_')
+                .toUpperCase(Locale.ROOT);
     }
 
     static boolean isReserved(String value) {

@@ -4,6 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -54,9 +55,15 @@ public final class Secrets {
     private static synchronized void reset() {
         VARIABLES.clear();
         index = SecretIndex.EMPTY;
-        System.getenv().forEach((name, value) -> {
-            if (SecretNames.isSecret(name, value)) add(name, value);
-        });
+        System.getenv().forEach((name, value) -> inVariable(name, value, Secrets::add));
+    }
+
+    /** Whatever its name, a variable may hold a URL or the parameters of one. */
+    private static void inVariable(String name, String value, BiConsumer<String, String> found) {
+        if (SecretNames.isSecret(name, value)) found.accept(name, value);
+        if (value.contains("://")) of(value).forEach(password -> found.accept("", password));
+        else if (value.contains("="))
+            PARAMETER.matcher("?" + value).results().forEach(parameter -> found.accept("", parameter.group(2)));
     }
 
     /** Returns whether it is new. */
@@ -87,7 +94,7 @@ public final class Secrets {
     /** Keeps the secrets among the variables that a server is given. */
     public static void keepVariables(Map<String, String> variables) {
         variables.forEach((name, value) -> {
-            if (value != null && SecretNames.isSecret(name, value)) keep(name, value);
+            if (value != null) inVariable(name, value, Secrets::keep);
         });
     }
 

@@ -8,6 +8,7 @@ import java.util.Optional;
 import kit.Case;
 import kit.TextFile;
 import kit.Unchecked;
+import kit.text.MaskedFiles;
 
 /**
  * A Redis that nobody named and that may answer at its usual address. It is used if it is nearly empty and as others are; the
@@ -29,7 +30,7 @@ final class FoundRedis {
                 if (!decided.isEmpty() && !decided.equals(USED)) return Optional.of(decided);
                 RedisLook look = RedisLook.at(url, LIMIT_MS);
                 Optional<String> objection = decided.isEmpty() ? look.refusal().or(look::burden) : look.refusal();
-                Files.writeString(file, objection.orElse(USED));
+                MaskedFiles.write(file, objection.orElse(USED));
                 return objection;
             }
         });

@@ -18,7 +18,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import kit.cleanup.CommandEnd;
 import kit.text.Json;
+import kit.text.Secrets;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -173,5 +175,15 @@ class ServerSignalsTest {
             })
     void theSignalsOfFaultsAreNoReports(String line) throws IOException {
         assertThat(signals.newReports("n1", append(line + "\n")), is(empty()));
+    }
+
+    @Test
+    void aPanicIsFoundAlsoIfThatWordIsASecret() throws IOException {
+        Secrets.keep("panic");
+        try {
+            assertThat(signals.newReports("n1", append("panic: index out of range\n")), hasSize(1));
+        } finally {
+            CommandEnd.forget();
+        }
     }
 }

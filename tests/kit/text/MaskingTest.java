@@ -129,6 +129,14 @@ class MaskingTest {
     }
 
     @Test
+    void aVariableOfAnyNameMayHoldAUrlWithAPassword() {
+        Secrets.keepVariables(Map.of(
+                "DATABASE_URL", "postgres://someone:of-a-user@host/db",
+                "DATABASE_PARAMETERS", "sslpassword=of-a-file&sslkey=client.pk8"));
+        assertThat(Secrets.mask("someone of-a-user of-a-file client.pk8"), is("someone *** *** client.pk8"));
+    }
+
+    @Test
     void aShortWordOrNumberIsMaskedOnlyAsAWhole() {
         List.of("test", "1234").forEach(Secrets::keep);
         String others = "latest tests 912345 0.1234 1234.5 ";

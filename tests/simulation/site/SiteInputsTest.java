@@ -17,6 +17,7 @@ import kit.Header;
 import kit.Options;
 import kit.Repository;
 import kit.UsageError;
+import kit.text.Secrets;
 import org.apache.commons.lang3.StringUtils;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -92,6 +93,15 @@ class SiteInputsTest {
                 .map(name -> RunFiles.ofRun("run3", Path.of(name)).toString())
                 .toList();
         assertThat(names, contains("", "nodes", "run3-case.log", "nodes/run3-n1.log", "data/run3-n1/data/wal"));
+    }
+
+    @Test
+    void aLogIsMaskedAsItLeavesTheSandbox() throws IOException {
+        Secrets.keep("of-the-sandbox");
+        Path inner = Files.createDirectory(folder.resolve("inner"));
+        Files.writeString(inner.resolve("n1.log"), "login of-the-sandbox");
+        new RunFiles(folder).copy(inner, folder.resolve("outer"));
+        assertThat(Files.readString(folder.resolve("outer/n1.log")), is("login ***"));
     }
 
     private static SavedRun runThatRead(Map<String, String> files) {
