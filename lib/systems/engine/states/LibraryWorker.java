@@ -2,7 +2,6 @@ package systems.engine.states;
 
 import crash.record.Recorder;
 import crash.record.Recording;
-import crash.record.RecordingFailure;
 import crash.state.CrashState;
 import crash.state.Failure;
 import crash.state.Plan;
@@ -95,11 +94,13 @@ final class LibraryWorker implements Worker<Promises> {
         return new Run<>(new Plan(settings, workload.operations), origin, recorded, promises, violations);
     }
 
-    /** A crash state would lack such a file, or get its latest content. */
+    /** A crash state would lack such a file or get its latest content, and no live crash would affect it. */
     private void requireOneFolder(Location location) {
         for (String file : recorder.syncedOutside())
             if (location.isBeside(file))
-                throw RecordingFailure.unsupported("it syncs " + file + ", which is outside its folder");
+                throw new SetupError(library.driver.own().name() + " syncs " + file
+                        + ", which is outside the folder that open gets ({data}). Crashes act only on that"
+                        + " folder, so put the store into a subfolder of it");
     }
 
     /** The opening after an interrupted creation is still a creation. */

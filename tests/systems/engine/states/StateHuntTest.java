@@ -143,9 +143,9 @@ class StateHuntTest {
     }
 
     @Test
-    void aStoreWithAFileBesideItsFolderIsNotJudged() throws IOException {
+    void aStoreWithAFileBesideItsFolderIsRefused() throws IOException {
         writeDriver("syncs-beside-its-folder", "");
-        assertThat(replay("crash-state kill", Verdict.SKIP).reason(), containsString(".hot"));
+        assertThat(replay("crash-state kill", Verdict.ERROR).reason(), containsString(".hot"));
     }
 
     @Test
