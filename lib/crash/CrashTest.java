@@ -9,7 +9,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.stream.Stream;
 import kit.Case;
 import kit.UsageError;
 import kit.text.Secrets;
@@ -103,8 +102,7 @@ public final class CrashTest {
      * TCP ports. No crash affects what they do there.
      */
     public CrashTest allow(String... pathsOrPorts) {
-        settings.allowed = Stream.concat(settings.allowed.stream(), Stream.of(pathsOrPorts))
-                .toList();
+        List.of(pathsOrPorts).forEach(settings::allow);
         return this;
     }
 

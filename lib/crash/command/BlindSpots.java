@@ -2,10 +2,28 @@ package crash.command;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.function.Supplier;
 import kit.Case;
 
 /** Keeps a command from passing if its crash states do not cover all that it did. */
 record BlindSpots(Case c, Settings settings, Surroundings surroundings) {
+    /** An allowed daemon sees the real folder. Without one, a change there is the user's own, such as an edit. */
+    Sandbox.Recorded watchFolder(Supplier<Sandbox.Recorded> recording) {
+        if (settings.allowed.isEmpty()) return recording.get();
+        Map<Path, FileTime> before = settings.folder.times();
+        Sandbox.Recorded recorded = recording.get();
+        settings.folder.times().entrySet().stream()
+                .filter(entry -> !entry.getValue().equals(before.get(entry.getKey())))
+                .map(Map.Entry::getKey)
+                .max(Comparator.naturalOrder())
+                .ifPresent(path -> c.untested("another process changed the real " + path
+                        + " during the command; if that was an allowed daemon, start it within the command instead"));
+        return recorded;
+    }
+
     void report(Sandbox.Recorded recorded) {
         recorded.syncedOutside().stream()
                 .map(Path::of)

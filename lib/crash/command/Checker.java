@@ -1,10 +1,12 @@
 package crash.command;
 
 import crash.command.Sandbox.Role;
+import crash.record.FileWatch;
 import crash.state.Violation;
 import disk.Image;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 import kit.Unchecked;
 
 /**
@@ -43,6 +45,22 @@ record Checker(Settings settings, Sandboxes sandboxes, Duration timeout, boolean
         return sandboxes.use(sandbox -> {
             sandbox.load(image, printed);
             return runCheck(sandbox, printed);
+        });
+    }
+
+    /** Whether the shell commands succeed without a look at {@code $PRINTED}, and so with any output. */
+    boolean holdsWithAnyOutput(Image image) {
+        return sandboxes.use(sandbox -> {
+            sandbox.load(image, Printed.NOTHING);
+            FileWatch printed = sandbox.watchPrinted();
+            BiPredicate<Role, String> succeeds =
+                    (role, line) -> sandbox.run(role, Sandbox.shell(line), timeout, guardsReads, printed)
+                            .succeeded();
+            return settings.recovery
+                            .map(line -> succeeds.test(Role.RECOVERY, line))
+                            .orElse(true)
+                    && succeeds.test(Role.CHECK, settings.shellCheck.orElseThrow())
+                    && !printed.wasUsed();
         });
     }
 

@@ -99,25 +99,26 @@ public record CommandRun(Case c, Settings settings) {
     }
 
     private UsageError readOnly(String path) {
-        return new UsageError(
-                "the program tried to change " + path + ", which is outside the copy of " + settings.folder.path()
-                        + "\n"
-                        + "To test that file, choose a folder that contains it, and use its path there. To really"
-                        + " change it, pass --allow with it or its folder.");
+        return new UsageError("""
+            the program tried to change %s, which is outside the copy of %s
+            To test that file, choose a folder that contains it, and use its path there.
+            To really change it, pass --allow with it or its folder.\
+            """.formatted(path, settings.folder.path()));
     }
 
     private Run<Printed> record(Sandboxes sandboxes, List<String> command) {
         SourceFolder folder = settings.folder;
         Disk disk = Disk.of(sandboxes.initialImage(), settings.rules());
         Duration limit = Collections.max(List.of(MIN_COMMAND_TIMEOUT, settings.timeLimit));
+        var blindSpots = new BlindSpots(c, settings, sandboxes.surroundings());
         Sandbox.Recorded recorded = sandboxes.use(sandbox -> {
             sandbox.load(disk.visible(), Printed.NOTHING);
-            return sandbox.record(Sandbox.Role.COMMAND, command, disk, limit);
+            return blindSpots.watchFolder(() -> sandbox.record(Sandbox.Role.COMMAND, command, disk, limit));
         });
         if (!recorded.exit().succeeded())
             throw new UsageError(
                     recorded.exit().describe("command") + "\nIt must exit with 0 within " + limit.toSeconds() + " s.");
-        new BlindSpots(c, settings, sandboxes.surroundings()).report(recorded);
+        blindSpots.report(recorded);
         if (recorded.recording().events().stream().noneMatch(CommandRun::isChange))
             throw new Inconclusive("the command changed nothing in " + folder.path() + ". Its standard input is"
                     + " empty; for redirections and pipes, use sh -c 'COMMAND < IN > OUT'");

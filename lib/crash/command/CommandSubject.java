@@ -28,10 +28,18 @@ final class CommandSubject implements Subject<Printed> {
     private final Checker checker;
     private final Map<Input, Optional<Violation>> outcomes = new ConcurrentHashMap<>();
     private final Set<String> repeatableAnomalies = ConcurrentHashMap.newKeySet();
+    /** The hashes of the images that pass with any output. */
+    private final Set<Long> passedImages = ConcurrentHashMap.newKeySet();
+
+    private volatile boolean mayIgnoreOutput;
 
     CommandSubject(Run<Printed> run, Checker checker) {
         this.run = run;
         this.checker = checker;
+        mayIgnoreOutput = checker.settings()
+                .shellCheck
+                .filter(line -> !line.contains(Printed.VARIABLE))
+                .isPresent();
     }
 
     @Override
@@ -84,6 +92,15 @@ final class CommandSubject implements Subject<Printed> {
         return outcome;
     }
 
+    /** Most checks ignore the output, and one run then stands for all its versions. */
+    private boolean passesWithAnyOutput(Image image, int versions) {
+        if (versions > 1 && mayIgnoreOutput && !passedImages.contains(image.hash())) {
+            if (checker.holdsWithAnyOutput(image)) passedImages.add(image.hash());
+            else mayIgnoreOutput = false;
+        }
+        return passedImages.contains(image.hash());
+    }
+
     private static List<Integer> lengthsToCheck(List<Printed> outputs) {
         List<Integer> lengths =
                 outputs.stream().map(Printed::length).distinct().sorted().toList();
@@ -107,6 +124,7 @@ final class CommandSubject implements Subject<Printed> {
             Image image = states.getFirst().image();
             List<Printed> outputs = states.stream().map(Printed::before).toList();
             List<Integer> lengths = lengthsToCheck(outputs);
+            if (!fresh && passesWithAnyOutput(image, lengths.size())) return List.of();
             for (int i = 0; i < states.size(); i++) {
                 if (!lengths.contains(outputs.get(i).length())) continue;
                 Optional<Violation> violation = outcome(image, outputs.get(i));

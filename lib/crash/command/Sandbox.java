@@ -1,6 +1,7 @@
 package crash.command;
 
 import crash.record.ConfinedStart;
+import crash.record.FileWatch;
 import crash.record.Recorder;
 import crash.record.Recording;
 import disk.Disk;
@@ -28,6 +29,7 @@ import kit.os.BindMount;
 import kit.text.Secrets;
 import kit.verdict.KitFailure;
 import trace.PseudoTerminal;
+import trace.TraceListener;
 
 /**
  * A copy of the user's folder, in which one program runs at a time. The copy is mounted over the folder, or else the
@@ -87,6 +89,10 @@ final class Sandbox {
         return List.of("sh", "-c", line);
     }
 
+    FileWatch watchPrinted() {
+        return new FileWatch(printedFile.getFileName().toString());
+    }
+
     Path copy() {
         return copy;
     }
@@ -100,11 +106,11 @@ final class Sandbox {
         });
     }
 
-    Exit run(Role role, List<String> command, Duration limit, boolean guardsReads) {
+    Exit run(Role role, List<String> command, Duration limit, boolean guardsReads, TraceListener... observers) {
         try (Recorder recorder = newRecorder()) {
             var confined = new ConfinedStart(folder.path(), copy, surroundings, guardsReads);
             var start = new Start(role, recorder.guardReads(guardsReads), confined, this::requireShortOutput);
-            return exit(start.run(builder(command), limit));
+            return exit(start.run(builder(command), limit, observers));
         }
     }
 

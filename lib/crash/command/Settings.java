@@ -2,7 +2,9 @@ package crash.command;
 
 import disk.CrashKind;
 import disk.Rules;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -16,12 +18,13 @@ public final class Settings {
     static final List<String> ALL_FAULTS = List.of("kill", "power-loss", "torn-write");
     static final String DEFAULT_DISK = "ext4";
 
+    final List<String> allowed = new ArrayList<>();
+
     public final SourceFolder folder;
     public Optional<String> shellCheck = Optional.empty();
     public Optional<FolderCheck> javaCheck = Optional.empty();
     public Optional<String> recovery = Optional.empty();
     public List<String> faults = ALL_FAULTS;
-    public List<String> allowed = List.of();
     public String disk = DEFAULT_DISK;
     public Duration timeLimit = Duration.ofMinutes(1);
     public Optional<Duration> checkTimeout = Optional.empty();
@@ -33,6 +36,15 @@ public final class Settings {
         this.folder = folder;
     }
 
+    /** Paths become absolute, since a reproducer may run in another directory. */
+    public void allow(String place) {
+        if (place.isBlank()) throw new UsageError("an allowed path or port is empty");
+        allowed.add(
+                place.matches("\\d+|pid:\\d+|@.*")
+                        ? place
+                        : SourceFolder.resolved(Path.of(place)).toString());
+    }
+
     public boolean hasCheck() {
         return shellCheck.isPresent() || javaCheck.isPresent();
     }
@@ -42,7 +54,6 @@ public final class Settings {
         if (kinds().isEmpty()) throw new UsageError("choose at least one of the faults " + ALL_FAULTS);
         if (shellCheck.filter(String::isBlank).isPresent()) throw new UsageError("the check is empty");
         if (recovery.isPresent() && !hasCheck()) throw new UsageError("a recovery needs a check");
-        if (allowed.stream().anyMatch(String::isBlank)) throw new UsageError("an allowed path or port is empty");
         if (jobs < 1) throw new UsageError("the number of jobs must be at least 1");
         if (states.orElse(1) < 1) throw new UsageError("the number of states must be at least 1");
         if (!checkTimeout.map(Duration::isPositive).orElse(true))

@@ -10,15 +10,18 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import kit.Leftovers;
 import kit.Unchecked;
 import kit.UsageError;
 import kit.cli.CommandText;
@@ -118,6 +121,15 @@ public final class SourceFolder {
             }
         }
         return Optional.empty();
+    }
+
+    /** The modification time of each entry. */
+    Map<Path, FileTime> times() {
+        FileTime gone = FileTime.fromMillis(0);
+        return Leftovers.tree(path)
+                .collect(Collectors.toMap(
+                        file -> file,
+                        file -> Unchecked.orElse(gone, () -> Files.getLastModifiedTime(file, NOFOLLOW_LINKS))));
     }
 
     /** The image without this file or folder, if it is inside. */

@@ -5,6 +5,7 @@ import crash.record.ConfinedStart;
 import crash.record.Recorder;
 import crash.record.RecordingFailure;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -12,6 +13,7 @@ import java.util.function.Consumer;
 import kit.Inconclusive;
 import kit.Patience;
 import kit.Unchecked;
+import trace.TraceListener;
 import trace.TracedProcess;
 
 /**
@@ -24,12 +26,13 @@ record Start(Role role, Recorder recorder, ConfinedStart confined, Consumer<Role
     private static final Duration BACKGROUND_LIMIT = Duration.ofSeconds(10);
 
     /** Returns the exit code, or none after the time limit. */
-    OptionalInt run(ProcessBuilder builder, Duration limit) {
+    OptionalInt run(ProcessBuilder builder, Duration limit, TraceListener... observers) {
         var background = new BackgroundWork();
+        List<TraceListener> listeners = new ArrayList<>(List.of(confined, recorder.newListener(), background));
+        listeners.addAll(List.of(observers));
         try {
-            Process process = Unchecked.get(
-                    "cannot start the " + role.noun(),
-                    () -> TracedProcess.start(builder, List.of(confined, recorder.newListener(), background)));
+            Process process =
+                    Unchecked.get("cannot start the " + role.noun(), () -> TracedProcess.start(builder, listeners));
             var patience = Patience.of(limit);
             boolean ended;
             do {
@@ -51,8 +54,8 @@ record Start(Role role, Recorder recorder, ConfinedStart confined, Consumer<Role
         });
         if (busy.isPresent())
             throw new Inconclusive(
-                    "the %s left the process %s at work, and it was killed after %d s; wait for it, or stop it, within the %s"
-                            .formatted(role.noun(), busy.get(), BACKGROUND_LIMIT.toSeconds(), role.noun()));
+                    "the " + role.noun() + " left the process " + busy.get() + " at work, and it was killed" + " after "
+                            + BACKGROUND_LIMIT.toSeconds() + " s; wait for it, or stop it, within the " + role.noun());
     }
 
     private void requireSound() {

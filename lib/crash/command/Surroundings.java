@@ -35,7 +35,7 @@ final class Surroundings implements Confinement {
             "/proc/\\d+/.*|/tmp/hsperfdata_.*" + "|.*/\\.?gnupg/(.*/)?(\\.#lk.*|.*\\.lock|random_seed|S\\..*)");
 
     private static final Pattern OPTIONAL_FILES =
-            Pattern.compile(".*/(__pycache__(/.*)?|\\.wget-hsts)|/run/mount(/.*)?");
+            Pattern.compile(".*/((__pycache__|node-compile-cache)(/.*)?|\\.wget-hsts)|/run/mount(/.*)?");
     /** Name services, system logs, key agents, the display and make's job server. None changes a caller's files. */
     private static final Pattern SERVICES = Pattern.compile(
             "53|/dev/log|/run/(nscd|systemd/(journal|userdb|resolve))/.*"
@@ -48,7 +48,6 @@ final class Surroundings implements Confinement {
     private final Path scratch;
     private final Links links;
     private final List<String> allowed;
-    private final List<Path> allowedPaths;
     private final List<Path> caches;
     private final List<Path> temporary;
     private final List<String> services;
@@ -58,7 +57,6 @@ final class Surroundings implements Confinement {
         this.scratch = scratch;
         this.links = links;
         allowed = settings.allowed;
-        allowedPaths = realPaths(allowed.stream());
         caches = realPaths(Stream.concat(
                 variables(List.of("HOME"))
                         .flatMap(home -> CACHES_IN_HOME.stream().map(name -> home + "/" + name)),
@@ -103,7 +101,7 @@ final class Surroundings implements Confinement {
     }
 
     private boolean isAllowed(Path path) {
-        return allowedPaths.stream().anyMatch(path::startsWith);
+        return allowed.stream().anyMatch(path::startsWith);
     }
 
     private boolean isInCache(Path path) {

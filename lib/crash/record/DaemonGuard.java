@@ -45,7 +45,8 @@ final class DaemonGuard {
 
     private final FolderCopy folder;
     private final Confinement confinement;
-    private final Set<String> ownAbstractNames = new HashSet<>();
+    /** The abstract names and real paths. A client may find a socket before its bind has returned. */
+    private final Set<String> ownSockets = new HashSet<>();
 
     DaemonGuard(FolderCopy folder, Confinement confinement) {
         this.folder = folder;
@@ -61,7 +62,10 @@ final class DaemonGuard {
             case BIND -> {
                 address(call, 1)
                         .filter(address -> address.getShort() == AF_UNIX)
-                        .ifPresent(address -> ownAbstractNames.add(unixName(address)));
+                        .map(DaemonGuard::unixName)
+                        .filter(name -> name.startsWith("\0"))
+                        .ifPresent(ownSockets::add);
+                ChangedPaths.of(new FileCall(FileSyscall.BIND, call)).forEach(ownSockets::add);
                 yield Optional.empty();
             }
             default -> Optional.empty();
@@ -95,12 +99,13 @@ final class DaemonGuard {
 
     private Optional<String> unixDaemon(String name, ThreadFiles files) {
         if (name.startsWith("\0"))
-            return ownAbstractNames.contains(name) ? Optional.empty() : Optional.of("@" + name.replace("\0", ""));
+            return ownSockets.contains(name) ? Optional.empty() : Optional.of("@" + name.replace("\0", ""));
         String path = files.locate(ThreadFiles.WORKING_DIRECTORY, name, true).path();
         return NativeFiles.status(path)
                 .filter(socket -> socket.isSocket() && !confinement.disposable().contains(socket))
                 .filter(_ -> !isInCopy(path))
-                .flatMap(_ -> NativeFiles.realPath(path));
+                .flatMap(_ -> NativeFiles.realPath(path))
+                .filter(real -> !ownSockets.contains(real));
     }
 
     /** Nobody listens on the copy of a socket. Without a mount, the original's path still leads to the real one. */

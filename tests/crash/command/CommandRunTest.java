@@ -11,6 +11,7 @@ import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.allOf;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.is;
+import static org.hamcrest.Matchers.lessThan;
 import static org.hamcrest.Matchers.not;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("long")
 class CommandRunTest {
@@ -81,6 +83,25 @@ class CommandRunTest {
         FolderCheck saved = (folder, printed) -> printed.isEmpty() || Files.exists(folder.resolve("made"));
         String script = "import os; print('saved'); os.mkdir('made')";
         trial.expect(FAIL, test -> test.check(saved).faults("kill").run("python3", "-ESc", script));
+    }
+
+    @Test
+    void aCheckThatIgnoresTheOutputIsNotRepeatedForEachLine() throws IOException {
+        Path runs = trial.root.resolve("runs");
+        trial.expect(
+                PASS,
+                test -> test.allow(runs.toString())
+                        .check("echo >>" + runs + "; " + OLD_OR_NEW)
+                        .faults("kill")
+                        .run("sh", "-c", "for i in $(seq 20); do echo $i; done; echo >>f"));
+        assertThat(Files.readAllLines(runs).size(), is(lessThan(16)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"test -s $PRINTED", "grep -q . $PRINTED"})
+    void aScriptMayReadTheOutput(String wasPrinted) {
+        trial.write("check.sh", "test -e made || ! " + wasPrinted);
+        trial.expect(FAIL, test -> test.check("sh check.sh").faults("kill").run("sh", "-c", "echo saved; mkdir made"));
     }
 
     @Test

@@ -16,12 +16,14 @@ import crash.record.Recorder;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.file.Path;
 import java.util.List;
 import kit.ChildProcess;
+import kit.Unchecked;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -70,6 +72,24 @@ class DaemonsTest {
             try (var client = daemon.accept()) {
                 assertThat(client, is(notNullValue()));
             }
+        }
+    }
+
+    @Test
+    void anAllowedDaemonThatChangesTheFolderIsNoPass() throws Exception {
+        try (var daemon = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            Thread server = Thread.ofPlatform()
+                    .start(() -> Unchecked.run(() -> {
+                        try (var _ = daemon.accept()) {
+                            trial.write("built", "");
+                        }
+                    }));
+            String port = String.valueOf(daemon.getLocalPort());
+            String command = python("create_connection(('127.0.0.1', " + port + ")).recv(1)") + "; " + SAFE_SAVE;
+            assertThat(
+                    trial.expect(INCONCLUSIVE, test -> test.allow(port).run("sh", "-c", command)),
+                    containsString("changed the real " + trial.folder.resolve("built")));
+            server.join();
         }
     }
 

@@ -1,0 +1,41 @@
+package crash.record;
+
+import java.util.List;
+import trace.Syscall;
+import trace.SyscallRule;
+import trace.TraceListener;
+
+/** Notices whether any process opens or looks up a file with a given name. That takes a stop at each open and stat. */
+public final class FileWatch implements TraceListener {
+    private final String name;
+    private volatile boolean wasUsed;
+
+    public FileWatch(String name) {
+        this.name = name;
+    }
+
+    public boolean wasUsed() {
+        return wasUsed;
+    }
+
+    @Override
+    public List<SyscallRule> syscalls() {
+        return FileSyscall.rules(true);
+    }
+
+    @Override
+    public void syscallEntered(Syscall call) {
+        boolean names = FileSyscall.of(call.number()).stream()
+                .flatMap(type -> type.operands.stream())
+                .anyMatch(operand -> operand.pathIn(call).endsWith(name));
+        if (names || !call.thread().program().isAccessible()) wasUsed = true;
+    }
+
+    /** The recorder reports it. */
+    @Override
+    public void denied(String reason) {}
+
+    /** The recorder reports it. */
+    @Override
+    public void failed(Throwable cause) {}
+}
