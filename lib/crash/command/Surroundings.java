@@ -32,7 +32,7 @@ final class Surroundings implements Confinement {
 
     /** A process's own settings, the JVM's counters, and the locks of GnuPG. */
     private static final Pattern RUNTIME_FILES = Pattern.compile(
-            "/proc/\\d+/.*|/tmp/hsperfdata_.*" + "|.*/\\.?gnupg/(.*/)?(\\.#lk.*|.*\\.lock|random_seed|S\\..*)");
+            "/proc/\\d+/.*|/tmp/hsperfdata_.*|.*/\\.?gnupg/(.*/)?(\\.#lk.*|.*\\.lock|random_seed|S\\..*)");
 
     private static final Pattern OPTIONAL_FILES =
             Pattern.compile(".*/((__pycache__|node-compile-cache)(/.*)?|\\.wget-hsts)|/run/mount(/.*)?");

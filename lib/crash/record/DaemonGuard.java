@@ -4,10 +4,13 @@ import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
+import kit.TextFile;
 import kit.Unchecked;
 import kit.os.ProcessTable;
 import kit.os.Sockets;
@@ -60,18 +63,26 @@ final class DaemonGuard {
             case SENDTO -> address(call, SENDTO_ADDRESS).flatMap(address -> daemonAt(address, call, tracer));
             case KILL -> signalledDaemon(call);
             case BIND -> {
-                address(call, 1)
-                        .filter(address -> address.getShort() == AF_UNIX)
-                        .map(DaemonGuard::unixName)
-                        .filter(name -> name.startsWith("\0"))
-                        .ifPresent(ownSockets::add);
-                ChangedPaths.of(new FileCall(FileSyscall.BIND, call)).forEach(ownSockets::add);
+                noteBind(call);
                 yield Optional.empty();
             }
             default -> Optional.empty();
         };
         if (daemon.isPresent() && !confinement.admits(daemon.get()))
             throw new Trespass(Trespass.Kind.DAEMON, daemon.get());
+    }
+
+    /** A program may try to bind a name, and call the running daemon if that fails. */
+    private void noteBind(Syscall call) {
+        Stream<String> abstractName = address(call, 1).stream()
+                .filter(address -> address.getShort() == AF_UNIX)
+                .map(DaemonGuard::unixName)
+                .filter(name -> name.startsWith("\0"));
+        Stream.concat(abstractName, ChangedPaths.of(new FileCall(FileSyscall.BIND, call)))
+                .filter(ownSockets::add)
+                .forEach(name -> call.onReturn(result -> {
+                    if (result.orElse(-1) < 0) ownSockets.remove(name);
+                }));
     }
 
     /** The argument after the address is its length. */
@@ -99,13 +110,21 @@ final class DaemonGuard {
 
     private Optional<String> unixDaemon(String name, ThreadFiles files) {
         if (name.startsWith("\0"))
-            return ownSockets.contains(name) ? Optional.empty() : Optional.of("@" + name.replace("\0", ""));
+            return ownSockets.contains(name) || !isBound(name)
+                    ? Optional.empty()
+                    : Optional.of("@" + name.replace("\0", ""));
         String path = files.locate(ThreadFiles.WORKING_DIRECTORY, name, true).path();
         return NativeFiles.status(path)
                 .filter(socket -> socket.isSocket() && !confinement.disposable().contains(socket))
                 .filter(_ -> !isInCopy(path))
                 .flatMap(_ -> NativeFiles.realPath(path))
                 .filter(real -> !ownSockets.contains(real));
+    }
+
+    private static boolean isBound(String abstractName) {
+        return Unchecked.orElse(
+                true,
+                () -> TextFile.of(Path.of("/proc/net/unix")).contains(" " + abstractName.replace('\0', '@') + "\n"));
     }
 
     /** Nobody listens on the copy of a socket. Without a mount, the original's path still leads to the real one. */

@@ -60,6 +60,24 @@ class DaemonsTest {
     }
 
     @Test
+    void anAbstractSocketIsADaemonOnlyWhileAnotherProcessHasIt() throws Exception {
+        String name = "chr(0) + '" + trial.root + "'";
+        String connect = "socket(AF_UNIX).connect(" + name + ")";
+        trial.expect(PASS, test -> test.run("sh", "-c", python(connect) + "; " + SAFE_SAVE));
+        String bind = "s = socket(AF_UNIX); s.bind(" + name + ")";
+        Process daemon = new ProcessBuilder(
+                        "sh", "-c", python(bind + "; s.listen(); print(flush=True); open(0).read()"))
+                .start();
+        try {
+            assertThat(daemon.inputReader().readLine(), is(""));
+            assertThat(expectRefusal(python(bind) + " || " + python(connect)), containsString("@" + trial.root));
+        } finally {
+            daemon.getOutputStream().close();
+            daemon.waitFor();
+        }
+    }
+
+    @Test
     void aPortIsReachedOnlyIfAllowed() throws IOException {
         try (var daemon = ServerSocketChannel.open()) {
             daemon.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
