@@ -12,8 +12,7 @@ inputs:
   options:
     description: Further options of the runner, separated by spaces.
   min:
-    description: The run fails if fewer cases than this are not skipped.
-    default: "1"
+    description: The run fails if fewer cases than this are checked. Without it, a skip of a named case or of all cases fails.
   artifact:
     description: The name of the artifact with the report. It must be unique in the workflow run.
     default: casebook-report
@@ -30,10 +29,30 @@ runs:
         settings-path: ${{ runner.temp }}/casebook-maven
         show-download-progress: true # or it sets MAVEN_ARGS
         problem-matcher: false
-    - uses: actions/cache@v6
+    # Forks can read a cache. So it gets only Casebook's own libraries, and is saved before any of the job's are resolved.
+    - id: libraries
+      shell: bash
+      run: echo "key=casebook-libraries-$(cat "$GITHUB_ACTION_PATH"/{jbang,lib/Casebook.java} | sha256sum | cut -c1-32)" >>"$GITHUB_OUTPUT"
+    - uses: actions/cache/restore@v6
+      id: restored
       with:
-        path: "~/.m2/repository\n~/.jbang/cache\n~/.cache/jbang-boot" # no settings: forks can read a cache
-        key: casebook-${{ runner.os }}-${{ github.job }}-${{ hashFiles(inputs.driver || '.github/workflows/*') }}
+        path: ${{ runner.temp }}/casebook-libraries
+        key: ${{ steps.libraries.outputs.key }}
+    - id: fetch
+      if: steps.restored.outputs.cache-hit != 'true'
+      shell: bash
+      env:
+        JAVA_HOME: ${{ steps.jdk.outputs.path }}
+        JBANG_REPO: ${{ runner.temp }}/casebook-libraries
+        MAVEN_OPTS: -Dmaven.repo.local=${{ runner.temp }}/casebook-libraries
+      run: '"$GITHUB_ACTION_PATH/jbang" "$GITHUB_ACTION_PATH/run_all.java" --version'
+    - uses: actions/cache/save@v6
+      if: steps.restored.outputs.cache-hit != 'true'
+      with:
+        path: ${{ runner.temp }}/casebook-libraries
+        key: ${{ steps.libraries.outputs.key }}
+    - shell: bash
+      run: mkdir -p ~/.m2/repository && cp -R --update "$RUNNER_TEMP/casebook-libraries/." ~/.m2/repository
     - shell: bash
       env:
         JAVA_HOME: ${{ steps.jdk.outputs.path }}
@@ -47,7 +66,7 @@ runs:
       run: |
         [ -n "$DRIVER$CASES" ] || { echo "::error::give the input driver or cases"; exit 2; }
         read -r -d '' -a words <<<"${CASES:-hunt} $OPTIONS" || true
-        CASEBOOK_FOLDER=$PWD exec "$CASEBOOK_HOME/jbang" "$CASEBOOK_HOME/run_all.java" "${words[@]}" --min "$MIN" \
+        CASEBOOK_FOLDER=$PWD exec "$CASEBOOK_HOME/jbang" "$CASEBOOK_HOME/run_all.java" "${words[@]}" ${MIN:+--min "$MIN"} \
           ${DRIVER:+--driver "$DRIVER"} ${MINUTES:+--minutes "$MINUTES"} ${BINARY:+--binary "$BINARY"}
     - id: unmasked # a run masks the secrets in its files before it writes the report
       if: always()

@@ -2,8 +2,10 @@ package runner;
 
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.contains;
+import static org.hamcrest.Matchers.endsWith;
 import static org.hamcrest.Matchers.hasItems;
 import static org.hamcrest.Matchers.is;
+import static org.hamcrest.Matchers.startsWith;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
@@ -34,10 +36,11 @@ class ActionTest {
     }
 
     @Test
-    void noSettingsAreCached() throws IOException {
-        assertThat(
-                step("actions/cache").at("/with/path").asText().lines().toList(),
-                contains("~/.m2/repository", "~/.jbang/cache", "~/.cache/jbang-boot"));
+    void theCacheHoldsOnlyARepositoryThatCasebookHasFilled() throws IOException {
+        String repository = step("fetch").at("/env/JBANG_REPO").asText();
+        assertThat(repository, startsWith("${{ runner.temp }}/"));
+        assertThat(step("actions/cache/save").at("/with/path").asText(), is(repository));
+        assertThat(step("fetch").path("run").asText(), endsWith("--version"));
     }
 
     @Test
