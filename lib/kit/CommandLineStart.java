@@ -60,7 +60,7 @@ final class CommandLineStart {
                 options.requireJudgedBy(header, repository);
                 TestedSystems.of(header).flatMap(system -> system.announcement(options)).ifPresent(System.out::println);
                 return withMaskedConsole(() -> options.simulation().isPending()
-                    ? simulate(repository, header, options, Optional.empty()).verdict().exitCode()
+                    ? exitCode(options, simulate(repository, header, options, Optional.empty()))
                     : run(new CaseRun(repository, header, options, Optional.empty()), body, mainClass, args));
             }));
         } catch (UsageError | Header.Broken e) {
@@ -85,13 +85,20 @@ final class CommandLineStart {
 
     private static int run(CaseRun run, Case.Body body, Class<?> mainClass, String[] args) {
         try {
-            return run.run(body).verdict().exitCode();
+            return exitCode(run.options, run.run(body));
         } catch (Relaunch e) {
             List<String> again = new ArrayList<>(List.of(args));
             if (run.options.seed().isEmpty()) again.add("--seed=" + run.seed);
             if (run.options.runFolder().isEmpty()) again.add("--run-folder=" + run.workspace.caseFolder().getParent());
             return Relaunch.ofScript(mainClass, again);
         }
+    }
+
+    private static int exitCode(Options options, Result result) {
+        int code = result.verdict().exitCode();
+        Optional<String> untested = options.untestedProgram(result.conditions().usedOptions()).filter(_ -> code == 0);
+        untested.ifPresent(System.err::println);
+        return untested.isPresent() ? Commands.USAGE : code;
     }
 
     private static void exit(int code) {

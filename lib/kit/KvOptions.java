@@ -10,7 +10,7 @@ public final class KvOptions {
     OptionUsage usage = new OptionUsage();
     @Option(names = "--ferrium-binary", paramLabel = "FILE", description = "real ferrium-server for the key-value cases (FERRIUM_BINARY)")
     Path ferriumBinary;
-    @Option(names = "--etcd-binary", paramLabel = "FILE", description = "etcd for the key-value cases under --target etcd (default: the etcd on the PATH)")
+    @Option(names = "--etcd-binary", paramLabel = "FILE", description = "etcd for the key-value cases; implies --target etcd (default: the etcd on the PATH)")
     Path etcdBinary;
     @Option(names = "--base-grpc-port", paramLabel = "PORT", description = "node i of a key-value cluster serves gRPC at PORT+i-1 (default: free ports)", defaultValue = "0")
     int baseGrpcPort;

@@ -74,7 +74,7 @@ public final class Options {
     int maxNodes;
     @Option(names = "--base-http-port", paramLabel = "PORT", description = "node i of a key-value cluster serves HTTP at PORT+i-1 (default: free ports); replicated logs ignore it", defaultValue = "0")
     int baseHttpPort;
-    @Option(names = "--chronik-binary", paramLabel = "FILE", description = "chronik-server, for --target chronik (CHRONIK_BIN)")
+    @Option(names = "--chronik-binary", paramLabel = "FILE", description = "chronik-server for the log cases; implies --target chronik (CHRONIK_BIN)")
     Path chronikBinary;
     @Option(names = "--keep-artifacts", description = "keep the data folders of a case that passed, too")
     boolean keepArtifacts;
@@ -149,6 +149,12 @@ public final class Options {
             .map(flags -> "Ignored: " + String.join(", ", flags) + " (not used by any selected case on this target)");
     }
 
+    /** A sentence about the unused flags that name a program or release. Such a run has tested something else. */
+    public Optional<String> untestedProgram(Set<String> used) {
+        return Optional.of(unusedFlags(used).stream().filter(OptionUsage::namesProgram).toList()).filter(flags -> !flags.isEmpty())
+            .map(flags -> "What " + String.join(" or ", flags) + " names was not tested: no selected case uses it on this target.");
+    }
+
     /** Lets a command line of these options take those of a system, too. */
     public void takeOwnOf(TestedSystem system, CommandSpec line) {
         system.ownOptions().ifPresent(options -> {
@@ -184,6 +190,9 @@ public final class Options {
     public static Options parse(Header header, String... words) { return CommandLineStart.parse(header, words); }
 
     public Optional<Path> binary() { return Optional.ofNullable(usage.read("--binary", binary)); }
+
+    /** As given, for the check of a driver. It does not count as used by a case. */
+    public Optional<Path> binaryGiven() { return Optional.ofNullable(binary); }
 
     /** The file that starts and asks a server of one's own, or the one that {@code --target} stands for. */
     public Optional<Path> driver() { return Optional.ofNullable(driver).or(this::driverOfTarget); }

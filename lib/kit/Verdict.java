@@ -8,9 +8,9 @@ public enum Verdict {
     /** A check on something that the contract only recommends did not hold; no case ends as this. */
     WARN;
 
-    /** True when a run that contains only such verdicts exits 0. */
+    /** True when it does not fail a run by itself. */
     public boolean good() { return this == PASS || this == SKIP || this == XFAIL || this == FLAKY || this == WARN; }
 
-    /** The exit code of a single case: 0 good, 1 failed or inconclusive, 3 the set-up broke. */
-    public int exitCode() { return good() ? 0 : this == ERROR ? 3 : 1; }
+    /** The exit code of a single case: 0 good, 1 failed, inconclusive or skipped, 3 the set-up broke. */
+    public int exitCode() { return good() && this != SKIP ? 0 : this == ERROR ? 3 : 1; }
 }

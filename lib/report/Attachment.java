@@ -10,6 +10,7 @@ import java.util.Map;
 import kit.TextFile;
 import kit.text.SecretCopies;
 import runner.CaseOutcome;
+import runner.Requirements;
 import runner.RunResult;
 
 /** A zip file of one failed case, to attach to a bug report: text files only, with secrets masked and no keys. */
@@ -33,7 +34,7 @@ final class Attachment {
                 o.againWithReports(),
                 o.result().target(),
                 1,
-                0,
+                Requirements.atLeast(0),
                 o.result().durationMs(),
                 run.interrupted(),
                 List.of(o.after(List.of())),

@@ -64,7 +64,7 @@ final class HtmlReport {
 
     private static String interrupted(RunResult run) {
         String cut = run.interrupted() ? "<p class=\"interrupted\">This run was interrupted: the results below are partial.</p>\n" : "";
-        return cut + (run.tooFew() ? "<p class=\"interrupted\">" + run.judged() + " cases were judged, and --min asks for " + run.minimum() + ".</p>\n" : "");
+        return cut + run.unchecked().map(sentence -> "<p class=\"interrupted\">" + Shown.html(sentence) + "</p>\n").orElse("");
     }
 
     private static String chips(RunResult run) {

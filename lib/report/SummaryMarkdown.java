@@ -99,7 +99,7 @@ final class SummaryMarkdown {
         return "## Casebook: " + run.counts(HtmlReport.ORDER, Verdict::name)
             + "\n\nTarget **" + inline(run.targets()) + "**, " + seconds(run.durationMs()) + " s, "
             + run.startedAt().toString().replaceFirst("\\..*", "Z") + ", Casebook " + run.buildVersion().get()
-            + (run.interrupted() ? ", **interrupted**" : "") + (run.tooFew() ? ", **" + run.judged() + " cases judged, --min asks for " + run.minimum() + "**" : "") + "\n" + fenced(run.commandLine())
+            + (run.interrupted() ? ", **interrupted**" : "") + run.unchecked().map(sentence -> ". **" + sentence + "**").orElse("") + "\n" + fenced(run.commandLine())
             + titled("Similar failures", run.causes()) + titled("Gone since the last run", gone);
     }
 

@@ -80,7 +80,7 @@ record ConsoleReport(PrintStream out, Ink ink, StatusLine status, Repository rep
     }
 
     private static boolean hasFinding(CaseOutcome o) {
-        return o.verdict() == Verdict.FAIL && Files.exists(SavedFinding.fileIn(o.folder(), 1));
+        return !o.good() && o.verdict() != Verdict.ERROR && Files.exists(SavedFinding.fileIn(o.folder(), 1));
     }
 
     private static String reportLabel(CaseOutcome o) {
@@ -153,9 +153,9 @@ record ConsoleReport(PrintStream out, Ink ink, StatusLine status, Repository rep
         Stream<String> interrupted = result.interrupted() ? Stream.of("Interrupted: " + result.notRun().size() + " cases were not run.") : Stream.empty();
         if (!bad.isEmpty()) return Stream.of(interrupted, Stream.of("FAILED cases:"), bad.stream()).flatMap(lines -> lines).toList();
         if (result.interrupted()) return interrupted.toList();
-        if (result.tooFew()) return List.of("FAILED: " + result.judged() + " cases were judged, and --min asks for " + result.minimum() + ".");
+        if (result.unchecked().isPresent()) return List.of("FAILED: " + result.unchecked().get());
         if (result.count(Verdict.SKIP) == result.cases().size())
-            return List.of("Every selected case was skipped: nothing was judged. --min 1 makes that a failure.");
+            return List.of("Every selected case was skipped: nothing was judged.");
         List<String> lines = new ArrayList<>(result.flaky().stream().map(o -> "- " + o.label()).toList());
         if (!lines.isEmpty()) lines.addFirst("FLAKY cases:");
         var skipped = result.cases().stream().filter(o -> o.verdict() == Verdict.SKIP).map(o -> o.file().id()).toList();

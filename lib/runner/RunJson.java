@@ -36,7 +36,7 @@ record RunJson(Repository repository) implements RunListener {
 
     private static byte[] json(RunResult result, boolean ended) {
         ObjectNode run = Json.MAPPER.createObjectNode().put("startedAt", result.startedAt().toString()).put("commandLine", result.commandLine())
-            .put("target", result.target()).put("jobs", result.jobs()).put("durationMs", result.durationMs()).put("ended", ended).put("interrupted", result.interrupted()).put("minimum", result.minimum());
+            .put("target", result.target()).put("jobs", result.jobs()).put("durationMs", result.durationMs()).put("ended", ended).put("interrupted", result.interrupted()).put("minimum", result.required().minimum().orElse(0));
         if (ended || !result.cases().isEmpty()) run.put("casebook", result.buildVersion().get()); // the first case does not wait for git
         if (ended && !result.interrupted()) run.put("exitCode", result.exitCode());
         if (ended) run.putPOJO("faults", FaultCoverage.of(result));

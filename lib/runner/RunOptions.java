@@ -40,8 +40,8 @@ public final class RunOptions {
     int repeat;
     @Option(names = "--until-fail", description = "repeat the cases until one fails, at most --repeat times")
     boolean untilFail;
-    @Option(names = "--min", paramLabel = "N", description = "fail when fewer than N cases were checked; skipped cases do not count")
-    int minimum;
+    @Option(names = "--min", paramLabel = "N", description = "fail when fewer than N cases were checked (default: fail when a named case is skipped, or all are)")
+    Integer minimum;
     @Option(names = "--record-durations", description = "write the durations of passing cases to expected/durations.json, which --shard uses")
     boolean recordDurations;
     @Option(names = "--accept", description = "retry failed cases twice and add their failures to the target's ledger, so that only new ones are red")
@@ -86,7 +86,7 @@ public final class RunOptions {
         if (repeat < 1) throw new UsageError("--repeat " + repeat + ": at least 1");
         if (retries < 0) throw new UsageError("--retries " + retries + ": at least 0");
         if (accept) retries = Math.max(retries, ATTEMPTS_TO_ACCEPT - 1);
-        if (minimum < 0) throw new UsageError("--min " + minimum + ": at least 0");
+        if (minimum != null && minimum < 0) throw new UsageError("--min " + minimum + ": at least 0");
     }
 
     Selection selection() {

@@ -19,16 +19,15 @@ import kit.Verdict;
  * A run and all its outcomes: the one model that every report is made from.
  *
  * @param commandLine as typed, secrets masked
- * @param minimum     how many cases must be judged for a good run ({@code --min})
  * @param notRun      labels of turns that were never started: after Ctrl-C, {@code --fail-fast} or {@code --until-fail}
  * @param buildVersion that of Casebook when the run began; it may wait for git
  */
-public record RunResult(Path folder, Instant startedAt, String commandLine, String target, int jobs, int minimum, long durationMs,
+public record RunResult(Path folder, Instant startedAt, String commandLine, String target, int jobs, Requirements required, long durationMs,
                         boolean interrupted, List<CaseOutcome> cases, List<String> notRun, Supplier<String> buildVersion) {
     /** Looks up the version in the background, so that no case waits for it. */
     public RunResult(Path folder, Instant startedAt, String commandLine, String target, int jobs, int minimum, long durationMs,
                      boolean interrupted, List<CaseOutcome> cases, List<String> notRun) {
-        this(folder, startedAt, commandLine, target, jobs, minimum, durationMs, interrupted, cases, notRun, lookUpVersion());
+        this(folder, startedAt, commandLine, target, jobs, Requirements.atLeast(minimum), durationMs, interrupted, cases, notRun, lookUpVersion());
     }
 
     private static Supplier<String> lookUpVersion() {
@@ -39,7 +38,8 @@ public record RunResult(Path folder, Instant startedAt, String commandLine, Stri
     }
 
     static RunResult nothingYet(Path folder, String commandLine, RunOptions asked) {
-        return new RunResult(folder, Instant.now(), commandLine, asked.options.target(), asked.lanes(), asked.minimum, 0, false, List.of(), List.of());
+        return new RunResult(folder, Instant.now(), commandLine, asked.options.target(), asked.lanes(), Requirements.of(asked), 0, false, List.of(), List.of(),
+            lookUpVersion());
     }
 
     /** The run of one case that a host other than the runner has run. */
@@ -52,7 +52,7 @@ public record RunResult(Path folder, Instant startedAt, String commandLine, Stri
 
     /** The same run as it is now. */
     RunResult with(long tookMs, boolean cutShort, List<CaseOutcome> outcomes, List<String> left) {
-        return new RunResult(folder, startedAt, commandLine, target, jobs, minimum, tookMs, cutShort, outcomes, left, buildVersion);
+        return new RunResult(folder, startedAt, commandLine, target, jobs, required, tookMs, cutShort, outcomes, left, buildVersion);
     }
 
     /** The targets that its cases judged. */
@@ -82,12 +82,18 @@ public record RunResult(Path folder, Instant startedAt, String commandLine, Stri
         return cases.stream().flatMap(c -> c.result().conditions().usedOptions().stream()).collect(Collectors.toSet());
     }
 
-    public boolean tooFew() { return judged() < minimum; }
+    /** Says what the command asked for and the run did not check. */
+    public Optional<String> unchecked() { return required.shortfall(this).or(this::untestedProgram); }
 
-    /** 0 good, 1 failed or too few judged, 3 when every bad verdict is ERROR: the set-up broke and nothing else is known. */
+    private Optional<String> untestedProgram() {
+        return required.untestedProgram().apply(usedOptions()).filter(_ -> notRun.isEmpty() && bad().isEmpty());
+    }
+
+    /** 0 good, 1 failed or too few judged, 2 a named program was not tested, 3 when every bad verdict is ERROR: the set-up broke and nothing else is known. */
     public int exitCode() {
         List<CaseOutcome> bad = bad();
-        if (bad.isEmpty()) return notRun.isEmpty() && !tooFew() ? 0 : 1;
+        if (bad.isEmpty() && (!notRun.isEmpty() || required.shortfall(this).isPresent())) return 1;
+        if (bad.isEmpty()) return untestedProgram().isPresent() ? RunAll.USAGE : 0;
         return bad.stream().allMatch(c -> c.verdict() == Verdict.ERROR) ? 3 : 1;
     }
 

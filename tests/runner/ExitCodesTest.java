@@ -34,10 +34,26 @@ class ExitCodesTest {
         assertThat(repository.with("003_hunts", "//TAGS hunt", PASS).run("003").lastLine(), is("The hunt passed."));
     }
 
-    @Test void onlySkippedIs0ButSaysSo() throws Exception {
-        var ended = repository.run("002");
-        assertThat(ended.exitCode(), is(0));
-        assertThat(ended.lastLine(), is("Every selected case was skipped: nothing was judged. --min 1 makes that a failure."));
+    @Test void aRunThatChecksNothingIs1() throws Exception {
+        var ended = repository.run("2-9");
+        assertThat(ended.exitCode(), is(1));
+        assertThat(ended.lastLine(), is("FAILED: Every selected case was skipped, so nothing was checked."));
+        assertThat(repository.run("2-9", "--min", "0").exitCode(), is(0));
+    }
+
+    @Test void aNamedCaseThatIsSkippedIs1() throws Exception {
+        var ended = repository.run("1,2");
+        assertThat(ended.exitCode(), is(1));
+        assertThat(ended.lastLine(), is("FAILED: These cases were named, and then skipped: 002."));
+        assertThat(repository.run("1,2", "--min", "1").exitCode(), is(0));
+        assertThat("started alone", repository.await(repository.startAlone("002_gated")).exitCode(), is(1));
+    }
+
+    @Test void aNamedProgramThatNoCaseRanIs2() throws Exception {
+        var ended = repository.run("1", "--minio-binary", "/bin/false");
+        assertThat(ended.exitCode(), is(2));
+        assertThat(ended.lastLine(), startsWith("FAILED: What --minio-binary names was not tested"));
+        assertThat("started alone", repository.await(repository.startAlone("001_passes", "--old-binary", "/bin/false")).exitCode(), is(2));
     }
 
     @Test void theGateOpensByFlagAndByEnvironment() throws Exception {

@@ -2,6 +2,7 @@ package kit.cli;
 
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
 import kit.SimulationOptions;
 
 /** Records which options a case reads, so that a run can name those that had no effect. */
@@ -19,6 +20,9 @@ public final class OptionUsage {
             "--keep-artifacts",
             "--keep-running",
             "--run-folder");
+
+    /** These name the program or release that is to run. */
+    private static final Pattern PROGRAM = Pattern.compile("--([a-z]+-)?binary|--fetchbox-cmd|--kafka-version");
 
     private final Set<String> used = ConcurrentHashMap.newKeySet();
 
@@ -44,6 +48,11 @@ public final class OptionUsage {
 
     public boolean wasRead(String flag) {
         return used.contains(flag);
+    }
+
+    /** Whether a run that ignores this flag has tested something other than what the user named. */
+    public static boolean namesProgram(String flag) {
+        return PROGRAM.matcher(flag).matches();
     }
 
     public static boolean isTracked(String flag) {

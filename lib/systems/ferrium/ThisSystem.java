@@ -100,7 +100,9 @@ public final class ThisSystem implements TestedSystem {
 
     @Override
     public String target(Options options) {
-        return options.targetGiven().orElseGet(() -> program(options).isPresent() ? FERRIUM : REFERENCE);
+        return options.targetGiven()
+                .or(() -> options.kv().etcdBinary().map(_ -> ETCD))
+                .orElseGet(() -> program(options).isPresent() ? FERRIUM : REFERENCE);
     }
 
     /** A real {@code ferrium-server}, however it is named. */

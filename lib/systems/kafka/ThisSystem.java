@@ -74,6 +74,7 @@ public final class ThisSystem implements TestedSystem {
     @Override
     public String target(Options options) {
         return options.targetGiven()
+                .or(() -> options.chronikBinary().map(_ -> CHRONIK))
                 .filter(named -> named.equals(CHRONIK) || options.driver().isPresent())
                 .orElse(KAFKA);
     }

@@ -143,7 +143,7 @@ final class DriverCheck {
     /** Changes with the program that the driver starts. */
     private static String program(Case c) {
         return c.options()
-                .binary()
+                .binaryGiven()
                 .map(file -> Digests.sha256((file.toAbsolutePath() + " "
                                         + file.toFile().length() + " " + FileVersion.of(file.toFile()))
                                 .getBytes(StandardCharsets.UTF_8))
