@@ -10,6 +10,7 @@ import cluster.Wait.Seen;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -19,6 +20,7 @@ import kit.SetupError;
 /** One node of a cluster as a case breaks it: its process is ended or paused, each with proof, until it answers again. */
 public class BreakableNode {
     private static final Duration START_LIMIT = Duration.ofSeconds(60);
+    private static final Set<Integer> EXIT_CODES_OF_MEMORY_FAULTS = Set.of(132, 136, 139);
 
     protected final Case c;
     protected final Node process;
@@ -219,6 +221,13 @@ public class BreakableNode {
         process.mayExit();
     }
 
+    /** After {@link #mayCrash}: a failing call explains an exit or an abort, but no SIGILL, SIGFPE or SIGSEGV. */
+    public void requireNoMemoryFault() {
+        if (runs() || process.pid() <= 0 || !EXIT_CODES_OF_MEMORY_FAULTS.contains(process.exitCode())) return;
+        process.mustRun();
+        process.requireAlive();
+    }
+
     /** Injects a fault that ends its process, and lasts until a new one answers. */
     protected void endBy(Fault fault) {
         Injected end = fault.in(c);
@@ -257,6 +266,7 @@ public class BreakableNode {
     public void relaunch() {
         if (runs()) kill();
         process.start();
+        down.forEach(Injected::lifted);
     }
 
     /** As {@link #restart}, without the wait: for nodes that need each other. */

@@ -62,6 +62,9 @@ public final class Injected implements AutoCloseable {
         }
     }
 
+    /** Its node was started again. {@link #undo} proves that once the node answers. */
+    void lifted() { band.lifted(); }
+
     /** Mends what was broken, and proves it; a second call does nothing. */
     public synchronized void undo() {
         if (undone) return;

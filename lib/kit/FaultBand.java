@@ -31,11 +31,16 @@ public final class FaultBand {
         trail.note("fault " + name + " of " + target + ": " + proof);
     }
 
+    /** It is over, although the proof of that comes later. */
+    public synchronized void lifted() {
+        if (untilMs == null) untilMs = clock.getAsLong();
+    }
+
     /** It was undone, and this proves it. */
     public synchronized void undone(String proof) {
         undone = Secrets.mask(proof);
         changedNanos = System.nanoTime();
-        untilMs = clock.getAsLong();
+        lifted();
         trail.note("fault " + name + " of " + target + " undone: " + proof);
     }
 

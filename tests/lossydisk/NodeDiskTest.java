@@ -160,6 +160,23 @@ class NodeDiskTest {
     }
 
     @Test
+    void aFailingDiskDoesNotExcuseASegmentationFault() {
+        Result result = TestCase.run(temp, c -> {
+            var it = Scripted.on(c, true);
+            var node = new BreakableNode(c, it.node().judged(), () -> true);
+            c.served();
+            for (String signal : List.of("ABRT", "SEGV")) {
+                it.start("ulimit -c 0; sleep 0.2; kill -" + signal + " $$");
+                node.mayCrash();
+                c.require("node.ends", it.node().runsFor(LIMIT), is(false));
+                node.requireNoMemoryFault();
+            }
+        });
+        assertThat(result.reason(), result.verdict(), is(Verdict.FAIL));
+        assertThat(result.reason(), containsString("139"));
+    }
+
+    @Test
     void aTracedNodeCanBePaused() {
         passes(c -> {
             var it = Scripted.on(c, true);

@@ -5,6 +5,7 @@ import deploy.Deployment;
 import hunt.ActionNames;
 import hunt.Target;
 import hunt.coverage.Coverage;
+import hunt.signals.DiskExcuse;
 import hunt.signals.SignalCheck;
 import java.util.List;
 import java.util.Optional;
@@ -87,11 +88,13 @@ public final class ClusterControl implements Injector.Listener, AutoCloseable {
 
     @Override
     public void injecting(FaultKind kind, List<Integer> nodes, BooleanSupplier hit) {
-        if (kind.has(Trait.EXCUSES_CRASH)) signals.ifPresent(check -> check.diskIsAboutToFail(nodes.getFirst(), hit));
+        if (kind.has(Trait.EXCUSES_CRASH))
+            signals.ifPresent(check -> check.diskIsAboutToFail(nodes.getFirst(), DiskExcuse.of(kind), hit));
     }
 
     @Override
     public void undone(FaultKind kind, List<Integer> nodes) {
+        if (kind.has(Trait.EXCUSES_CRASH)) signals.ifPresent(check -> check.diskWorksAgain(nodes.getFirst()));
         if (kind.has(Trait.RESTARTS) && placement.isPresent()) nodes.forEach(leadership::forgetClaim);
         if (kind.has(Trait.DISABLES_NODE)) nodes.forEach(node -> recoveries.begin(node, kind.has(Trait.RESTARTS)));
     }

@@ -14,7 +14,7 @@ import kit.Unchecked;
 import org.apache.commons.lang3.ArrayUtils;
 
 /** Reads the lines that files have gained since the last call. */
-final class NewLines {
+public final class NewLines {
     private static final int CHUNK_BYTES = 1 << 20;
 
     private static final int COMPARED_BYTES = 256;
@@ -36,7 +36,7 @@ final class NewLines {
     }
 
     /** If it is the last call, it also takes a line without its end. */
-    void read(Path file, boolean last, Consumer<String> action) {
+    public void read(Path file, boolean last, Consumer<String> action) {
         readWithOffsets(file, last, (line, _) -> action.accept(line));
     }
 

@@ -5,9 +5,7 @@ import deploy.AssertionFiles;
 import deploy.Deployment;
 import hunt.Counterexamples;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import kit.Case;
@@ -22,9 +20,17 @@ public final class SignalCheck {
     private final ServerSignals signals = new ServerSignals();
     private final List<Signal> reports = new ArrayList<>();
     private final List<Signal> assertions = new ArrayList<>();
-    private final Map<String, BooleanSupplier> excuses = new HashMap<>();
+    private final List<Excuse> excuses = new ArrayList<>();
 
-    private record Signal(Counterexample counterexample, BooleanSupplier excused) {}
+    /** Whether its fault has hit is known only later. */
+    private record Excuse(String node, DiskExcuse kind, BooleanSupplier hit) {
+        boolean covers(Counterexample signal) {
+            return node.equals(signal.symptom().node()) && kind.explains(signal) && hit.getAsBoolean();
+        }
+    }
+
+    /** It has the excuses that were in effect when it was read. */
+    private record Signal(Counterexample counterexample, List<Excuse> excuses) {}
 
     /** The listener learns of each assertion whether it was satisfied. */
     public SignalCheck(
@@ -45,13 +51,20 @@ public final class SignalCheck {
         excuses.clear();
     }
 
-    /** A panic is a fine way to refuse a failing disk: from now to the end of the round, provided that the fault hits. */
-    public synchronized void diskIsAboutToFail(int node, BooleanSupplier hit) {
+    /**
+     * A panic is a fine way to refuse a failing disk, provided that the fault hits. The excuse for damage lasts to the
+     * end of the round.
+     */
+    public synchronized void diskIsAboutToFail(int node, DiskExcuse kind, BooleanSupplier hit) {
         read();
-        excuses.merge(
-                deployment.node(node).process().id(),
-                hit,
-                (earlier, later) -> () -> earlier.getAsBoolean() || later.getAsBoolean());
+        excuses.add(new Excuse(deployment.node(node).process().id(), kind, hit));
+    }
+
+    /** Calls fail no longer, and the node has been started anew. */
+    public synchronized void diskWorksAgain(int node) {
+        read();
+        String id = deployment.node(node).process().id();
+        excuses.removeIf(excuse -> excuse.node.equals(id) && excuse.kind == DiskExcuse.FAILED_CALL);
     }
 
     public synchronized void read() {
@@ -66,8 +79,7 @@ public final class SignalCheck {
     }
 
     private void add(List<Signal> pending, List<Counterexample> found) {
-        found.forEach(it ->
-                pending.add(new Signal(it, excuses.getOrDefault(it.symptom().node(), () -> false))));
+        found.forEach(it -> pending.add(new Signal(it, List.copyOf(excuses))));
     }
 
     /** Checks those since the last check. */
@@ -88,7 +100,7 @@ public final class SignalCheck {
 
     private synchronized List<Counterexample> take(List<Signal> pending) {
         List<Counterexample> unexcused = pending.stream()
-                .filter(signal -> !signal.excused.getAsBoolean())
+                .filter(signal -> signal.excuses.stream().noneMatch(it -> it.covers(signal.counterexample)))
                 .map(Signal::counterexample)
                 .toList();
         pending.clear();

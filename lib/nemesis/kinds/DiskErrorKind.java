@@ -36,6 +36,7 @@ final class DiskErrorKind extends DiskKind {
         Injected armed = new DiskError(disk(deployment, step), call).in(c);
         return FaultHandle.of(armed, () -> {
             armed.undo();
+            node.requireNoMemoryFault();
             restart(deployment, node, () -> {});
             if (!has(Trait.DAMAGES_NODE)) return;
             // the pages of a failed fsync stay in the cache, where the restarted server may take them for durable

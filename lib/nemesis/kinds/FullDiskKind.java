@@ -22,6 +22,7 @@ final class FullDiskKind extends DiskKind {
         Injected full = node.fillDisk();
         return FaultHandle.of(full, () -> {
             full.undo();
+            node.requireNoMemoryFault();
             node.launch();
         });
     }

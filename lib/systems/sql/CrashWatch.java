@@ -3,6 +3,8 @@ package systems.sql;
 import cluster.LossyDisks;
 import cluster.Node;
 import hunt.Counterexamples;
+import hunt.signals.DiskExcuse;
+import hunt.signals.NewLines;
 import hunt.signals.ServerSignals;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -14,6 +16,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kit.Case;
 import kit.Counterexample;
@@ -35,6 +38,8 @@ final class CrashWatch {
 
     private final Case c;
     private final ServerSignals signals = new ServerSignals();
+    private final NewLines lines = new NewLines();
+    private final Map<String, DiskEvidence> evidence = new HashMap<>();
     private final Map<Postmaster, Set<Long>> checkpointers = new HashMap<>();
     private final List<Crash> crashes = new ArrayList<>();
     /** The number of the case's faults at the last check. */
@@ -70,23 +75,45 @@ final class CrashWatch {
         if (known.add(checkpointer) && known.size() > 1) crashes.add(new Crash(postmaster.node(), c.elapsedMs()));
     }
 
-    /** Fails the case for the crashes since the last call, unless a fault such as a full disk has hit their node. */
+    /** Fails the case for the crashes since the last call, unless a fault such as a full disk explains them. */
     synchronized void check(List<? extends Node> nodes, IntFunction<Node> byId) {
-        List<Result.FaultResult> excuses = takeExcuses();
+        List<Result.FaultResult> faults = takeExcuses();
         List<Counterexample> reports = new ArrayList<>();
-        // a hunt reads the logs itself
-        if (!Choices.isHunt(c)) nodes.forEach(node -> reports.addAll(signals.newReports(node.id(), node.log())));
-        reports.removeIf(report -> isExcused(report.symptom().node(), Long.MAX_VALUE, excuses));
+        for (Node node : nodes) reports.addAll(unexplainedReports(node, faults));
         List<Counterexample> restarts = crashes.stream()
-                .filter(crash -> !isExcused(byId.apply(crash.node()).id(), crash.seenMs(), excuses))
+                .filter(crash -> !isExplained(crash, byId.apply(crash.node()).id(), faults))
                 .map(Crash::node)
                 .map(id -> Symptom.of("restart of processes")
                         .onNode(id)
                         .shownBy("node " + id + " restarted its processes after one of them had crashed"))
                 .toList();
         crashes.clear();
+        // a hunt reads the logs itself
+        if (Choices.isHunt(c)) reports.clear();
         Counterexamples.checkNone(c, "server.reports-no-bug", 0, reports, "no crash in a log");
         Counterexamples.checkNone(c, Blame.CRASHED, 0, restarts, "no crash");
+    }
+
+    private List<Counterexample> unexplainedReports(Node node, List<Result.FaultResult> faults) {
+        Set<DiskExcuse> excuses = excusesOf(node.id(), Long.MAX_VALUE, faults);
+        if (excuses.isEmpty()) evidence.remove(node.id());
+        DiskEvidence seen = evidence.computeIfAbsent(node.id(), _ -> new DiskEvidence());
+        lines.read(node.log(), false, seen::read);
+        List<Counterexample> reports = new ArrayList<>(signals.newReports(node.id(), node.log()));
+        reports.removeIf(report -> seen.explains(report, excuses));
+        return reports;
+    }
+
+    /** A restart has no report of its own, so the log has to show its cause. */
+    private boolean isExplained(Crash crash, String node, List<Result.FaultResult> faults) {
+        Set<DiskExcuse> excuses = excusesOf(node, crash.seenMs(), faults);
+        if (excuses.isEmpty()) return false;
+        DiskEvidence seen = evidence.getOrDefault(node, new DiskEvidence());
+        if (seen.hasUnexplainedReport()) return false;
+        if (!excuses.contains(DiskExcuse.DAMAGE) && !seen.hasExplainedReport())
+            c.untested("node " + crash.node() + " restarted its processes after a disk fault, and its output does not"
+                    + " show whether that was the cause: let the server log to its standard error");
+        return true;
     }
 
     /** Returns the disk faults that were in effect since the last check. Damage is done once, and does not last. */
@@ -106,10 +133,13 @@ final class CrashWatch {
         return excuses;
     }
 
-    private boolean isExcused(String node, long seenMs, List<Result.FaultResult> excuses) {
+    /** The excuses of the faults that began on this node's disk before the given time. */
+    private Set<DiskExcuse> excusesOf(String node, long seenMs, List<Result.FaultResult> faults) {
         return LossyDisks.find(c, node).stream()
-                .anyMatch(disk -> excuses.stream()
-                        .anyMatch(fault -> fault.target().equals(disk.name()) && fault.atMs() < seenMs));
+                .flatMap(disk -> faults.stream().filter(fault -> fault.target().equals(disk.name())))
+                .filter(fault -> fault.atMs() < seenMs)
+                .map(fault -> has(fault, Trait.DAMAGES_NODE.negate()) ? DiskExcuse.FAILED_CALL : DiskExcuse.DAMAGE)
+                .collect(Collectors.toSet());
     }
 
     private static boolean has(Result.FaultResult fault, Predicate<FaultKind> trait) {

@@ -183,13 +183,14 @@ class ServerStatesTest {
         assertThat(trials, contains("try1"));
     }
 
-    /** Without FUSE, the case is skipped with the same explanation. */
     @Test
-    void aWriteThatTheRecorderMissesLeadsToFuse() {
+    void aWriteThatTheRecorderMissesLeadsToLossyDisks() {
         writesUntraced = true;
         Result result = search(SAFE, "--minutes", "0");
         assertThat(result.verdict(), is(oneOf(Verdict.INCONCLUSIVE, Verdict.SKIP)));
-        assertThat(result.notes() + result.reason(), stringContainsInOrder("cannot be recorded", "untraced", "FUSE"));
+        assertThat(
+                result.notes() + result.reason(),
+                stringContainsInOrder("cannot be recorded", "untraced", "lossy disks"));
     }
 
     @Test

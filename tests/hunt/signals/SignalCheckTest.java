@@ -2,6 +2,7 @@ package hunt.signals;
 
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.contains;
+import static org.hamcrest.Matchers.is;
 
 import deploy.AssertionFiles;
 import deploy.Deployment;
@@ -12,6 +13,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import kit.Symptom;
 import kit.TestCase;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,15 +24,16 @@ class SignalCheckTest {
     }
 
     @Test
-    void aFailingDiskExcusesItsNodeFromTheHitToTheEndOfTheRound(@TempDir Path folder) {
+    void damageExcusesItsNodeFromTheHitToTheEndOfTheRound(@TempDir Path folder) {
         List<String> causes = new ArrayList<>();
         TestCase.run(folder, List.of(), c -> {
             Deployment cluster = MemoryCluster.start(c, 3);
             var signals = new SignalCheck(c, cluster, new AssertionFiles(c), (_, _) -> {});
             panic(cluster, 1, "before");
-            signals.diskIsAboutToFail(1, () -> true);
-            signals.diskIsAboutToFail(3, () -> false);
-            panic(cluster, 1, "excused");
+            signals.diskIsAboutToFail(1, DiskExcuse.DAMAGE, () -> true);
+            signals.diskIsAboutToFail(3, DiskExcuse.DAMAGE, () -> false);
+            signals.diskWorksAgain(1);
+            panic(cluster, 1, "runtime error: index out of range");
             panic(cluster, 2, "elsewhere");
             panic(cluster, 3, "missed");
             signals.roundBegins();
@@ -40,5 +43,29 @@ class SignalCheckTest {
                     .forEach(it -> causes.add(it.symptom().cause()));
         });
         assertThat(causes, contains("panic: before", "panic: elsewhere", "panic: missed", "panic: later"));
+    }
+
+    @Test
+    void aFailingCallExcusesOnlyADeliberateEndWhileItLasts(@TempDir Path folder) {
+        List<String> causes = new ArrayList<>();
+        TestCase.run(folder, List.of(), c -> {
+            Deployment cluster = MemoryCluster.start(c, 1);
+            var signals = new SignalCheck(c, cluster, new AssertionFiles(c), (_, _) -> {});
+            signals.diskIsAboutToFail(1, DiskExcuse.FAILED_CALL, () -> true);
+            panic(cluster, 1, "cannot save the state");
+            panic(cluster, 1, "runtime error: nil pointer dereference");
+            signals.diskWorksAgain(1);
+            panic(cluster, 1, "after the restart");
+            c.observe(signals::check)
+                    .violations()
+                    .forEach(it -> causes.add(it.symptom().cause()));
+        });
+        assertThat(causes, contains("panic: runtime error: nil pointer dereference", "panic: after the restart"));
+    }
+
+    @Test
+    void noDiskFaultExplainsADataRace() {
+        var race = Symptom.NONE.shownBy("node1 logged: WARNING: DATA RACE");
+        assertThat(DiskExcuse.DAMAGE.explains(race) || DiskExcuse.FAILED_CALL.explains(race), is(false));
     }
 }

@@ -66,6 +66,10 @@ class SqlClusterTest {
             session.outside("create table probe (id int)");
             session.outside("copy (select 1) to program 'kill -SEGV $PPID'");
         }
+        awaitCrashReport(c, cluster);
+    }
+
+    private static void awaitCrashReport(Case c, SqlCluster cluster) {
         String log = Patience.lastWhile(
                 text -> !text.contains(CRASH_REPORT),
                 Duration.ofSeconds(20),
@@ -88,16 +92,36 @@ class SqlClusterTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void aDiskErrorExcusesACrashUntilTheEnd(boolean checkedMeanwhile) {
+    void aDiskErrorExcusesThePanicThatItCauses(boolean checkedMeanwhile) {
         String verdict = verdict("--nodes 1", c -> {
             var cluster = SqlCluster.start(c, SqlCluster.Need.LOSSY_DISKS);
             cluster.work().check();
-            var error = failWrites(c, cluster);
+            var node = cluster.node(1);
+            node.mayCrash();
+            var error = new DiskError(LossyDisks.of(c, node.process().id()), "fsync").in(c);
             if (checkedMeanwhile) cluster.checkForCrashes();
-            crashABackend(c, cluster);
+            try (var session = cluster.session(1)) {
+                session.outside("create table probe (id int)");
+            }
+            awaitCrashReport(c, cluster);
             healAndRestart(cluster, error);
         });
         assertThat(verdict, startsWith("PASS"));
+    }
+
+    @Test
+    void aDiskErrorDoesNotExcuseASegmentationFault() {
+        String verdict = verdict("--nodes 1", c -> {
+            var cluster = SqlCluster.start(c, SqlCluster.Need.LOSSY_DISKS);
+            cluster.work().check();
+            try (var session = cluster.session(1)) {
+                var error = failWrites(c, cluster);
+                session.outside("copy (select 1) to program 'kill -SEGV $PPID'");
+                awaitCrashReport(c, cluster);
+                healAndRestart(cluster, error);
+            }
+        });
+        assertThat(verdict, allOf(startsWith("FAIL"), containsString("server.reports-no-bug")));
     }
 
     @Test
