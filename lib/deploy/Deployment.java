@@ -166,6 +166,12 @@ public final class Deployment implements Deployed, AutoCloseable {
                 + PrivateNetwork.unavailable(c).orElseThrow(() -> c.relaunchOnPrivateNetwork(how)));
     }
 
+    /** What keeps this machine from partitioning nodes that no proxy separates, if they could be partitioned elsewhere. */
+    public Optional<String> obstacleToPartitions() {
+        if (!site.isLocal()) return Optional.of("the nodes do not run on this machine");
+        return movable ? PrivateNetwork.unavailable(c).map("there is no private network: "::concat) : Optional.empty();
+    }
+
     public boolean isOnPrivateNetwork() {
         return privateNetwork.isPresent();
     }

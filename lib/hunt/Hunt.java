@@ -110,6 +110,7 @@ public final class Hunt {
             replay.ifPresentOrElse(this::replay, this::search);
             retryWithoutProbes();
         } finally {
+            doubtUnconfirmed();
             summary.save();
         }
     }
@@ -119,6 +120,7 @@ public final class Hunt {
         clusters.interrupted();
         states.interrupted();
         summary.print(foundEnough());
+        doubtUnconfirmed();
         return !findings.unknown().isEmpty() || (replay.isEmpty() && gap().isEmpty());
     }
 
@@ -200,6 +202,10 @@ public final class Hunt {
             probeControl.decide(group, best, endMs);
             best.ifPresent(foundCase(group)::write);
         }
+    }
+
+    private void doubtUnconfirmed() {
+        ProbeControl.conclude(c, findings, group -> probeControl.resultOf(group).isUnconfirmed());
     }
 
     /** Crash states are shrunk in their own phase. */

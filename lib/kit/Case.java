@@ -292,14 +292,17 @@ public final class Case {
     /** From now on, a missed deadline that is in no ledger is INCONCLUSIVE. Wrong data still fails. */
     public void doubtDeadlines(String reason) { run.recorder.doubt = reason; }
 
-    /** Drops the ledger's rows about other releases. The text has the version, as the server prints it. */
+    /** Applies the ledger's rows about this release. The text has the version, as the server prints it. */
     public void runsRelease(String text) {
         run.release = text;
-        run.use(run.knownFailures.forRelease(text));
+        run.use(run.allRows);
     }
 
+    /** The failures of this check so far may not be the server's. Unless another check fails, the case is INCONCLUSIVE. */
+    public void leaveUndecided(String check, String reason) { run.recorder.leaveUndecided(check, reason); }
+
     /** The ledger's rows for the case of this number or name apply to this one, too. */
-    public void sharesLedgerWith(String caseId) { run.use(run.knownFailures.sharing(caseId, header().id())); }
+    public void sharesLedgerWith(String caseId) { run.use(run.allRows.sharing(caseId, header().id())); }
 
     /** The text of {@link #runsRelease}; empty if the target gave none. */
     public String release() { return run.release; }

@@ -53,6 +53,8 @@ final class CaseRun {
     final Trail trail;
     volatile Recorder recorder;
     volatile Ledger ledger;
+    /** Also has the rows that are not known to be about the running release. */
+    volatile KnownFailures allRows;
     volatile KnownFailures knownFailures;
     volatile String release = "";
     private final CaseConsole console;
@@ -123,8 +125,13 @@ final class CaseRun {
     }
 
     void use(KnownFailures rows) {
-        knownFailures = rows;
-        ledger = rows.ledger();
+        allRows = rows;
+        knownFailures = rows.forRelease(knownRelease().orElse(""));
+        ledger = knownFailures.ledger();
+    }
+
+    private Optional<String> knownRelease() {
+        return Optional.of(release).filter(Releases::hasVersion).or(options::targetVersion).filter(Releases::hasVersion);
     }
 
     /** Runs the body on a thread of its own, within the deadline, and closes everything. */
@@ -523,7 +530,10 @@ final class CaseRun {
         explained |= recorder.doubt != null && diagnosis.kind() != FailureKind.SAFETY && ledger.find(header.id() + "/" + id).isEmpty();
         Symptom symptom = mismatch.symptom();
         if (symptom.equals(Symptom.NONE) && !asked.isEmpty()) symptom = symptom.onNode(trail.nodeThatAnswered(mismatch.got()));
-        Finding finding = knownFailures.judge(header.id() + "/" + id, symptom, failure, circumstances());
+        String check = header.id() + "/" + id;
+        if (knownRelease().isEmpty() && allRows.rowsOf(check).size() > knownFailures.rowsOf(check).size())
+            failure = failure.expecting(failure.expected() + KnownFailures.UNKNOWN_RELEASE);
+        Finding finding = knownFailures.judge(check, symptom, failure, circumstances());
         recordFailure(finding, explained ? Claim.UNDECIDED : claim);
     }
 

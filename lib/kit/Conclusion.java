@@ -25,7 +25,7 @@ record Conclusion(Header header, Ledger ledger, Recorder recorder) {
         boolean hostLost = cause == Ending.Cause.HOST_LOST;
         Verdict verdict = hostLost ? ended : verdict(checks, ended);
         String reason = hostLost ? endReason : reason(checks, verdict, ended, endReason);
-        boolean starved = verdict == Verdict.INCONCLUSIVE && !hostLost
+        boolean starved = verdict == Verdict.INCONCLUSIVE && !hostLost && recorder.unconfirmed == null
             && (cause == Ending.Cause.STARVED || has(checks, Verdict.INCONCLUSIVE));
         boolean needsEvidence = verdict == Verdict.PASS || (verdict == Verdict.XFAIL && recorder.sampled);
         if (needsEvidence && !gaps.isEmpty()) {
@@ -65,7 +65,7 @@ record Conclusion(Header header, Ledger ledger, Recorder recorder) {
     private String undecided(List<CheckResult> checks, String endReason) {
         String more = checks.size() > 1 ? " and " + (checks.size() - 1) + " more" : "";
         return FailureText.folded(checks.getFirst()) + more + "; " + (endReason == null ? "" : endReason + "; ") 
-            + (recorder.doubt == null ? Starved.WORDS : recorder.doubt);
+            + (recorder.unconfirmed != null ? recorder.unconfirmed : recorder.doubt == null ? Starved.WORDS : recorder.doubt);
     }
 
     private static boolean has(List<CheckResult> checks, Verdict v) { return checks.stream().anyMatch(c -> c.verdict() == v); }

@@ -9,6 +9,11 @@ import java.util.stream.Collectors;
 
 /** All ledger rows of a target, with their scopes. {@link Ledger} is the released view, with one row for a check. */
 public record KnownFailures(String target, List<Entry> entries) {
+    /** Ends what a failed check expected, if a row for some releases might have excused it. */
+    static final String UNKNOWN_RELEASE =
+            " (a row of the ledger is about some releases only, and the server's release is"
+                    + " unknown: give the driver a release or version-command)";
+
     /** A row under the id of the check that it excuses, which differs from its own in a saved case. */
     public record Entry(String check, Ledger.Row row, RowScope scope) {
         /** Whether it excuses only some failures of its check. */
@@ -32,7 +37,7 @@ public record KnownFailures(String target, List<Entry> entries) {
         return new KnownFailures(target, Ledger.entriesIn(file));
     }
 
-    /** The user's rows for a check replace the bundled ones. */
+    /** The user's rows for a check replace the bundled ones. Rows for any release stay, unless the target names one. */
     public static KnownFailures of(Repository repository, Options options, String target) {
         List<Entry> all = new ArrayList<>();
         for (Path file : Ledger.files(repository, options, target)) {
@@ -42,7 +47,11 @@ public record KnownFailures(String target, List<Entry> entries) {
         }
         all.removeIf(entry -> !entry.row.unless().isEmpty()
                 && options.environment(entry.row.unless()).isPresent());
-        return new KnownFailures(target, all).forRelease(options.targetVersion().orElse(""));
+        var rows = new KnownFailures(target, all);
+        return options.targetVersion()
+                .filter(Releases::hasVersion)
+                .map(rows::forRelease)
+                .orElse(rows);
     }
 
     KnownFailures forRelease(String version) {

@@ -54,6 +54,8 @@ final class Recorder {
     volatile boolean offCourse;
     /** The reason for which a missed deadline proves nothing; null if there is none. */
     volatile String doubt;
+    /** The reason of {@link #leaveUndecided}; null if it was not called. */
+    volatile String unconfirmed;
     /** Whether a safety check failed that the ledger does not excuse. */
     final AtomicBoolean violated = new AtomicBoolean();
     /** The first error of a client thread that is no failed check. */
@@ -122,6 +124,12 @@ final class Recorder {
             if (!each.stream().allMatch(Symptom.NONE::equals)) byCheck.put(check.id(), each);
         }
         return byCheck;
+    }
+
+    synchronized void leaveUndecided(String id, String reason) {
+        if (!entries.containsKey(id)) return;
+        entries.get(id).undecided = entries.get(id).failed;
+        unconfirmed = reason;
     }
 
     /** A busy machine widens time bounds, so this check's pass does not show that a known delay is gone. */

@@ -28,10 +28,15 @@ public final class Releases {
         return new Releases(text);
     }
 
-    /** Whether it has the first version in this text; true if there is none. 3.5 stands for each 3.5.x. */
+    /** Whether this text has a version that can be compared. */
+    static boolean hasVersion(String printed) {
+        return VERSION.matcher(printed).find();
+    }
+
+    /** Whether it has the first version in this text. Only the set of all releases has an unknown one. 3.5 stands for each 3.5.x. */
     public boolean include(String printed) {
         var version = VERSION.matcher(printed);
-        if (!version.find()) return true;
+        if (!version.find()) return text.isEmpty();
         int qualifier = qualifierOrder(printed.substring(version.end()));
         return Stream.of(text.split(",", -1))
                 .anyMatch(part -> Pattern.compile(CONDITION)

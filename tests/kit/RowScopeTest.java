@@ -35,7 +35,7 @@ class RowScopeTest {
                 "4.3|4.30.1|0",
                 "<= 4.3|4.3.9|1",
                 ">4.3|4.3.9|0",
-                "<1|a nightly build|1"
+                "<1|a nightly build|0"
             })
     void aRowCountsOnlyForItsReleases(String releases, String version, int rows) throws IOException {
         Path file = ledger(", releases: '" + releases + "'");

@@ -39,8 +39,10 @@ final class HuntReader {
         if (interrupted) return new HuntResult(Status.UNDECIDED, "the hunt was stopped before its end", findings);
         if (verdict.equals("ERROR") || verdict.equals("SKIP"))
             return new HuntResult(Status.SETUP_ERROR, reason, findings);
-        if (!verdict.equals("FAIL") && !Verdict.valueOf(verdict).good())
-            return new HuntResult(Status.UNDECIDED, reason, findings);
+        boolean isUnconfirmed = reason.contains("unconfirmed") && !findings.isEmpty();
+        if (!verdict.equals("FAIL")
+                && !isUnconfirmed
+                && !Verdict.valueOf(verdict).good()) return new HuntResult(Status.UNDECIDED, reason, findings);
         long huntedMs = hunt.path("huntedMs").asLong();
         if (huntedMs < budget.toMillis())
             return new HuntResult(Status.UNDECIDED, "the hunt ended after only " + huntedMs / 1000 + " s", findings);

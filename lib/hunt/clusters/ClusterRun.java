@@ -135,8 +135,7 @@ public final class ClusterRun {
         if (isNew || sought.isPresent()) keepEvidence();
         boolean wasPrinted = isNew && !coverage.isShrinking() && !allFindings.arePassedOn();
         if (wasPrinted && DiskSetting.losesPower(Occurrence.stepsThatRan(this)))
-            c.announce(DiskSetting.ext4Verdict(
-                    Occurrence.stepsThatRan(this), c.options().simulation().isOn()));
+            c.announce(DiskSetting.ext4Verdict(Occurrence.stepsThatRan(this)));
         return isNew;
     }
 

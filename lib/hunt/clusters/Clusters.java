@@ -38,6 +38,7 @@ import kit.SetupError;
 import kit.Skipped;
 import kit.UsageError;
 import netns.Fabric;
+import org.apache.commons.lang3.StringUtils;
 import probe.Probes;
 import search.Choices;
 
@@ -55,9 +56,12 @@ public final class Clusters {
     private final Map<String, Supplier<Script>> probedScripts = new HashMap<>();
     private Optional<ClusterRun> previous = Optional.empty();
     private volatile Optional<HuntedCluster> running = Optional.empty();
-    private boolean links = true;
     private boolean triedWithoutLinks;
-    private boolean lossyDisks;
+    private Optional<String> noDisks;
+    /** The failure after which clusters started without links. */
+    private Optional<String> noLinks = Optional.empty();
+
+    private List<String> missingFaults = List.of();
     private boolean probed;
     private boolean served;
     private int started;
@@ -68,9 +72,8 @@ public final class Clusters {
         this.findings = findings;
         this.c = c;
         this.factory = factory;
-        Optional<String> noDisks = LossyDisks.unavailable(c);
+        noDisks = LossyDisks.unavailable(c);
         noDisks.ifPresent(reason -> c.announce("no disk faults on running nodes: " + reason));
-        lossyDisks = noDisks.isEmpty();
         probes = new Probes(c);
         probed = c.options().hunt().usesProbes();
     }
@@ -84,11 +87,12 @@ public final class Clusters {
             Consumer<HuntedCluster> work) {
         while (true) {
             previous.ifPresent(run -> run.files().deleteIfSpent());
-            Map<String, String> possible = lossyDisks ? fixed : DiskSetting.onRealDisk(fixed);
+            Map<String, String> possible = noDisks.isEmpty() ? fixed : DiskSetting.onRealDisk(fixed);
             var run = new ClusterRun(c, "c" + ++started, settings.apply(possible), coverage, findings, replayed);
             previous = Optional.of(run);
             try {
                 useOnce(run, possible, replayed.map(Script::hasFailpoints).orElse(true), work);
+                if (replayed.isEmpty()) missingFaults.forEach(c::untested);
                 return run;
             } catch (Skipped | SetupError | UsageError e) {
                 // the next cluster may have the same names, and must not meet this one's data
@@ -101,16 +105,16 @@ public final class Clusters {
     private boolean doWithLess(RuntimeException failure) {
         boolean skipped = failure instanceof Skipped;
         String dropped;
-        if (lossyDisks && failure instanceof MountRefused) {
-            lossyDisks = false;
+        if (noDisks.isEmpty() && failure instanceof MountRefused) {
+            noDisks = Optional.of(failure.getMessage());
             dropped = "disk faults";
-        } else if (links && (skipped || (Fabric.here().isEntered() && !triedWithoutLinks))) {
-            links = false;
+        } else if (noLinks.isEmpty() && (skipped || (Fabric.here().isEntered() && !triedWithoutLinks))) {
+            noLinks = Optional.of(StringUtils.substringBefore(failure.getMessage(), "\n"));
             triedWithoutLinks = true;
             dropped = "network faults";
         } else if (probed && !skipped && probes.wereUsed()) {
             probed = false;
-            links = true; // doing without them has not helped
+            noLinks = Optional.empty(); // doing without them has not helped
             dropped = "probes";
         } else {
             return false;
@@ -157,12 +161,13 @@ public final class Clusters {
 
     private HuntedCluster start(ClusterRun run, boolean wantsLossyDisks) throws Exception {
         c.context().bind(Choices.class, run.settings());
-        if (!links) c.context().bind(LoopbackOnly.class, new LoopbackOnly());
+        if (noLinks.isPresent()) c.context().bind(LoopbackOnly.class, new LoopbackOnly());
         var assertions = new AssertionFiles(c);
         c.context().bind(AssertionFiles.class, assertions);
-        Target target = launch(new Target.Setup(run.name(), links, wantsLossyDisks, run.settings()));
+        Target target = launch(new Target.Setup(run.name(), noLinks.isEmpty(), wantsLossyDisks, run.settings()));
         served = true;
         Deployment deployment = target.deployment();
+        missingFaults = MissingFaults.gaps(c, target, noDisks, noLinks.or(deployment::obstacleToPartitions));
         if (Repertoire.of(target, c.options().hunt().faults()).hasNetworkFaults()) {
             deployment.network().requireTraffic();
             deployment.network().links().stopProbing();

@@ -74,7 +74,7 @@ public record FoundCase(
                 script.steps().stream().map(ScheduleStep::toString).toList(),
                 reproduction.summary(stepsAtFirst()),
                 reproduction.rate(),
-                DiskSetting.model(script, simulates()));
+                DiskSetting.model(script));
         new SavedFinding(
                         SavedFinding.FORMAT,
                         SavedFinding.nameOf(number),

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import kit.Case;
 import kit.Finding;
 import kit.verdict.Blame;
@@ -44,7 +45,20 @@ public final class ProbeControl {
     }
 
     public static boolean isCrashOrError(Finding finding) {
-        return CRASHES_AND_ERRORS.contains(StringUtils.substringAfter(finding.check(), "/"));
+        return isCrashOrError(finding.check());
+    }
+
+    private static boolean isCrashOrError(String check) {
+        return CRASHES_AND_ERRORS.contains(StringUtils.substringAfter(check, "/"));
+    }
+
+    /** Makes the case INCONCLUSIVE if the probes may have caused each of its findings. */
+    public static void conclude(Case c, Findings findings, Predicate<Findings.Group> isUnconfirmed) {
+        if (findings.unknown().isEmpty() || !findings.unknown().stream().allMatch(isUnconfirmed)) return;
+        for (String check : c.unexpected())
+            if (isCrashOrError(check))
+                c.leaveUndecided(
+                        check, "unconfirmed, since Casebook's probes may have caused it: hunt with --no-probes");
     }
 
     /** The control of a simulated finding. */

@@ -12,6 +12,7 @@ import kit.Case;
 import nemesis.kinds.FaultKinds;
 import nemesis.kinds.Trait;
 import search.Choices;
+import trace.Tracer;
 
 /** The setting {@code disk-mode} of a hunt's cluster: a {@link DiskMode}, or the machine's own disk. */
 public final class DiskSetting {
@@ -36,6 +37,11 @@ public final class DiskSetting {
         Map<String, String> settings = new HashMap<>(c.options().hunt().choices());
         settings.putIfAbsent(NAME, lossy ? EXT4 : REAL);
         return settings;
+    }
+
+    /** Whether {@code --choose} asks for the machine's own disk. */
+    public static boolean isRealByChoice(Case c) {
+        return REAL.equals(c.options().hunt().choices().get(NAME));
     }
 
     /** For a machine without lossy disks. A misspelt mode stays, so that it is reported. */
@@ -86,7 +92,7 @@ public final class DiskSetting {
     }
 
     /** The assumptions that a maintainer has to accept. */
-    public static String model(Script script, boolean isSimulated) {
+    public static String model(Script script) {
         if (StateScript.matches(script))
             return rules(script.settings()).map(Rules::sentence).orElse("");
         String mode = script.settings().getOrDefault(NAME, REAL);
@@ -99,18 +105,17 @@ public final class DiskSetting {
             case DEFAULT ->
                 "Any fsync keeps all names, and a truncation needs an fsync of its file. ext4 may keep more.";
         };
-        String onFuse = " On FUSE it does not see sync or syncfs, so it also drops data that only they made durable.";
         return "The power loss was simulated on a lossy disk. It keeps all synced data, and drops unsynced data."
-                + (isSimulated ? "" : onFuse)
+                + (Tracer.supportsPlatform() ? "" : " On this platform it does not see sync or syncfs.")
                 + " A torn write keeps the first of the unsynced 512-byte sectors. "
                 + names;
     }
 
     /** For a finding after a power loss. */
-    public static String ext4Verdict(Script script, boolean isSimulated) {
-        String onFuse = ", unless the server relies on sync or syncfs, which lossy disks on FUSE do not see";
+    public static String ext4Verdict(Script script) {
         return isExt4(script)
-                ? "this can happen on ext4" + (isSimulated ? "" : onFuse)
+                ? "this can happen on ext4"
+                        + (Tracer.supportsPlatform() ? "" : ", unless the server relies on sync or syncfs")
                 : "ext4 may prevent this: the disks had " + NAME + "="
                         + script.settings().get(NAME) + "; --choose " + NAME + "=" + EXT4 + " tests that";
     }

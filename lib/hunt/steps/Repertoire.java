@@ -97,6 +97,16 @@ public record Repertoire(List<String> names, Map<String, String> leftOut) {
                 .toList();
     }
 
+    /** The kinds with this trait that the server's fault model has, if the hunt can inject none of them. */
+    public List<String> missing(Target target, Trait trait) {
+        List<String> claimed = FaultKinds.ALL.stream()
+                .filter(kind -> kind.has(trait) && !kind.has(Trait.NEEDS_SIMULATOR))
+                .filter(kind -> isModelled(kind, target.deployment().faultModel()))
+                .map(FaultKind::name)
+                .toList();
+        return Collections.disjoint(claimed, names) ? claimed : List.of();
+    }
+
     /** The fault model depends on the settings, and a script may be from a hunt with other {@code --faults}. */
     public void requireFaultsOf(Script script) {
         for (String name : StepSyntax.faultsOf(script.body()))

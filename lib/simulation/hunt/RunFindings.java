@@ -8,10 +8,12 @@ import hunt.finding.WithoutProbes;
 import hunt.runs.Order;
 import hunt.runs.Run;
 import hunt.shrinking.FoundCase;
+import hunt.shrinking.ProbeControl;
 import hunt.shrinking.Reproduction;
 import hunt.steps.DiskSetting;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -37,6 +39,8 @@ final class RunFindings {
     private final Map<String, Run> savedRuns = new LinkedHashMap<>();
 
     private final Set<String> confirmedRuns = new HashSet<>();
+    /** The result of the control without probes, by the name of the run that first had the finding. */
+    private final Map<String, WithoutProbes> controls = new HashMap<>();
 
     RunFindings(Case c, RunPool pool, HuntMemory memory, LongSupplier huntedMs) {
         this.c = c;
@@ -57,11 +61,12 @@ final class RunFindings {
         boolean isNew = all.add(run.findings(), finding -> occurrenceOf(finding, run), run.name(), true);
         if (all.unknown().size() == before) return isNew;
         savedRuns.put(run.name(), run);
+        controls.put(run.name(), run.report().probed() ? WithoutProbes.UNDECIDED : WithoutProbes.NOT_NEEDED);
         run.occurrences().stream()
                 .map(Occurrence::script)
                 .findFirst()
                 .filter(DiskSetting::losesPower)
-                .ifPresent(script -> c.announce(DiskSetting.ext4Verdict(script, true)));
+                .ifPresent(script -> c.announce(DiskSetting.ext4Verdict(script)));
         return true;
     }
 
@@ -83,6 +88,19 @@ final class RunFindings {
     void save(Findings.Group group, Run run, Reproduction reproduction, WithoutProbes withoutProbes) {
         foundCase(group, withoutProbes).write(reproduction);
         savedRuns.put(group.cluster(), run);
+        controls.put(group.cluster(), withoutProbes);
+        Finding shown = reproduction.occurrence().finding();
+        if (!c.unexpected().contains(shown.check())) c.adopt(shown);
+    }
+
+    /** The findings of one run share their control. */
+    void doubtUnconfirmed() {
+        ProbeControl.conclude(
+                c,
+                all,
+                group -> ProbeControl.isCrashOrError(group.first())
+                        && controls.getOrDefault(group.cluster(), WithoutProbes.NOT_NEEDED)
+                                .isUnconfirmed());
     }
 
     FoundCase foundCase(Findings.Group group, WithoutProbes withoutProbes) {

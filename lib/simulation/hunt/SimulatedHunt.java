@@ -87,6 +87,7 @@ public final class SimulatedHunt {
             if (findings.exist()) step("shrink and replay", () -> examineFindings(shrinkTime));
             results.requireFinished();
         } finally {
+            findings.doubtUnconfirmed();
             findings.announceReplays();
             summary.save();
         }

@@ -66,8 +66,7 @@ public record OwnServer<T extends Server>(T server, String name, String fingerpr
     /** As above. The driver that {@code --target NAME@RELEASE} stands for is loaded with that release. */
     public static <T extends Server> OwnServer<T> of(Case c, Path file, Class<T> kind) {
         Optional<TestedSystem> system = systemWithReleases(c, file);
-        if (system.isEmpty()) return loadFor(c, file, kind);
-        if (c.options().targetVersion().isEmpty()) c.runsRelease(DriverCopy.defaultRelease(file));
+        if (system.isEmpty()) return loadAsItIs(c, file, kind);
         return inRelease(c, system.get(), file, kind, c.options().targetVersion());
     }
 
@@ -86,7 +85,21 @@ public record OwnServer<T extends Server>(T server, String name, String fingerpr
             Case c, TestedSystem system, Path file, Class<T> kind, Optional<String> version) {
         return version.flatMap(release -> TargetRelease.of(c.options(), system, release))
                 .map(release -> release.load(c.repository(), copy -> loadFor(c, copy, kind)))
-                .orElseGet(() -> loadFor(c, file, kind));
+                .orElseGet(() -> loadAsItIs(c, file, kind));
+    }
+
+    private static <T extends Server> OwnServer<T> loadAsItIs(Case c, Path file, Class<T> kind) {
+        if (c.release().isEmpty() && namesItsRelease(c, file)) c.runsRelease(DriverCopy.defaultRelease(file));
+        return loadFor(c, file, kind);
+    }
+
+    /** Whether it is a bundled driver whose first library is the server. */
+    private static boolean namesItsRelease(Case c, Path file) {
+        return TestedSystems.all().stream()
+                .flatMap(system -> system.targets(c.repository()).stream()
+                        .filter(system::hasVersions)
+                        .flatMap(target -> system.driverOf(target, "0").stream()))
+                .anyMatch(copy -> Unchecked.orElse(false, () -> Files.isSameFile(copy.original(), file)));
     }
 
     /** The release from which nodes are upgraded: that of {@code --target NAME@OLD,NEW} or {@code --old-binary}. */

@@ -43,7 +43,9 @@ class ProbeControlTest {
                     roundHadProbes.add(cluster.node(1).process().probe().isPresent());
                     c.check(check, fails.test(roundHadProbes.getLast()), is(false));
                 }));
-        assertThat(result.reason(), result.verdict(), is(Verdict.FAIL));
+        assertThat(
+                result.reason(), result.verdict(), is(saved().isUnconfirmed() ? Verdict.INCONCLUSIVE : Verdict.FAIL));
+        assertThat("a retry could hide it", result.conditions().starved(), is(false));
         return result;
     }
 

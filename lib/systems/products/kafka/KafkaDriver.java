@@ -61,6 +61,7 @@ public class KafkaDriver extends DeployedDriver implements Driver {
     /** As above, of a release such as 3.6.2, whatever the command line names. */
     public KafkaDriver(Case c, Deployment deployment, ClusterConfig config, String release) {
         var server = new KafkaServer(c, release);
+        c.runsRelease(release);
         super(c, deployment);
         addresses = c.closeAtEnd(new Addresses(config.ids(), config.links(), config.name()));
         this.config = config;
