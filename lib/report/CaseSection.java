@@ -28,7 +28,7 @@ import runner.Contract;
 final class CaseSection {
     private static final int SOURCE_CHARS = 24;
     private static final int TIMELINES = 3;
-    private static final List<Verdict> NOTABLE = List.of(Verdict.FAIL, Verdict.WARN, Verdict.XFAIL);
+    private static final List<Verdict> NOTABLE = List.of(Verdict.FAIL, Verdict.INCONCLUSIVE, Verdict.WARN, Verdict.XFAIL);
 
     private final CaseOutcome outcome;
     private final Result result;
@@ -222,10 +222,12 @@ final class CaseSection {
 
     private void faults() {
         if (result.faults().isEmpty()) return;
-        add("<h3>Faults</h3><table class=\"faults\"><thead><tr><th>fault<th>target<th>from, s<th>to, s<th>witness that it took effect<th>witness that it was undone</thead>");
+        boolean hasReplays = SavedFinding.allIn(outcome.folder()).stream().anyMatch(finding -> finding.sighting().fromReplay());
+        add("<h3>Faults" + (hasReplays ? "<small>of the search; those of a replay are in its finding's timeline</small>" : "") + "</h3>");
+        add("<table class=\"faults\"><thead><tr><th>fault<th>target<th>from, s<th>to, s<th>witness that it took effect<th>witness that it was undone</thead>");
         for (FaultResult f : result.faults())
             add("<tr><td>" + html(f.name()) + "<td>" + html(f.target()) + "<td class=\"n\">" + Timeline.seconds(f.atMs()) + "<td class=\"n\">" + (f.untilMs() == null ? "end" : Timeline.seconds(f.untilMs()))
-                + "<td>" + (f.witness() == null ? "<em>none</em>" : html(Shown.quote(f.witness()))) + "<td>" + (f.undone() == null ? "<em>stays</em>" : html(Shown.quote(f.undone()))));
+                + "<td>" + (f.witness() == null ? "<em>none</em>" : html(Shown.quote(f.witness()))) + "<td>" + (f.undone() == null ? "<em>" + (f.untilMs() == null ? "stays" : "none") + "</em>" : html(Shown.quote(f.undone()))));
         add("</table>");
     }
 
@@ -260,7 +262,8 @@ final class CaseSection {
         add("<div class=\"log\" style=\"--source:" + longest + "ch\" tabindex=\"0\" role=\"region\" aria-label=\"Log excerpts\">");
         for (LogExcerpt.Line l : log.lines()) {
             if (l.source().isEmpty()) {
-                add("<p class=\"gap\" data-t=\"" + l.atMs() + "\">" + html(l.text()) + "</p>");
+                LogExcerpt.Gap gap = l.gap().orElseThrow();
+                add("<p class=\"gap\" data-t=\"" + gap.fromMs() + "\" data-until=\"" + l.atMs() + "\">" + html(l.text()) + ": " + link(gap.file()) + "</p>");
                 continue;
             }
             boolean anchor = !l.failedCheck().isEmpty() && anchored.add(l.failedCheck());

@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -39,10 +40,20 @@ record LogExcerpt(List<Line> lines, List<Path> files) {
      * @param failedCheck its id where the line tells of one, else empty
      * @param source {@link #CASE}, or the name of a node's log; empty for a note about lines left out
      */
-    record Line(long atMs, String source, String text, String failedCheck) {
+    record Line(long atMs, String source, String text, String failedCheck, Optional<Gap> gap) {
+        Line(long atMs, String source, String text, String failedCheck) { this(atMs, source, text, failedCheck, Optional.empty()); }
+
+        static Line leftOut(int count, Path file, long fromMs, long atMs) {
+            String text = count + (count == 1 ? " line" : " lines") + " of " + file.getFileName() + " left out";
+            return new Line(atMs, "", text, "", Optional.of(new Gap(file, fromMs)));
+        }
+
         /** Its time in seconds; a dash for a log without times, which stands at the end of the case. */
         String time(long endMs) { return atMs == endMs && !source.equals(CASE) ? "–" : Timeline.seconds(atMs); }
     }
+
+    /** The lines of a file that are left out from this time on. */
+    record Gap(Path file, long fromMs) {}
 
     /** @param budgetChars no more than so many in all, however long the lines */
     static LogExcerpt of(CaseOutcome o, int budgetChars) {
@@ -52,7 +63,7 @@ record LogExcerpt(List<Line> lines, List<Path> files) {
         int perNode = Math.min(NODE_LINES, limit / 2 / Math.max(1, logs.size()));
         List<Line> lines = new ArrayList<>();
         for (Path log : logs) lines.addAll(ofNode(o, log, clock, perNode));
-        lines.addAll(0, ofCase(o.folder().resolve("case.log"), clock, limit - lines.size()));
+        lines.addAll(0, ofCase(o.folder().resolve("case.log"), clock, limit - (int) lines.stream().filter(l -> l.gap().isEmpty()).count()));
         lines.sort(Comparator.comparingLong(Line::atMs));
         return new LogExcerpt(bounded(lines, budgetChars), Stream.concat(Stream.of("result.json", "case.log", "output.log").map(o.folder()::resolve).filter(Files::exists), logs.stream()).toList());
     }
@@ -71,11 +82,13 @@ record LogExcerpt(List<Line> lines, List<Path> files) {
         int next = 0;
         long atMs = 0;
         for (int i : wanted) {
+            long previousMs = atMs;
             atMs = clock.atMs(all.get(i)).orElse(atMs);
-            if (i > next) lines.add(new Line(atMs, "", i - next + (i - next == 1 ? " line" : " lines") + " of case.log left out", ""));
+            if (i > next) lines.add(Line.leftOut(i - next, log, previousMs, atMs));
             lines.add(new Line(atMs, CASE, clock.withoutTime(all.get(i)), failedCheck(all.get(i))));
             next = i + 1;
         }
+        if (next < all.size()) lines.add(Line.leftOut(all.size() - next, log, atMs, clock.durationMs));
         return lines;
     }
 
@@ -103,8 +116,15 @@ record LogExcerpt(List<Line> lines, List<Path> files) {
         var wanted = new TreeSet<Integer>();
         addUpTo(limit, wanted, before - limit / 2, before + AFTER_FAILURE, lines.size());
         for (int i = lines.size() - 1; i >= 0 && wanted.size() < limit; i--) wanted.add(i);
-        return wanted.stream().map(lines::get).map(l -> new Line(l.atMs(), source, clock.withoutTime(l.text()), ""))
-            .toList();
+        List<Line> shown = new ArrayList<>();
+        int next = 0;
+        for (int i : wanted) {
+            Line line = lines.get(i);
+            if (i > next) shown.add(Line.leftOut(i - next, log, lines.get(next).atMs(), line.atMs()));
+            shown.add(new Line(line.atMs(), source, clock.withoutTime(line.text()), ""));
+            next = i + 1;
+        }
+        return shown;
     }
 
     /** The last few lines of each log up to a moment; a log that gives no times counts as a whole. */
@@ -118,6 +138,6 @@ record LogExcerpt(List<Line> lines, List<Path> files) {
     /** Shortens lines rather than leaving them out. */
     private static List<Line> bounded(List<Line> lines, int budgetChars) {
         int perLine = Math.max(20, Math.min(Shown.LINE_CHARS, budgetChars / Math.max(1, lines.size())));
-        return lines.stream().map(l -> new Line(l.atMs(), l.source(), Shown.cut(l.text(), perLine), l.failedCheck())).toList();
+        return lines.stream().map(l -> new Line(l.atMs(), l.source(), Shown.cut(l.text(), perLine), l.failedCheck(), l.gap())).toList();
     }
 }

@@ -2,6 +2,7 @@ package report;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.stream.Stream;
 import kit.Result;
 import kit.Result.CheckResult;
@@ -73,8 +74,9 @@ final class Timeline {
     private void checks() {
         for (CheckResult c : result.checks()) {
             boolean quiet = c.verdict() == Verdict.PASS;
-            String title = c.verdict() + " " + c.id() + FailureText.count(c) + " at " + seconds(c.atMs()) + " s";
-            lanes.tick(c.verdict().name(), c.atMs(), quiet ? 8 : 3, title);
+            List<Long> failedMs = c.failures().stream().map(Result.Failure::atMs).filter(Objects::nonNull).toList();
+            for (long atMs : failedMs.isEmpty() ? List.of(c.atMs()) : failedMs)
+                lanes.tick(c.verdict().name(), atMs, quiet ? 8 : 3, c.verdict() + " " + c.id() + FailureText.count(c) + " at " + seconds(atMs) + " s");
         }
     }
 

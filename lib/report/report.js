@@ -104,7 +104,7 @@ function choose(body, ...moments) {
   const [from, to] = moments.sort((a, b) => a - b), all = !moments.length;
   const plot = body.querySelector(':scope > .timeline .plot'), lines = [...body.querySelectorAll(':scope > .log p')];
   if (!plot) return;
-  for (const line of lines) line.hidden = !all && !(line.dataset.t >= from && line.dataset.t <= to);
+  for (const line of lines) line.hidden = !all && !((line.dataset.until ?? line.dataset.t) >= from && line.dataset.t <= to);
   plot.querySelector('.chosen').setAttribute('x', all ? 0 : percent(plot, from) + '%');
   plot.querySelector('.chosen').setAttribute('width', all ? 0 : 100 * (to - from) / span(plot) + '%');
   body.querySelector(':scope > .legend .span').textContent = all ? 'Drag over the timeline to filter the logs'

@@ -58,6 +58,7 @@ public record CaseOutcome(Turn turn, Result result, Path folder, String again, L
 
     /** The checks that failed before and hold now. Some exist only when they fail: a passed case clears those. */
     public List<String> gone() {
+        if (!result.verdict().good() && Hunts.isHunt(file())) return List.of(); // it has ended before its search did
         return Stream.ofNullable(failedBefore).flatMap(List::stream).filter(id -> result.checks().stream()
             .filter(c -> c.id().equals(id)).findFirst().map(c -> c.failed() == 0)
             .orElse(result.verdict() == Verdict.PASS)).toList();

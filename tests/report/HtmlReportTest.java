@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import kit.Result.CheckResult;
+import kit.Result;
 import kit.Verdict;
 import kit.text.Secrets;
 import org.junit.jupiter.api.Tag;
@@ -44,6 +45,26 @@ class HtmlReportTest {
         assertThat(page, stringContainsInOrder("<g class=\"step PASS\">", "1. a write is acknowledged, 1.000 s"));
         assertThat(page, containsString("<g class=\"tick FAIL\">"));
         assertThat(page, stringContainsInOrder("<h3>Faults</h3>", "<td>pause<td>n2", "pid 4712 is in state T", "it answers", "<td>kill<td>n3", "<em>stays</em>"));
+    }
+
+    @Test void aFailureIsDrawnWhenItHappened() throws Exception {
+        var failure = new Result.Failure("", List.of(), "1", "2", null, 7500L, null);
+        var check = new Result.CheckResult("001/a.c", Verdict.FAIL, 9, 1, 3100, List.of(failure));
+        String page = page(new SampleRun(temp).add("001_x", Verdict.FAIL, "x", check));
+        assertThat(page, containsString("(1 of 9) at 7.500 s"));
+        assertThat(page, not(containsString(" at 3.100 s")));
+    }
+
+    @Test void anUndecidedCheckIsNotAmongThoseThatHeld() throws Exception {
+        var undecided = SampleRun.missed("001/a.c", Verdict.INCONCLUSIVE, "GET /", "1", "2");
+        String page = page(new SampleRun(temp).add("001_x", Verdict.INCONCLUSIVE, "x", SampleRun.passed("001/a.b"), undecided));
+        assertThat(page, containsString("1 check that held"));
+    }
+
+    @Test void eachGapInALogLinksToItsFile() throws Exception {
+        String page = page(goodAndBad());
+        assertThat(page, containsString("lines of case.log left out: <a href=\"002_bad/case.log\">"));
+        assertThat(page, containsString("lines of n1.log left out: <a href=\"002_bad/nodes/n1.log\">"));
     }
 
     @Test void hostileTextStaysText() throws Exception {

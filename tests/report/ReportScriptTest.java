@@ -30,7 +30,7 @@ class ReportScriptTest {
     private static final String DRAG = """
         <script>
         const plot = document.querySelector('.plot'), box = plot.getBoundingClientRect();
-        const shown = () => [...document.querySelectorAll('.log p')].filter(p => p.offsetHeight).map(p => p.dataset.t);
+        const shown = () => [...document.querySelectorAll('.log p:not(.gap)')].filter(p => p.offsetHeight).map(p => p.dataset.t);
         const all = shown().length;
         for (const [type, share] of [['pointerdown', .251], ['pointermove', .229], ['pointerup', .229]])
           plot.dispatchEvent(
@@ -66,6 +66,20 @@ class ReportScriptTest {
         assertThat(
                 render(HtmlReport.of(run.logs(900, "x").run()) + DRAG),
                 containsString("from 4150 to 4220, then 0 hidden"));
+    }
+
+    @Test
+    void aSpanWithoutExcerptsShowsWhereItsLinesAre() throws Exception {
+        assumeTrue(OperatingSystem.onPath("chromium").isPresent(), "no chromium on the PATH");
+        var run = new SampleRun(temp)
+                .add("001_x", Verdict.FAIL, "x", SampleRun.missed("001/a.c", Verdict.FAIL, "GET /", "1", "2"));
+        String script = """
+            <script>
+            choose(document.querySelector('.body'), 6000, 6100);
+            document.body.textContent = [...document.querySelectorAll('.log p:not([hidden]) a')].map(a => a.text).sort();
+            </script>\
+            """;
+        assertThat(render(HtmlReport.of(run.logs(900, "x").run()) + script), containsString("case.log,n1.log"));
     }
 
     /** The page is in a frame, since a headless window cannot be as narrow as a phone. */

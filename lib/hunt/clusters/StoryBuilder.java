@@ -12,7 +12,6 @@ import hunt.finding.StoryOperation;
 import hunt.signals.ClusterLogs;
 import java.time.ZoneId;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -151,10 +150,10 @@ final class StoryBuilder {
 
     private List<StoryEvent> nearestLines(Story story, List<StoryEvent> shown) {
         long startMs = story.startMs();
-        return logs.latest().stream()
+        List<StoryEvent> lines = logs.latest().stream()
                 .filter(line -> line.atMs() >= startMs && line.atMs() <= story.endMs() && !shown.contains(line))
-                .sorted(Comparator.comparingLong(story.distance()))
-                .limit(MAX_LOG_LINES)
+                .toList();
+        return LogSelection.nearest(lines, story.distance(), MAX_LOG_LINES).stream()
                 .map(StoryBuilder::markSnapshot)
                 .toList();
     }

@@ -3,6 +3,7 @@ package hunt.shrinking;
 import hunt.clusters.ClusterRun;
 import hunt.clusters.Clusters;
 import hunt.clusters.Findings;
+import hunt.clusters.Occurrence;
 import hunt.coverage.Coverage;
 import hunt.coverage.Pace;
 import hunt.finding.Rate;
@@ -139,6 +140,12 @@ public final class Trials {
                 target -> Repertoire.of(target, allowed).requireFaultsOf(script),
                 isOver)));
         findings.all().stream().skip(before).forEach(group -> c.adopt(group.first()));
+        // the sought finding may have come under another check, which then has not held
+        for (ClusterRun run : runs)
+            run.sought()
+                    .map(Occurrence::finding)
+                    .filter(it -> !it.known() && !c.unexpected().contains(it.check()))
+                    .ifPresent(c::adopt);
         return runs.stream().findFirst();
     }
 }

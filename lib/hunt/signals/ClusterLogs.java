@@ -18,6 +18,7 @@ import java.util.TreeMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kit.simulated.LogTimes;
@@ -64,12 +65,22 @@ public final class ClusterLogs implements AutoCloseable {
         NavigableMap<Long, Long> times = Simulator.isInside() ? LogTimes.take(log) : new TreeMap<>();
         times.putIfAbsent(0L, System.currentTimeMillis());
         List<StoryEvent> events = new ArrayList<>();
+        var dropped = new AtomicInteger();
         newLines.forEach(log, (line, offset) -> {
-            if (isPrivateKey(node, line) || line.isBlank() || events.size() >= MAX_LINES_PER_POLL) return;
-            events.add(
-                    StoryEvent.at(times.floorEntry(offset).getValue(), List.of(node), StoryEvent.Kind.LOG, cut(line)));
+            if (isPrivateKey(node, line) || line.isBlank()) return;
+            long atMs = times.floorEntry(offset).getValue();
+            if (events.size() >= MAX_LINES_PER_POLL) dropped.incrementAndGet();
+            else events.add(StoryEvent.at(atMs, List.of(node), StoryEvent.Kind.LOG, cut(line)));
         });
+        if (dropped.get() > 0)
+            events.add(leftOut(dropped.get(), events.getLast().atMs()));
         return events;
+    }
+
+    /** A note in place of so many lines, which belongs to no node. */
+    public static StoryEvent leftOut(int count, long atMs) {
+        String text = "(" + count + " log lines are left out here; the files in nodes/ have them)";
+        return StoryEvent.at(atMs, List.of(), StoryEvent.Kind.LOG, text);
     }
 
     private boolean isPrivateKey(int node, String line) {
@@ -85,6 +96,7 @@ public final class ClusterLogs implements AutoCloseable {
     private void add(StoryEvent event) {
         String line = event.text();
         latest.add(event);
+        if (event.nodes().isEmpty()) return;
         String template = template(line);
         if (firstByTemplate.size() < MAX_LINES) firstByTemplate.putIfAbsent(template, event);
         if (untaken.size() < MAX_LINES) untaken.putIfAbsent(template, line);
