@@ -204,7 +204,7 @@ public final class BadMoments {
         return (lastTrial.reached ? points.replay(cut, run) : points.explore(cut, run)).isPresent();
     }
 
-    /** A trial that meets an obstacle to the recorder is repeated on FUSE. */
+    /** A trial that meets an obstacle to the recorder is repeated on lossy disks. */
     private Attempt<String> once(PowerCut cut, Steps steps, Optional<RecordedSearch> states) {
         return rehearse(new Trial("try" + ++tries, cut, states), steps).orElseGet(() -> once(cut, steps, states));
     }

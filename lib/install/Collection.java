@@ -21,6 +21,7 @@ record Collection(Path root) {
             "jbang-catalog.json",
             "LICENSE",
             "README.md",
+            "CHANGELOG.md",
             "casebook.java",
             "check.java",
             "install.java",

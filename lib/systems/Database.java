@@ -68,7 +68,7 @@ public final class Database {
         return this;
     }
 
-    /** Each server has a disk of its own that can lose power. The case is skipped where the machine has no FUSE. */
+    /** Each server has a disk of its own that can lose power. The case is skipped where the machine has neither FUSE nor ptrace. */
     public Database onLossyDisks() {
         lossyDisks = true;
         return this;

@@ -180,7 +180,7 @@ public final class KeyValue {
         return this;
     }
 
-    /** Each node has a disk of its own that can lose power, run full and be slow. The case is skipped where the machine has no FUSE. */
+    /** Each node has a disk of its own that can lose power, run full and be slow. The case is skipped where the machine has neither FUSE nor ptrace. */
     public KeyValue onLossyDisks() {
         lossyDisks = true;
         return this;

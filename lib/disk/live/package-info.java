@@ -1,2 +1,2 @@
-/** The faults and commands of a running lossy disk, for both FUSE and the simulator. */
+/** The faults and commands of a running lossy disk, for FUSE, traced nodes and the simulator. */
 package disk.live;

@@ -93,7 +93,7 @@ public final class JudgedBucket implements Deployed {
         return made(c, JudgedServer.alone(c));
     }
 
-    /** The same, whose data is on a disk that can {@link #losePower}. The case is skipped where the machine has no FUSE. */
+    /** The same, whose data is on a disk that can {@link #losePower}. The case is skipped where the machine has neither FUSE nor ptrace. */
     public static JudgedBucket onLossyDisk(Case c) {
         JudgedBucket made = made(c, JudgedServer.alone(c, S3Start.Wish.LOSSY_DISK));
         LossyDisks.settle(c);
