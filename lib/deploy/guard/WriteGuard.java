@@ -69,8 +69,12 @@ public final class WriteGuard implements AutoCloseable {
         if (!Objects.equals(program.environment().get("PATH"), System.getenv("PATH")))
             line.set(0, file.get().toAbsolutePath().toString());
         if (overlay.isPresent()) line.addAll(0, overlay.get().enter(directory));
-        else if (Landlock.isAvailable()) line.addAll(0, Landlock.words(folders.roots(), writableFor(line)));
-        else program.environment().putIfAbsent("PYTHONDONTWRITEBYTECODE", "1");
+        else if (Landlock.isAvailable()) {
+            line.addAll(0, Landlock.words(folders.roots(), writableFor(line)));
+            // Landlock allows no new file in a folder above a protected one
+            if (folders.roots().stream().anyMatch(root -> root.startsWith("/tmp")))
+                program.environment().putIfAbsent("TMPDIR", "/var/tmp");
+        } else program.environment().putIfAbsent("PYTHONDONTWRITEBYTECODE", "1");
         return program.command(line);
     }
 

@@ -117,8 +117,8 @@ public final class YamlCustom extends YamlServer {
     public Optional<CheckerProgram> startChecker(Case c, String key) {
         if (!file.has(key)) return Optional.empty();
         String name = "the " + key + " '" + String.join(" ", file.command(key)) + "'";
-        return Optional.of(c.closeAtEnd(
-                new CheckerProgram(c, name, programCommand(key), c.workspace().privateFile(key + ".log"))));
+        return Optional.of(c.closeAtEnd(new CheckerProgram(
+                c, name, programCommand(c, key), c.workspace().privateFile(key + ".log"))));
     }
 
     @Override

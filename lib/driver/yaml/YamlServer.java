@@ -1,5 +1,6 @@
 package driver.yaml;
 
+import deploy.guard.WriteGuard;
 import driver.FaultModel;
 import driver.Place;
 import driver.Server;
@@ -62,7 +63,12 @@ public abstract class YamlServer implements Server {
     public void tryClient() throws IOException, InterruptedException {
         if (!file.has("client")) return;
         Path log = Files.createTempFile("casebook-client-", ".log");
-        try (var trial = new ClientProgram(programCommand("client"), log, Duration.ofMillis(2 * TIMEOUT_MS), _ -> {})) {
+        try (var guard = WriteGuard.of(userFolders());
+                var trial = new ClientProgram(
+                        guard.protect(inFolder(file.command("client"))),
+                        log,
+                        Duration.ofMillis(2 * TIMEOUT_MS),
+                        _ -> {})) {
             trial.greet();
         } finally {
             Files.delete(log);
@@ -75,14 +81,19 @@ public abstract class YamlServer implements Server {
         if (c.open(ClientProgram.class).isEmpty()) {
             Duration timeout = c.options().requestTimeout(Duration.ofMillis(TIMEOUT_MS));
             c.closeAtEnd(new ClientProgram(
-                            programCommand("client"), c.workspace().privateFile("client.log"), timeout, c::abort))
+                            programCommand(c, "client"), c.workspace().privateFile("client.log"), timeout, c::abort))
                     .greet();
         }
         program = c.open(ClientProgram.class).getFirst();
     }
 
-    ProcessBuilder programCommand(String key) {
-        return inFolder(file.command(key));
+    ProcessBuilder programCommand(Case c, String key) {
+        return WriteGuard.of(c, userFolders(), c.workspace().dataFolder()).protect(inFolder(file.command(key)));
+    }
+
+    /** The folders that its nodes and programs must not change. */
+    public List<Path> userFolders() {
+        return List.of(Path.of("").toAbsolutePath(), folder());
     }
 
     private ProcessBuilder inFolder(List<String> words) {
@@ -102,7 +113,9 @@ public abstract class YamlServer implements Server {
         if (!file.has("version-command")) return "";
         List<String> words = new ArrayList<>(file.command("version-command"));
         if (file.command("command").indexOf(words.getFirst()) == 0) words.set(0, node.program(words.getFirst()));
-        return ChildProcess.output(inFolder(words), Map.of());
+        try (var guard = WriteGuard.of(userFolders())) {
+            return ChildProcess.output(guard.protect(inFolder(words)), Map.of());
+        }
     }
 
     /** The folder of the driver's file. */

@@ -83,4 +83,12 @@ class WriteGuardTest {
             assertThrows(IOException.class, guard.protect(ChildProcess.of("./no-such-server"))::start);
         }
     }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void temporaryFilesStillWork(boolean withOverlay) {
+        try (var guard = guard(withOverlay)) {
+            assertThat(run(guard, "file=$(mktemp) && rm $file && echo done"), is("done"));
+        }
+    }
 }
