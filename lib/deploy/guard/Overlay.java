@@ -18,16 +18,6 @@ import kit.os.Namespaces;
  * this JVM does.
  */
 final class Overlay implements AutoCloseable {
-    /** Descriptor 3 keeps the real folder within reach while a tmpfs covers it. */
-    private static final String MOUNT_FOLDER = """
-        exec 3<%1$s
-        "$0" -n -t tmpfs tmpfs %1$s
-        cd %1$s
-        mkdir upper work view
-        chmod --reference=/dev/fd/3 upper
-        "$0" -n -t overlay -o userxattr,lowerdir=/dev/fd/3,upperdir=upper,workdir=work overlay view
-        """;
-
     private final Process holder;
     private final List<Mounts.Mount> inherited;
 
@@ -67,7 +57,7 @@ final class Overlay implements AutoCloseable {
                 script.append("\"$0\" -n --bind -o ro %1$s %1$s\n".formatted(path));
                 continue;
             }
-            script.append(MOUNT_FOLDER.formatted(path));
+            script.append(mountView(path));
             for (Path own : folders.writable())
                 if (own.startsWith(root))
                     script.append("\"$0\" -nc --rbind /dev/fd/3/%1$s view/%1$s\n"
@@ -75,6 +65,18 @@ final class Overlay implements AutoCloseable {
             script.append("\"$0\" -n --rbind view %s\n".formatted(path));
         }
         return script.append("cd /; echo ready; read -r never").toString();
+    }
+
+    /** Mounts the overlay on "view" in a tmpfs that covers the folder. Descriptor 3 keeps the real one in reach. */
+    private static String mountView(String folder) {
+        return """
+            exec 3<%1$s
+            "$0" -n -t tmpfs tmpfs %1$s
+            cd %1$s
+            mkdir upper work view
+            chmod --reference=/dev/fd/3 upper
+            "$0" -n -t overlay -o userxattr,lowerdir=/dev/fd/3,upperdir=upper,workdir=work overlay view
+            """.formatted(folder);
     }
 
     private static boolean needsUserNamespace() {
