@@ -68,17 +68,17 @@ runs:
         read -r -d '' -a words <<<"${CASES:-hunt} $OPTIONS" || true
         CASEBOOK_FOLDER=$PWD exec "$CASEBOOK_HOME/jbang" "$CASEBOOK_HOME/run_all.java" "${words[@]}" ${MIN:+--min "$MIN"} \
           ${DRIVER:+--driver "$DRIVER"} ${MINUTES:+--minutes "$MINUTES"} ${BINARY:+--binary "$BINARY"}
-    - id: unmasked # a run masks the secrets in its files before it writes the report
+    - id: foreign # another tool may use runs/, too
       if: always()
       shell: bash
       run: |
         {
           echo "excluded<<END"
-          for run in runs/*; do [ -f "$run/report.html" ] || echo "!$run"; done
+          for run in runs/*; do [ -f "$run/.casebook-run" ] || echo "!$run"; done
           echo END
         } >>"$GITHUB_OUTPUT"
     - uses: actions/upload-artifact@v7
-      if: always() && steps.unmasked.outcome == 'success'
+      if: always() && steps.foreign.outcome == 'success'
       with:
         name: ${{ inputs.artifact }}
-        path: "runs\n!runs/latest\n!runs/**/data\n!runs/**/finding*.zip\n${{ steps.unmasked.outputs.excluded }}" # binary data is not masked
+        path: "runs\n!runs/latest\n!runs/**/data\n!runs/**/finding*.zip\n${{ steps.foreign.outputs.excluded }}" # the servers' own files may hold secrets

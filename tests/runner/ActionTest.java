@@ -55,13 +55,13 @@ class ActionTest {
     }
 
     @Test
-    void aRunThatWasKilledBeforeMaskingIsNotUploaded(@TempDir Path job) throws IOException {
-        Files.createDirectories(job.resolve("runs/killed"));
-        Files.createFile(Files.createDirectories(job.resolve("runs/ended")).resolve("report.html"));
+    void aKilledRunIsUploadedAndThatOfAnotherToolIsNot(@TempDir Path job) throws IOException {
+        Files.createFile(Files.createDirectories(job.resolve("runs/killed")).resolve(".casebook-run"));
+        Files.createFile(Files.createDirectories(job.resolve("runs/other")).resolve("report.html"));
         ChildProcess.output(
-                ChildProcess.of("bash", "-ec", step("unmasked").path("run").asText())
+                ChildProcess.of("bash", "-ec", step("foreign").path("run").asText())
                         .directory(job.toFile()),
                 Map.of("GITHUB_OUTPUT", "output"));
-        assertThat(Files.readAllLines(job.resolve("output")), contains("excluded<<END", "!runs/killed", "END"));
+        assertThat(Files.readAllLines(job.resolve("output")), contains("excluded<<END", "!runs/other", "END"));
     }
 }
