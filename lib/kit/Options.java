@@ -222,7 +222,7 @@ public final class Options {
     /** The value of a variable that a driver needs; no log or report shows it. */
     public String secret(String variable) {
         String value = environment(variable).orElseThrow(() -> new UsageError(
-            "the driver needs the variable " + variable + ": set it with export " + variable + "=…"));
+            "the case or its driver needs the variable " + variable + ": set it with export " + variable + "=…"));
         Secrets.declare(variable, value);
         return value;
     }

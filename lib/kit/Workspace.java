@@ -81,7 +81,7 @@ public final class Workspace {
 
     public Path dataFolder() { return dataFolder; }
 
-    /** A file beside the result, whose writer masks its secrets. Each one below {@code nodes/} is a {@link #privateFile}. */
+    /** A file beside the result, which its writer must mask. Each one in {@code nodes/} is a {@link #privateFile}. */
     public Path file(String name) {
         return name.equals(NODES) || name.startsWith(NODES + "/") ? privateFile(name) : caseFolder.resolve(name);
     }

@@ -34,6 +34,7 @@ import kit.os.Namespaces;
 import kit.simulated.SimulatedOnce;
 import kit.simulated.Simulator;
 import kit.text.Json;
+import kit.text.MaskedFiles;
 import kit.verdict.RequestOutcome;
 import links.Impairment;
 import links.Links;
@@ -156,7 +157,7 @@ final class DriverCheck {
         var around = new AtomicReference<>("");
         Optional<String> wrong = failureOf(() -> around.set(judge(trials)));
         if (wrong.isPresent()) {
-            Files.writeString(bad, wrong.get());
+            MaskedFiles.write(bad, wrong.get());
             throw new SetupError(wrong.get());
         }
         Json.MAPPER.writeValue(good.toFile(), Map.of("aroundLinks", around.get()));
