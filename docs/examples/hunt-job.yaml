@@ -14,7 +14,7 @@ spec:
       restartPolicy: Never
       containers:
         - name: hunt
-          image: mystore-hunt # without /dev/fuse, the hunt leaves disk faults out
+          image: mystore-hunt
           workingDir: /hunts
           env:
             - {name: DRIVER, value: /app/mystore.yaml}
