@@ -109,6 +109,7 @@ public final class LocalSite implements Site {
     private static void protect(Case c, Placed node, List<Path> folders) {
         if (folders.isEmpty() || Simulator.isInside()) return;
         Path data = node.context().folder();
+        WriteGuard.of(c, folders, data); // opened before the nodes start, so that it is closed after them
         node.process()
                 .runsOn(new GuardedMachine(
                         node.process().machine(),
