@@ -11,6 +11,7 @@ import java.util.Set;
 import kit.Digests;
 import kit.HuntOptions;
 import kit.Leftovers;
+import kit.TextFile;
 import kit.Unchecked;
 
 /** Tells the files of an installation from those that the user added or edited there. */
@@ -42,7 +43,7 @@ record InstalledFiles(Path folder) {
         Leftovers.deleteTree(folder.resolve(CACHE));
         Files.deleteIfExists(folder.resolve(COMMIT_STAMP));
         boolean hasManifest = hasManifest();
-        Set<String> lines = hasManifest ? Set.copyOf(Files.readAllLines(folder.resolve(MANIFEST))) : Set.of();
+        Set<String> lines = hasManifest ? Set.copyOf(TextFile.lines(folder.resolve(MANIFEST))) : Set.of();
         for (Path file : Leftovers.tree(folder).toList()) {
             Path name = folder.relativize(file);
             if (!Files.isRegularFile(file, NOFOLLOW_LINKS)

@@ -1,6 +1,5 @@
 package crash.command;
 
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -8,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import kit.TextFile;
 import kit.Unchecked;
 import kit.os.OperatingSystem;
 import trace.Program;
@@ -67,7 +67,7 @@ final class BackgroundWork implements TraceListener {
 
     private static String read(int thread, String name) {
         Path file = OperatingSystem.here().folder(thread).resolve(name);
-        return Unchecked.orElse("", () -> Files.readString(file).strip());
+        return Unchecked.orElse("", () -> TextFile.of(file).strip());
     }
 
     @Override

@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import kit.TextFile;
 import kit.Unchecked;
+import kit.os.OperatingSystem;
 import kit.os.ProcessTable;
 import kit.os.Sockets;
 import org.apache.commons.lang3.StringUtils;
@@ -122,9 +123,9 @@ final class DaemonGuard {
     }
 
     private static boolean isBound(String abstractName) {
-        return Unchecked.orElse(
-                true,
-                () -> TextFile.of(Path.of("/proc/net/unix")).contains(" " + abstractName.replace('\0', '@') + "\n"));
+        Path table =
+                OperatingSystem.here().folder(ProcessHandle.current().pid()).resolve("net/unix");
+        return Unchecked.orElse(true, () -> TextFile.of(table).contains(" " + abstractName.replace('\0', '@') + "\n"));
     }
 
     /** Nobody listens on the copy of a socket. Without a mount, the original's path still leads to the real one. */

@@ -23,6 +23,7 @@ import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import kit.Leftovers;
+import kit.TextFile;
 import kit.Unchecked;
 
 /**
@@ -125,7 +126,7 @@ public final class RunFolders {
         Path latest = runs.resolve(LATEST);
         if (isReplaceable(latest, () -> Files.readSymbolicLink(latest).toString()) && link(latest, run)) return;
         Path text = runs.resolve(LATEST + ".txt");
-        if (isReplaceable(text, () -> Files.readString(text)))
+        if (isReplaceable(text, () -> TextFile.of(text)))
             Files.writeString(text, run.getFileName().toString());
     }
 

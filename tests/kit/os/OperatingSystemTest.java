@@ -156,6 +156,9 @@ class OperatingSystemTest {
                     looking.add(lib.relativize(file).toString());
         }
         looking.removeIf(file -> file.startsWith("deploy/remote/")); // their scripts run on the hosts of nodes
+        looking.remove("deploy/guard/Landlock.java"); // its system calls, which it makes through Perl, are Linux's own
+        // these name the kernel's folders among those of a guarded program, and read nothing there
+        looking.removeAll(List.of("deploy/guard/UserFolders.java", "crash/command/Surroundings.java"));
         looking.remove("trace/ThreadFiles.java"); // it resolves the paths that a traced program uses
         looking.removeIf(file -> file.startsWith("simulation/machine/")); // it builds the /proc of a simulation
         looking.remove("simulation/socket/NetworkFiles.java"); // and this its /proc/net
