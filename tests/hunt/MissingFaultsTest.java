@@ -12,12 +12,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import kit.Case;
 import kit.Result;
 import kit.Skipped;
 import kit.Verdict;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import systems.service.Service;
 
 /** A hunt on a machine that cannot inject some faults of the server's fault model. */
 @Tag("long")
@@ -60,6 +62,22 @@ class MissingFaultsTest {
         });
         assertThat(result.verdict(), is(Verdict.INCONCLUSIVE));
         assertThat(result.reason(), containsString("no user namespaces"));
+    }
+
+    @Test
+    void powerLossesThatMissTheDataLeaveItUndecided() {
+        Case.Body writesNothing = FakeHunt.of(
+                c -> Service.of(c)
+                        .onLoopback()
+                        .onLossyDisks()
+                        .command(_ -> List.of("sleep", "900"))
+                        .ready(_ -> true)
+                        .start(),
+                Map.of(),
+                (_, _, _) -> {});
+        Result result = hunt.run("--minutes 0.1 --no-probes", writesNothing);
+        assertThat(result.reason(), result.verdict(), is(Verdict.INCONCLUSIVE));
+        assertThat(result.reason(), containsString("most power losses did not reach the server's data"));
     }
 
     @Test

@@ -18,6 +18,7 @@ import java.util.stream.Collectors;
 import kit.UsageError;
 import kit.text.Json;
 import kit.verdict.PassRule;
+import nemesis.kinds.Trait;
 import probe.FunctionCoverage;
 import search.Choices;
 
@@ -30,10 +31,16 @@ public final class Coverage {
             + " Either elections do not work, or the nodes bypass the faults. If elections are only slow, shorten"
             + " their timeout for hunts; if the primary is fixed, report no term";
 
+    private static final String DATA_ELSEWHERE = "most power losses did not reach the server's data: it called no"
+            + " fsync in its node's folder, and wrote nothing there or had other files open. Let it keep its data in"
+            + " that folder, {data} in a YAML driver; if it keeps none, take power-loss out of its fault model";
+
     public final Requests requests = new Requests();
     public final AtomicInteger leaderChanges = new AtomicInteger();
     /** How often a store that holds elections kept a silenced leader for the longest wait. */
     public final AtomicInteger missedFailovers = new AtomicInteger();
+    /** How often a node lost power whose data was not on its lossy disk. */
+    public final AtomicInteger missedPowerLosses = new AtomicInteger();
     /** The attempts that a replay has begun. */
     public final AtomicInteger attemptsBegun = new AtomicInteger();
 
@@ -90,6 +97,7 @@ public final class Coverage {
                 decidedRounds,
                 leaderChanges.get(),
                 missedFailovers.get(),
+                missedPowerLosses.get(),
                 pace.measuredMs());
         return new RunCoverage(
                 totals,
@@ -127,6 +135,7 @@ public final class Coverage {
         decidedRounds += totals.decidedRounds();
         leaderChanges.addAndGet(totals.leaderChanges());
         missedFailovers.addAndGet(totals.missedFailovers());
+        missedPowerLosses.addAndGet(totals.missedPowerLosses());
         if (totals.rounds() > 0) pace.add(totals.failoverMs());
     }
 
@@ -259,7 +268,15 @@ public final class Coverage {
         if (onlyInBackground && Repertoire.named(asked).isEmpty())
             rule.lacksEvidence("only faults in the background hit the server");
         if (missedFailovers.get() > 0 && leaderChanges.get() == 0) rule.lacksEvidence(NO_FAILOVER);
+        if (missedPowerLosses.get() > powerLossesThatHit()) rule.lacksEvidence(DATA_ELSEWHERE);
         return rule;
+    }
+
+    private synchronized long powerLossesThatHit() {
+        return faults.keySet().stream()
+                .filter(FaultTraits.named(Trait.LOSES_POWER))
+                .mapToLong(faults::get)
+                .sum();
     }
 
     private List<String> unsettled() {

@@ -31,5 +31,6 @@ public record RunCoverage(
             int decidedRounds,
             int leaderChanges,
             int missedFailovers,
+            int missedPowerLosses,
             long failoverMs) {}
 }

@@ -235,7 +235,10 @@ public final class Injector implements AutoCloseable {
         fault.endEvent.accept(fault.hasHit() ? fault.drawnPoint() : " (missed)");
         fault.origin.end(fault.hasHit());
         if (fault.hasHit()) coverage.faultHit(fault.kind.name(), fault.sinceMs);
-        else fault.handle.substitute().ifPresent(name -> coverage.faultHit(name, fault.sinceMs));
+        else if (fault.handle.substitute().isPresent())
+            coverage.faultHit(fault.handle.substitute().orElseThrow(), fault.sinceMs);
+        else if (fault.kind.has(Trait.LOSES_POWER) && !fault.kind.has(Trait.NEEDS_PROBE))
+            coverage.missedPowerLosses.incrementAndGet();
     }
 
     /** The nodes that cannot take part in the cluster now. */
