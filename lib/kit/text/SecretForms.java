@@ -25,6 +25,7 @@ final class SecretForms {
 
     private static final int MIN_LINE_CHARS = 6;
     private static final int MAX_ORDINARY_CHARS = 11;
+    private static final int FRAGMENT_CHARS = 12;
     private static final Predicate<String> ORDINARY =
             Pattern.compile("[A-Za-z][a-z]*([- ][a-z]+)*|[A-Z]+|\\d+").asMatchPredicate();
     private static final Pattern PERCENT_ESCAPE = Pattern.compile("%[0-9A-F]{2}");
@@ -33,6 +34,8 @@ final class SecretForms {
         /** A short word or number, which ordinary text may contain by chance. */
         ORDINARY,
         DISTINCTIVE,
+        /** A part of a longer secret, as a crash, a torn write or a shortened message leaves it. */
+        FRAGMENT,
         /** The characters on both sides may hold further bits of the secret. */
         BASE64
     }
@@ -64,10 +67,19 @@ final class SecretForms {
                 .flatMap(plain -> Stream.concat(
                         dumps(plain).map(text -> new Form(text, Kind.DISTINCTIVE)),
                         base64(plain.getBytes(UTF_8)).map(text -> new Form(text, Kind.BASE64))));
-        return Stream.concat(escaped, encoded)
+        return Stream.of(escaped, encoded, fragments(secret))
+                .flatMap(forms -> forms)
                 .filter(form -> form.text.length() >= MIN_CHARS)
                 .distinct()
                 .toList();
+    }
+
+    /** They overlap, so together they cover any longer part, too. */
+    private static Stream<Form> fragments(String secret) {
+        return secret.lines()
+                .map(String::strip)
+                .flatMap(line -> IntStream.rangeClosed(FRAGMENT_CHARS, line.length())
+                        .mapToObj(end -> new Form(line.substring(end - FRAGMENT_CHARS, end), Kind.FRAGMENT)));
     }
 
     /** Its UTF-8, with a character for each byte. */

@@ -70,7 +70,7 @@ final class SecretIndex {
                 var span = new Span(start, start + form.text().length());
                 if (!text.startsWith(form.text(), start)) continue;
                 if (form.kind() == Kind.BASE64) found.add(withSharedCharacters(text, span));
-                else if (form.kind() == Kind.DISTINCTIVE || counts(text, span, scope)) found.add(span);
+                else if (counts(form.kind(), text, span, scope)) found.add(span);
             }
         }
         return merged(found);
@@ -91,8 +91,9 @@ final class SecretIndex {
         return isLetter(text, index) || isDigit(text, index) || text.startsWith("+", index);
     }
 
-    private static boolean counts(String text, Span ordinary, Scope scope) {
-        return scope == Scope.BYTES || (scope == Scope.TEXT && !isPartOfWord(text, ordinary));
+    private static boolean counts(Kind kind, String text, Span span, Scope scope) {
+        if (kind == Kind.DISTINCTIVE || scope == Scope.BYTES) return true;
+        return scope == Scope.TEXT && (kind == Kind.FRAGMENT || !isPartOfWord(text, span));
     }
 
     private static boolean isPartOfWord(String text, Span span) {

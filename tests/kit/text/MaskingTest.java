@@ -67,6 +67,16 @@ class MaskingTest {
         assertThat(Files.readAllLines(log, ISO_8859_1).size(), is(samples.size() + 1));
     }
 
+    @Test
+    void aSecretThatIsCutShortIsMasked() {
+        String secret = "tk_9fQ2xLm7Zr4Vb8Nc1Hs6Wd3Jy5Pa0Ke2Ug7Ti";
+        Secrets.keep(secret);
+        for (int length = 12; length < secret.length(); length++) {
+            assertThat(masked("n1.log", "got " + secret.substring(0, length) + "\n"), is("got ***\n"));
+            assertThat(masked("n1.log", "got " + secret.substring(secret.length() - length)), is("got ***"));
+        }
+    }
+
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
     void aHistoryStaysJsonWithSecretsInAnyEncoding(long seed) throws IOException {
