@@ -87,7 +87,7 @@ public record CommandRun(Case c, Settings settings) {
                 if (e.kind == Trespass.Kind.DAEMON) throw daemonInUse(e.target);
                 Links.Link link = sandboxes.links().leadingTo(Path.of(e.target)).orElseThrow(() -> readOnly(e.target));
                 sandboxes.links().copy(link);
-                c.announce("the link " + link.name() + " is replaced by a copy of " + link.target());
+                c.announce("the link " + link.name() + " now leads to a copy of " + link.target());
             }
         }
     }

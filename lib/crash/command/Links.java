@@ -23,10 +23,14 @@ import kit.Leftovers;
 import kit.Unchecked;
 
 /**
- * The symbolic links that leave the folder. A target is copied in place of its link only once a program tries to change
- * it, so the links to tools and large trees stay as they are. No program may run during such a change.
+ * The symbolic links that leave the folder. A target is copied into the folder only once a program tries to change it,
+ * so the links to tools and large trees stay as they are. No program may run during such a change.
  */
 final class Links {
+    /** Holds each copied target under its absolute path. */
+    private static final String COPIES = ".casebook-links";
+
+    private static final int FOLDER_PERMISSIONS = 0b111_101_101;
     private static final int MAX_CHAIN = 40;
     /** The entries of all targets that are searched for further links. */
     private static final int MAX_SEARCHED = 20_000;
@@ -112,17 +116,15 @@ final class Links {
                 .map(reachable::get);
     }
 
-    /** Replaces the link by a copy of its target. A dangling link just goes. */
+    /** Points the link to a copy of its target. It stays a link, since many programs treat those differently. */
     void copy(Link link) {
-        copied.put(link.target(), link.name());
-        Image extended = Files.exists(link.target())
-                ? folder.readTarget(image, link, copied.keySet())
-                : Disk.of(image, Rules.EXT4)
-                        .apply(new FileOp.Unlink(link.name()))
-                        .visible();
+        Path copy = Path.of(COPIES + link.target());
+        copied.put(link.target(), copy.toString());
+        Image extended = withFolder(image, copy.getParent());
+        if (Files.exists(link.target())) extended = folder.readTarget(extended, link, copied);
         Image anchored = rewrite(extended, (name, text) -> {
-            if (!Path.of(name).startsWith(link.name())) return text;
-            Path inTarget = Path.of(link.name()).relativize(Path.of(name));
+            if (!Path.of(name).startsWith(copy)) return text;
+            Path inTarget = copy.relativize(Path.of(name));
             return leaves(inTarget.toString(), text)
                     ? destination(link.target().resolve(inTarget).resolveSibling(text))
                             .toString()
@@ -130,6 +132,13 @@ final class Links {
         });
         image = relocatable(anchored);
         findTargets();
+    }
+
+    private static Image withFolder(Image image, Path name) {
+        if (name == null || image.find(name.toString()).isPresent()) return image;
+        Image parent = withFolder(image, name.getParent());
+        var create = new FileOp.Create(name.toString(), parent.nextInode(), Inode.Type.FOLDER, FOLDER_PERMISSIONS);
+        return Disk.of(parent, Rules.EXT4).apply(create).visible();
     }
 
     /** Rewrites the links that leave the folder, so that they work in a copy and none leads to a copied original. */

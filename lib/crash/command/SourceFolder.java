@@ -16,7 +16,6 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -84,14 +83,14 @@ public final class SourceFolder {
         return read(List.of(path), path.toString(), "choose a smaller folder", () -> Image.read(path));
     }
 
-    /** Puts a link's target in its place. The limits hold for the folder together with all copied targets. */
-    Image readTarget(Image image, Links.Link link, Set<Path> copiedTargets) {
+    /** Adds the copy of a link's target. The limits hold for the folder together with all copied targets. */
+    Image readTarget(Image image, Links.Link link, Map<Path, String> copies) {
         return read(
-                Stream.concat(Stream.of(path), copiedTargets.stream()).toList(),
+                Stream.concat(Stream.of(path), copies.keySet().stream()).toList(),
                 "the folder with the target of its link " + link.name(),
                 "link to a smaller folder, or let the program really change it with --allow "
                         + CommandText.quoted(link.target().toString()),
-                () -> image.withCopy(link.name(), link.target()));
+                () -> image.withCopy(copies.get(link.target()), link.target()));
     }
 
     private static Image read(

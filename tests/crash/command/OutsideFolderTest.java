@@ -79,6 +79,16 @@ class OutsideFolderTest {
         expectNoChange(FAIL, test -> test.check("test -s " + read).run("sh", "-c", command));
     }
 
+    /** Editors replace a plain file atomically, but write through a link in order to keep it. */
+    @Test
+    void aLinkStaysALinkWhenItsTargetIsCopied() throws IOException {
+        setUp("ln -s OTHER/a/g g");
+        String byKind = "if test -L g; then echo new >g; else echo new >tmp; mv tmp g; fi";
+        expectNoChange(FAIL, test -> test.check("test -s g").run("sh", "-c", byKind));
+        String atTarget = "t=$(readlink g); echo new >$t.tmp; mv $t.tmp $t";
+        expectNoChange(PASS, test -> test.check("test -L g && test -s g").run("sh", "-ec", atTarget));
+    }
+
     @Test
     void aCheckAndARecoveryGetCopiesToo() throws IOException {
         setUp("ln -s OTHER/a d; ln -s OTHER/missing dangling");
