@@ -1,7 +1,7 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
 //DESCRIPTION Runs the cases in cases/: all, or those that numbers, ranges, prefixes and tags select. See --help and docs/running-cases.md.
 //JAVA 25+
-//RUNTIME_OPTIONS -XX:TieredStopAtLevel=1 -Duser.language=en -Duser.country=US
+//RUNTIME_OPTIONS -XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED -Duser.language=en -Duser.country=US
 //DEPS lib/Casebook.java
 
 class run_all {
