@@ -120,9 +120,7 @@ record FindingReport(CaseOutcome outcome, SavedFinding finding, String buildVers
 
     private String command() {
         return FailureText.again(
-                "casebook " + finding.origin().foundCase(),
-                0,
-                new ReplayFlags(finding.origin().flags()).failingIfSkipped().words());
+                "casebook " + finding.origin().foundCase(), 0, finding.origin().flags());
     }
 
     private String files() {

@@ -44,10 +44,8 @@ class FindingReportTest {
     }
 
     @Test
-    void theCommandFailsIfItsCaseIsSkipped() throws IOException {
-        assertThat(
-                markdown(save("")),
-                allOf(startsWith("# mine (v2): "), containsString("casebook found_x.java --min 1")));
+    void itNamesTheReleaseAndTheCommand() throws IOException {
+        assertThat(markdown(save("")), allOf(startsWith("# mine (v2): "), containsString("casebook found_x.java\n")));
     }
 
     @Test

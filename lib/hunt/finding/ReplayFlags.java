@@ -38,11 +38,6 @@ public record ReplayFlags(List<String> words) {
                 Stream.concat(without(others).words.stream(), others.stream()).toList());
     }
 
-    /** A machine that cannot have a fault skips the case, which must not look like a fix. */
-    public ReplayFlags failingIfSkipped() {
-        return with(List.of("--min", "1"));
-    }
-
     public ReplayFlags map(String flag, UnaryOperator<String> change) {
         return value(flag)
                 .map(value -> with(List.of(flag, change.apply(value))))

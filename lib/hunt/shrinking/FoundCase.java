@@ -183,9 +183,7 @@ public record FoundCase(
 
     private String command(Path file) {
         return FailureText.again(
-                CommandText.script("run_all.java") + " " + CommandText.quoted(file.toString()),
-                0,
-                new ReplayFlags(flags()).failingIfSkipped().words());
+                CommandText.script("run_all.java") + " " + CommandText.quoted(file.toString()), 0, flags());
     }
 
     /** The steps, and the command that replays them. */
