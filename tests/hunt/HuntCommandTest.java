@@ -95,7 +95,7 @@ class HuntCommandTest {
         assertThat(
                 Files.readString(elsewhere.resolve("README.md")),
                 stringContainsInOrder(
-                        "is missing", "kill 1", "casebook found_orders_are_all_there.java", "not masked"));
+                        "is missing", "kill 1", "casebook found_orders_are_all_there.java", "MASKED_SECRET"));
         assertThat(new UserFolder(elsewhere).run("found_orders_are_all_there.java", 1), containsString("is missing"));
     }
 

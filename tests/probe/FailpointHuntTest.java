@@ -92,13 +92,15 @@ class FailpointHuntTest {
         new Subjects(folder).build("gcc -g -o server window.c");
         model = new FaultModel(false, Set.of("kill"), Set.of());
         Result found = hunt("first", "--seed=1", "--choose=disk-mode=real", "--shrink-minutes=0");
-        assertThat(found.reason(), found.verdict(), is(Verdict.FAIL));
+        // only a failpoint meets the window, so the control without probes cannot confirm the crash
+        assertThat(found.reason(), found.verdict(), is(Verdict.INCONCLUSIVE));
+        assertThat(found.reason(), containsString("node exited with code 3; unconfirmed"));
         assertThat(found.notes().toString(), containsString("at credit (window.c:9)"));
         Path files = folder.resolve("first/999_test");
         assertThat(Files.readString(files.resolve("functions.json")), containsString("\"debit\""));
         assertThat(Files.readString(files.resolve("schedule.json")), containsString(" credit 1 "));
 
         Result replayed = hunt("again", "--schedule=" + files.resolve("schedule.json"));
-        assertThat(replayed.checksWith(Verdict.FAIL).toString(), containsString("exited with code 3"));
+        assertThat(replayed.reason(), containsString("exited with code 3"));
     }
 }

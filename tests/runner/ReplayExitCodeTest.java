@@ -57,7 +57,7 @@ class ReplayExitCodeTest {
 
     @Test
     void aSkipIs1() throws Exception {
-        assertReplay(hunt("//GATE slow", READ_SCHEDULE + PASS), 1, "the replay was skipped");
+        assertReplay(hunt("//GATE slow", READ_SCHEDULE + PASS), 1, "was skipped, so nothing was checked");
     }
 
     @Test
