@@ -448,11 +448,10 @@ class WarmJvmTest {
     @Test
     void noCasePatternEndsACommandSubstitution() throws IOException {
         var unbalanced = Pattern.compile("\\$\\([^)]*\\bcase \\S+ in [^(]").asPredicate();
-        assertThat(
-                Files.readAllLines(root.resolve("jbang")).stream()
-                        .filter(unbalanced)
-                        .toList(),
-                is(List.of()));
+        List<String> lines = new ArrayList<>(Files.readAllLines(root.resolve("jbang")));
+        for (Path file : Leftovers.entries(root.resolve(WrapperCheckout.SHELL_FILES)))
+            lines.addAll(Files.readAllLines(file));
+        assertThat(lines.stream().filter(unbalanced).toList(), is(List.of()));
     }
 
     @Test

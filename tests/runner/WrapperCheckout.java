@@ -19,6 +19,9 @@ record WrapperCheckout(Path root, Map<String, String> places) {
     /** For what JBang compiles: its compiler, a JVM for each jar, computes for 1.1 s then, and else for 1.6. A script that the kit starts cannot have this line. */
     static final String QUICK_COMPILER = "//JAVAC_OPTIONS -J-XX:TieredStopAtLevel=1 -J-XX:+UseSerialGC\n";
 
+    /** The folder of the scripts that the wrapper sources. */
+    static final String SHELL_FILES = "lib/runner/wrapper";
+
     private static final int LIMIT_SECONDS = 120;
 
     /** JBang keeps its things where it does for everybody. */
@@ -39,7 +42,7 @@ record WrapperCheckout(Path root, Map<String, String> places) {
     }
 
     private static WrapperCheckout in(Path root, Map<String, String> places) throws IOException {
-        Files.createDirectories(root.resolve("lib"));
+        copy(SHELL_FILES, root);
         Files.copy(
                 Repository.find().root().resolve("jbang"), root.resolve("jbang"), StandardCopyOption.COPY_ATTRIBUTES);
         Files.writeString(root.resolve("jbang.properties"), "run.cds=true\nrun.runtimeoption=-Xlog:disable\n");

@@ -118,7 +118,7 @@ class WrapperPlacesTest {
     void withoutAJdkTheJbangOnThePathIsAsked() throws Exception {
         var checkout = checkout("checkout");
         checkout.write(
-                "jbang", Files.readString(checkout.root().resolve("jbang")).replace("need=25 ", "need=99 "));
+                "jbang", Files.readString(checkout.root().resolve("jbang")).replace("jdk_major=25 ", "jdk_major=99 "));
         String path = before("jbang", "echo $JBANG_DEFAULT_JAVA_VERSION \"$@\"");
         assertThat(checkout.said(Map.of("PATH", path), "hello.java", "a"), is("99 hello.java a"));
     }
