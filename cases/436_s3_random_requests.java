@@ -6,6 +6,7 @@
 //DEPS ../lib/Casebook.java
 //SYSTEM s3
 //TAGS core random
+//GATE include-random
 //CLAUSES 1 whole.is-right 8 missing.is-right 16 range.is-right 21 if-match.is-right 22 if-none-match.is-right
 //CLAUSES 28 taken-key.* 30 other-etag.* 31 free-key.* 39 *.is-read-afterwards 98 delete.is-acknowledged
 //CLAUSES 55 list.* 57 pages.* 60 start-after.* 64 folder-list.* 65 folder-pages.*

@@ -6,6 +6,7 @@
 //DEPS ../lib/Casebook.java
 //SYSTEM s3
 //TAGS hunt faults random
+//GATE include-random
 //CLAUSES 41 history.is-linearizable 136 history.is-linearizable
 //TIMEOUT 900
 //LONG --minutes sets the time of a hunt, and --runs that of a replay

@@ -6,6 +6,7 @@
 //DEPS ../lib/Casebook.java
 //SYSTEM database
 //TAGS random
+//GATE include-random
 //CLAUSES 1 7 repeatable-read.is-kept 9 repeatable-read.is-kept 10 serializable.is-kept 11 repeatable-read.is-kept
 //TIMEOUT 240
 

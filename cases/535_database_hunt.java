@@ -6,6 +6,7 @@
 //DEPS ../lib/Casebook.java
 //SYSTEM database
 //TAGS hunt faults random
+//GATE include-random
 //CLAUSES 1 read-committed.is-kept 7 repeatable-read.is-kept 10 serializable.is-kept 12 commits.* 13 commits.* 17 commits.* 18 feed.misses-no-row feed.has-* 19 feed.is-in-commit-order 21 rows.* columns.* 22 index.* 23 restored.has-* 24 restored.takes-writes 28 prepared.* 29 feed.repeats-nothing
 //TIMEOUT 900
 //LONG --minutes sets the time of a hunt, and --runs that of a replay

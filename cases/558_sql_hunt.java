@@ -6,6 +6,7 @@
 //DEPS ../lib/Casebook.java
 //SYSTEM sql
 //TAGS hunt faults random
+//GATE include-random
 //CLAUSES 1 commits.survive 5 replicas.have-no-diverged-rows 7 transactions.are-atomic 8 *.is-kept
 //TIMEOUT 900
 //LONG --minutes sets the time of a hunt, and --runs that of a replay

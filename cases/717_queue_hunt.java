@@ -6,6 +6,7 @@
 //DEPS ../lib/Casebook.java
 //SYSTEM queue
 //TAGS hunt faults random
+//GATE include-random
 //CLAUSES 1 history.none-lost 2 history.none-invented 3 history.none-repeated 4 history.in-order 9 cluster.serves-in-time 11 history.none-lost
 //TIMEOUT 900
 //LONG --minutes sets the time of a hunt, and --runs that of a replay

@@ -6,6 +6,7 @@
 //DEPS ../lib/Casebook.java
 //SYSTEM coordination
 //TAGS hunt faults random
+//GATE include-random
 //CLAUSES 1 history.one-holder 3 history.tokens-grow 18 history.permits-suffice 20 history.ids-differ 11 cluster.serves-in-time
 //TIMEOUT 900
 //LONG --minutes sets the time of a hunt, and --runs that of a replay

@@ -6,6 +6,7 @@
 //DEPS ../lib/Casebook.java
 //SYSTEM engine
 //TAGS hunt faults random
+//GATE include-random
 //CLAUSES 1 recovery.keeps-synced-writes 2 recovery.loses-only-a-suffix 3 batches.* 4 deletes.* 5 scans.*
 //CLAUSES 6 snapshots.* 7 recovery.opens 8 integrity.* 9 reads.* values.* 10 reopen.* 11 requests.* 12 backups.*
 //TIMEOUT 900

@@ -60,6 +60,7 @@ jobs:
           - {system: key-value, minutes: 125, cases: "220,221,229,230 --slow --min 4"}
           - {system: pipeline, minutes: 75, cases: 323 --slow --min 1}
           - {system: crash-points, minutes: 190, cases: "239,242,519 --slow --min 3"}
+          - {system: random-searches, minutes: 140, cases: "144,436,438,510,535,558,717,767,802 --min 9"}
           - {system: s3-sizes, minutes: 70, cases: 433 --slow --min 1}
           - {system: highest-rate, minutes: 25, cases: 605 --find-max --min 1}
     steps:

@@ -16,7 +16,11 @@ public record Gate(String name, String environmentSuffix, String reason) {
     public static final Gate FIND_MAX = new Gate("find-max", "ENABLE_FIND_MAX_IT", "it searches for a limit, and takes minutes");
     /** Of pipelines, whose variable has no prefix (docs/reference/runner.md#options-and-environment). */
     public static final Gate INTEGRATION = new Gate("integration", "INTEGRATION_TESTS", "it kills parts of a pipeline, and waits until their sessions have expired");
-    public static final List<Gate> ALL = List.of(S3, RFC0008, SLOW, FIND_MAX, INTEGRATION);
+    /** A red search of somebody else's product shows no change of ours. It runs for whoever asks for that case or product. */
+    public static final Gate RANDOM = new Gate("include-random", "ENABLE_RANDOM_IT", "it searches a bundled product at random, and may find one of its bugs");
+    public static final List<Gate> ALL = List.of(S3, RFC0008, SLOW, FIND_MAX, INTEGRATION, RANDOM);
+    /** The flag that opens all gates. */
+    public static final String OPEN_ALL = "--include-all";
 
     public static Optional<Gate> named(String name) { return ALL.stream().filter(g -> g.name.equals(name)).findFirst(); }
 
@@ -25,7 +29,14 @@ public record Gate(String name, String environmentSuffix, String reason) {
 
     /** Why the case stays shut, or empty when the gate is open. */
     public Optional<String> shutReason(Options options) {
+        return shutReason(options, false);
+    }
+
+    /** The same, given whether the user has asked for this very case. */
+    public Optional<String> shutReason(Options options, boolean isNamed) {
         options.markUsed("--" + name);
+        options.markUsed(OPEN_ALL);
+        if (equals(RANDOM) && (isNamed || options.namesProduct())) return Optional.empty();
         String variable = variable(options);
         if (options.gates().contains(name) || ON.contains(options.environment(variable).orElse("").toLowerCase())) return Optional.empty();
         String other = options.driver().isPresent() ? "" : " or " + variable + "=1"; // which is named after one of the collection's servers

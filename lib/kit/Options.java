@@ -102,6 +102,10 @@ public final class Options {
     boolean integration;
     @Option(names = "--slow", description = "enable cases that take longer than a minute")
     boolean slow;
+    @Option(names = "--include-random", description = "enable random searches of bundled products, which may find their bugs")
+    boolean includeRandom;
+    @Option(names = Gate.OPEN_ALL, description = "open all gates")
+    boolean includeAll;
     @Mixin AtOptions at = new AtOptions();
     @Mixin LogOptions log = new LogOptions();
     @Mixin HuntOptions hunt = new HuntOptions();
@@ -432,7 +436,14 @@ public final class Options {
         if (slow) open.add(Gate.SLOW.name());
         if (load.findMax) open.add(Gate.FIND_MAX.name());
         if (integration) open.add(Gate.INTEGRATION.name());
+        if (includeRandom) open.add(Gate.RANDOM.name());
+        if (includeAll) Gate.ALL.forEach(gate -> open.add(gate.name()));
         return open;
+    }
+
+    /** Whether the user has chosen the product, release or build to test. */
+    boolean namesProduct() {
+        return targetGiven().isPresent() || !at().isEmpty() || given.names().stream().anyMatch(OptionUsage::namesProgram);
     }
 
     /** Prefix of the profile's environment variables; upper case with an underscore at its end. */

@@ -18,9 +18,16 @@ import kit.cli.CommandText;
  * @param again   the command that runs just this case again, secrets masked
  * @param earlier the other attempts, in their order
  * @param failedBefore ids of the checks that failed when this target last ran them; null if it never ran the case
+ * @param cpuMs   the CPU time of the case and its servers; 0 if it was not measured
  */
 public record CaseOutcome(Turn turn, Result result, Path folder, String again, List<CaseOutcome> earlier,
-                          List<String> failedBefore) {
+                          List<String> failedBefore, long cpuMs) {
+    public CaseOutcome(Turn turn, Result result, Path folder, String again, List<CaseOutcome> earlier, List<String> failedBefore) {
+        this(turn, result, folder, again, earlier, failedBefore, 0);
+    }
+
+    CaseOutcome withCpuMs(long ms) { return new CaseOutcome(turn, result, folder, again, earlier, failedBefore, ms); }
+
     public CaseFile file() { return turn.file(); }
 
     public String name() { return turn.name(); }
@@ -42,7 +49,7 @@ public record CaseOutcome(Turn turn, Result result, Path folder, String again, L
             var others = attempts.stream().filter(attempt -> !attempt.equals(wrong.get()));
             return wrong.get().after(Stream.concat(others, Stream.of(this)).toList());
         }
-        return new CaseOutcome(turn, result, folder, again, List.copyOf(attempts), failedBefore);
+        return new CaseOutcome(turn, result, folder, again, List.copyOf(attempts), failedBefore, cpuMs);
     }
 
     /** The command that runs the case again with reports, which a case started alone does not write. */

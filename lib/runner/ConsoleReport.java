@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
-import kit.Few;
 import kit.Header;
 import kit.KnownFailures;
 import kit.Options;
@@ -68,6 +67,7 @@ record ConsoleReport(PrintStream out, Ink ink, StatusLine status, Repository rep
         if (!lines.isEmpty()) lines.addFirst("");
         if (!lines.isEmpty() || result.cases().size() > 1 || !result.notRun().isEmpty()) lines.add("");
         ClauseScore.of(result, repository).forEach(score -> lines.addAll(score(score)));
+        lines.addAll(SkipSummary.lines(result));
         FaultCoverage.brief(result).ifPresent(lines::add);
         if (result.notRun().isEmpty() && result.count(Verdict.ERROR) == 0)
             options.unusedFlagsWarning(result.usedOptions()).map(ink::yellow).ifPresent(lines::add);
@@ -158,8 +158,6 @@ record ConsoleReport(PrintStream out, Ink ink, StatusLine status, Repository rep
             return List.of("Every selected case was skipped: nothing was judged.");
         List<String> lines = new ArrayList<>(result.flaky().stream().map(o -> "- " + o.label()).toList());
         if (!lines.isEmpty()) lines.addFirst("FLAKY cases:");
-        var skipped = result.cases().stream().filter(o -> o.verdict() == Verdict.SKIP).map(o -> o.file().id()).toList();
-        if (!skipped.isEmpty()) lines.add("Skipped, so not judged: " + String.join(", ", Few.of(skipped)));
         boolean hunts = Hunts.areAll(result.cases().stream().map(CaseOutcome::file).toList());
         String passed = hunts ? "The hunt passed." : "All integration cases passed.";
         lines.add(result.flaky().isEmpty() ? passed

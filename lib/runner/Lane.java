@@ -107,16 +107,19 @@ final class Lane {
         long startNanos = System.nanoTime();
         WorkerProcess mine = build.mayShareJvm() ? ready() : ownWorker(build, false);
         try {
+            long cpuBeforeMs = mine.cpuMs();
             Wire.Report report = mine.run(order, limit.toMillis(), said -> run.tell(l -> progress(l, t, said)));
             boolean relaunched = report.kind() == Wire.Report.Kind.RELAUNCH;
             if (relaunched) {
                 mine = ownWorker(build, true);
+                cpuBeforeMs = 0;
                 report = mine.run(order, limit.toMillis(), said -> run.tell(l -> progress(l, t, said)));
             }
             if (report.kind() == Wire.Report.Kind.HELD) report = held(t, retry, mine, report.text());
+            long cpuMs = Math.max(0, mine.cpuMs() - cpuBeforeMs);
             if (report.spent() || relaunched || !build.mayShareJvm()) take().end(); // the next case gets a fresh worker
             if (report.kind() == Wire.Report.Kind.BROKEN) return run.unrun(t, retry, Verdict.ERROR, report.text() + tail(log, List.of()));
-            return run.outcome(t, retry, Result.read(folder.resolve("result.json")));
+            return run.outcome(t, retry, Result.read(folder.resolve("result.json"))).withCpuMs(cpuMs);
         } catch (WorkerLost e) {
             take();
             if (run.isInterrupted()) return run.outcome(t, retry, partial(t, retry, "interrupted"));

@@ -27,17 +27,19 @@ final class PastRuns implements RunListener {
     private static final long UNKNOWN_MS = 10_000;
 
     /** @param durationMs of the last run that came to its end, or null; @param verdicts the newest last */
-    record Past(Long durationMs, List<Verdict> verdicts, List<String> failing, String target) {}
+    record Past(Long durationMs, Long cpuMs, List<Verdict> verdicts, List<String> failing, String target) {}
 
     final String target;
     private final Path file;
     private final RecordedDurations recorded;
+    private final RecordedDurations recordedCpu;
     private final Map<String, Past> before;
 
     PastRuns(Repository repository, String target) {
         this.target = target;
         file = folder(repository).resolve(target + ".json");
         recorded = RecordedDurations.of(repository);
+        recordedCpu = RecordedDurations.ofCpu(repository);
         before = read(file);
     }
 
@@ -81,6 +83,17 @@ final class PastRuns implements RunListener {
     /** How long it took when it last came to its end. */
     Optional<Long> lastMs(CaseFile f) { return Optional.ofNullable(before.get(f.name())).map(Past::durationMs); }
 
+    /** How many cores it has kept busy on this target, on average. The recorded times only hold for the default servers. */
+    Optional<Double> cores(String name) {
+        Past past = before.get(name);
+        if (past != null && past.cpuMs() != null) return cores(past.cpuMs(), past.durationMs());
+        return cores(recordedCpu.ms().get(name), recorded.ms().get(name)).filter(_ -> target.equals(TestedSystem.REFERENCE));
+    }
+
+    private static Optional<Double> cores(Long cpuMs, Long durationMs) {
+        return cpuMs == null || durationMs == null ? Optional.empty() : Optional.of((double) cpuMs / Math.max(1, durationMs));
+    }
+
     /** Those whose last verdict was bad, and those that never came to one. */
     List<CaseFile> notGoodYet(List<CaseFile> selected) { return selected.stream().filter(f -> verdicts(f).isEmpty() || !verdicts(f).getLast().good()).toList(); }
 
@@ -103,13 +116,14 @@ final class PastRuns implements RunListener {
     /** A case that broke off or never began says nothing about the time it needs. */
     private static Past past(CaseOutcome o) {
         boolean whole = o.verdict() != Verdict.ERROR && o.verdict() != Verdict.SKIP;
-        return new Past(whole ? o.result().durationMs() : null, List.of(o.verdict()), o.failing(), o.result().target());
+        return new Past(whole ? o.result().durationMs() : null, whole && o.cpuMs() > 0 ? o.cpuMs() : null, List.of(o.verdict()), o.failing(), o.result().target());
     }
 
     private static Past joined(Past old, Past fresh) {
         List<Verdict> verdicts = new ArrayList<>(old.verdicts());
         verdicts.addAll(fresh.verdicts());
-        return new Past(fresh.durationMs() != null ? fresh.durationMs() : old.durationMs(),
+        Past timed = fresh.durationMs() != null ? fresh : old;
+        return new Past(timed.durationMs(), timed.cpuMs(),
             verdicts.subList(Math.max(0, verdicts.size() - VERDICTS_KEPT), verdicts.size()),
             fresh.failing(), fresh.target());
     }

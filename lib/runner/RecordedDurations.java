@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.ToLongFunction;
 import kit.Repository;
 import kit.Unchecked;
 import kit.Verdict;
@@ -15,15 +16,20 @@ import kit.text.ResultFile;
 /**
  * {@code expected/durations.json}: how long each case takes, in ms, as {@code --record-durations} wrote it. It belongs to the
  * checkout, so that all machines of a sharded run cut the cases in the same way; only the proportions matter.
+ * {@code expected/cpu-times.json} has their CPU times in the same form.
  */
 record RecordedDurations(Map<String, Long> ms) {
-    static RecordedDurations of(Repository repository) {
-        Path file = file(repository);
+    private static final String DURATIONS = "expected/durations.json";
+    private static final String CPU_TIMES = "expected/cpu-times.json";
+
+    static RecordedDurations of(Repository repository) { return read(repository.root().resolve(DURATIONS)); }
+
+    static RecordedDurations ofCpu(Repository repository) { return read(repository.root().resolve(CPU_TIMES)); }
+
+    private static RecordedDurations read(Path file) {
         if (!Files.exists(file)) return new RecordedDurations(new TreeMap<>());
         return Unchecked.get("cannot read " + file, () -> new RecordedDurations(Json.MAPPER.readValue(file.toFile(), new TypeReference<TreeMap<String, Long>>() {})));
     }
-
-    private static Path file(Repository repository) { return repository.root().resolve("expected/durations.json"); }
 
     Optional<Long> ms(CaseFile f) { return Optional.ofNullable(ms.get(f.name())); }
 
@@ -34,11 +40,16 @@ record RecordedDurations(Map<String, Long> ms) {
     static RunListener recorder(Repository repository) {
         return new RunListener() {
             @Override public void runEnded(RunResult result) {
-                Map<String, Long> all = new TreeMap<>(of(repository).ms());
+                record(DURATIONS, result, o -> o.result().durationMs());
+                record(CPU_TIMES, result, CaseOutcome::cpuMs);
+            }
+
+            private void record(String name, RunResult result, ToLongFunction<CaseOutcome> ms) {
+                Path file = repository.root().resolve(name);
+                Map<String, Long> all = new TreeMap<>(read(file).ms());
                 all.keySet().retainAll(CaseFile.all(repository).stream().map(CaseFile::name).toList());
-                result.cases().stream().filter(o -> o.good() && o.verdict() != Verdict.SKIP).forEach(o -> all.put(o.name(), o.result().durationMs()));
-                Unchecked.run("cannot write " + file(repository),
-                    () -> ResultFile.replace(file(repository), Json.indented(all)));
+                result.cases().stream().filter(o -> o.good() && o.verdict() != Verdict.SKIP).forEach(o -> all.put(o.name(), ms.applyAsLong(o)));
+                Unchecked.run("cannot write " + file, () -> ResultFile.replace(file, Json.indented(all)));
             }
         };
     }

@@ -48,6 +48,7 @@ final class Run {
     private final Map<CaseFile, Future<CaseBuild>> builds = new HashMap<>();
     final Workers workers;
     private final List<CaseOutcome> outcomes = new ArrayList<>();
+    private final CpuDemand demand;
     private final Room room;
     private final List<Turn> waiting = new ArrayList<>();
     private int round;
@@ -65,7 +66,8 @@ final class Run {
         this.workers = workers;
         options = asked.options;
         this.asked = asked;
-        room = Room.of(asked.lanes(), asked.furtherLanes());
+        demand = new CpuDemand(past);
+        room = Room.of(asked.lanes(), asked.furtherLanes(), demand);
         this.nothingYet = nothingYet;
         this.past = past;
         List<CaseFile> order = past.order(cases, asked.lanes());
@@ -100,9 +102,8 @@ final class Run {
         if (f.problem().isPresent()) return Optional.of(unrun(t, 0, Verdict.ERROR, f.problem().get()));
         Optional<String> name = f.header().orElseThrow().gate();
         if (name.isEmpty()) return Optional.empty();
-        Optional<Gate> gate = Gate.named(name.get());
-        if (gate.isEmpty()) return Optional.of(unrun(t, 0, Verdict.ERROR, "unknown //GATE " + name.get() + "; choose from " + Gate.ALL.stream().map(Gate::name).toList()));
-        return gate.get().shutReason(options).map(why -> unrun(t, 0, Verdict.SKIP, why));
+        if (Gate.named(name.get()).isEmpty()) return Optional.of(unrun(t, 0, Verdict.ERROR, "unknown //GATE " + name.get() + "; choose from " + Gate.ALL.stream().map(Gate::name).toList()));
+        return asked.shutGate(f).map(why -> unrun(t, 0, Verdict.SKIP, why));
     }
 
     /**
@@ -115,7 +116,7 @@ final class Run {
             if (waiting.isEmpty() && round < rounds) turns(++round).forEach(waiting::add);
             if (waiting.isEmpty()) return null;
             boolean pays = hasWorker || idle == 0 && room.isWorthAnother(leftMs());
-            Optional<Turn> fitting = waiting.stream().filter(t -> pays && t.file().header().map(room::fits).orElse(true)).findFirst();
+            Optional<Turn> fitting = Stage.due(waiting).stream().filter(t -> pays && t.file().header().map(room::fits).orElse(true)).findFirst();
             if (fitting.isPresent()) {
                 waiting.remove(fitting.get());
                 fitting.get().file().header().ifPresent(room::take);
@@ -177,6 +178,7 @@ final class Run {
         synchronized (this) {
             if (reported) return;
             outcomes.add(outcome);
+            demand.learnFrom(outcome);
             if ((asked.failFast || asked.untilFail) && !outcome.good()) stop();
             soFar = result();
         }

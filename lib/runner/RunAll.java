@@ -3,6 +3,7 @@ package runner;
 import compile.CaseCompiler;
 import java.io.PrintStream;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.ToIntBiFunction;
@@ -121,7 +122,8 @@ public final class RunAll {
         List<RunListener> listeners = new ArrayList<>(List.of(new RunJson(repository), past));
         if (asked.recordDurations) listeners.add(RecordedDurations.recorder(repository));
         listeners.addAll(reports);
-        if (ink.on()) listeners.add(new LiveLine(status));
+        listeners.add(new RunForecast(out, asked, past));
+        listeners.add(ink.on() ? new LiveLine(status) : new ProgressLines(line -> status.above(() -> out.println(line)), Duration.ofMinutes(1)));
         listeners.add(new ConsoleReport(out, ink, status, repository, asked.options));
         listeners.add(new KnownRaces(repository, asked.options, out));
         if (asked.accept) listeners.add(new AcceptedRows(repository, asked.options, out));

@@ -49,7 +49,7 @@ record RunJson(Repository repository) implements RunListener {
         Result r = o.result();
         return into.put("name", o.name()).put("round", o.turn().round()).put("verdict", o.verdict().name())
             .put("reason", r.reason()).put("seed", r.seed()).put("durationMs", r.durationMs())
-            .put("setUpMs", r.setUpMs()).put("checks", r.checks().size()).put("again", o.again())
+            .put("setUpMs", r.setUpMs()).put("cpuMs", o.cpuMs()).put("checks", r.checks().size()).put("again", o.again())
             .putPOJO("earlier", o.earlier().stream().map(CaseOutcome::result)
                 .map(e -> e.verdict() + (e.reason() == null ? "" : " " + e.reason())).toList());
     }

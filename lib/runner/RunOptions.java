@@ -3,6 +3,9 @@ package runner;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import kit.Gate;
+import kit.Header;
+import kit.HuntOptions;
 import kit.On;
 import kit.Options;
 import kit.TestedSystems;
@@ -42,7 +45,7 @@ public final class RunOptions {
     boolean untilFail;
     @Option(names = "--min", paramLabel = "N", description = "fail when fewer than N cases were checked (default: fail when a named case is skipped, or all are)")
     Integer minimum;
-    @Option(names = "--record-durations", description = "write the durations of passing cases to expected/durations.json, which --shard uses")
+    @Option(names = "--record-durations", description = "write the durations and CPU times of passing cases to expected/, for --shard and the scheduler")
     boolean recordDurations;
     @Option(names = "--accept", description = "retry failed cases twice and add their failures to the target's ledger, so that only new ones are red")
     boolean accept;
@@ -87,6 +90,12 @@ public final class RunOptions {
         if (retries < 0) throw new UsageError("--retries " + retries + ": at least 0");
         if (accept) retries = Math.max(retries, ATTEMPTS_TO_ACCEPT - 1);
         if (minimum != null && minimum < 0) throw new UsageError("--min " + minimum + ": at least 0");
+    }
+
+    /** Why this case's gate keeps it from running; empty if it has none, or an open or unknown one. */
+    Optional<String> shutGate(CaseFile file) {
+        boolean isNamed = file.isOwn() || selection().names(file) || tags.contains(HuntOptions.TAG) && Hunts.isHunt(file);
+        return file.header().flatMap(Header::gate).flatMap(Gate::named).flatMap(gate -> gate.shutReason(options, isNamed));
     }
 
     Selection selection() {

@@ -16,6 +16,9 @@ public record Selection(List<Selector> selectors, Optional<String> prefix, List<
         return all.stream().filter(this::wants).toList();
     }
 
+    /** Whether a selector picks this case alone, by its number or name. */
+    boolean names(CaseFile f) { return selectors.stream().anyMatch(s -> s.mustExist() && s.picks(f)); }
+
     /** A broken header tells no tags and no system: such a file is taken, so that it is named and not skipped. */
     private boolean wants(CaseFile f) {
         boolean picked = selectors.isEmpty() || selectors.stream().anyMatch(s -> s.picks(f));

@@ -20,6 +20,7 @@ import kit.cleanup.CaseLeftovers;
 import kit.cleanup.Lifeline;
 import kit.os.Namespaces;
 import kit.os.OperatingSystem;
+import kit.os.ProcessTable;
 import kit.text.Json;
 
 /** A {@link Worker} as its runner sees it. Used by one thread, except for {@link #stop} and {@link #kill}. */
@@ -124,6 +125,9 @@ final class WorkerProcess {
         rest();
         kill();
     }
+
+    /** The CPU time that it and its servers have used so far. */
+    long cpuMs() { return ProcessTable.cpuMs(process.toHandle()); }
 
     boolean isAlive() { return process.isAlive(); }
 

@@ -26,7 +26,7 @@ class ExitCodesTest {
     @Test void goodIs0() throws Exception {
         var ended = repository.runAsProcess("1-2");
         assertThat(ended.output(), ended.exitCode(), is(0));
-        assertThat(ended.output(), endsWith("Skipped, so not judged: 002\nAll integration cases passed.\n"));
+        assertThat(ended.output(), stringContainsInOrder("Skipped, so not checked:", "(002)", "All integration cases passed.\n"));
         assertThat(ended.verdicts(), is(Map.of("001_passes", "PASS", "002_gated", "SKIP")));
     }
 

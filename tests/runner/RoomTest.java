@@ -20,13 +20,13 @@ class RoomTest {
         return Header.parse(Path.of("cases/001_x.java"), all);
     }
 
-    private static Room room(int lanes) { return new Room(lanes, 0, 1000, new IdleCpu(() -> 0, () -> 0)); }
+    private static Room room(int lanes) { return new Room(lanes, 0, 1000, new IdleCpu(() -> 0, () -> 0), _ -> 0); }
 
     /** Each look is one period after the one before. */
     @Test void furtherLanesAreThereWhileTheProcessorsAreCalm() {
         double[] load = {0.9};
         long[] clock = {0};
-        var room = new Room(1, 2, 1000, new IdleCpu(() -> load[0], () -> clock[0] += IdleCpu.LOOK_MS * 1_000_000L));
+        var room = new Room(1, 2, 1000, new IdleCpu(() -> load[0], () -> clock[0] += IdleCpu.LOOK_MS * 1_000_000L), _ -> 0.1);
         room.take(header());
         for (int i = 0; i < 9; i++) assertThat(room.fits(header()), is(false));
         load[0] = 0.3;
@@ -37,8 +37,19 @@ class RoomTest {
         assertThat("what the last one needs has not shown yet", room.fits(header()), is(false));
     }
 
+    @Test void idleProcessorsAdmitNoCaseBesideThoseThatWillNeedThem() {
+        long[] clock = {0};
+        double[] cores = {0.8};
+        var room = new Room(2, 4, 1000, new IdleCpu(() -> 0, () -> clock[0] += IdleCpu.LOOK_MS * 1_000_000L), _ -> cores[0]);
+        room.take(header());
+        room.take(header());
+        for (int i = 0; i < 9; i++) assertThat(room.fits(header()), is(false));
+        cores[0] = 0.5;
+        assertThat(room.fits(header()), is(true));
+    }
+
     @Test void casesThatMostlyWaitTakeFurtherLanesOnFullProcessors() {
-        var room = new Room(1, 2, 1000, new IdleCpu(() -> 1, () -> 0));
+        var room = new Room(1, 2, 1000, new IdleCpu(() -> 1, () -> 0), _ -> 0);
         Header waits = header("//WEIGHT 0");
         room.take(waits);
         assertThat(room.fits(header("//WEIGHT alone")), is(false));
@@ -60,7 +71,7 @@ class RoomTest {
     }
 
     @Test void anotherWorkerPaysWhileMuchIsLeftForEachLane() {
-        var room = new Room(1, 5, 1000, new IdleCpu(() -> 0, () -> 0));
+        var room = new Room(1, 5, 1000, new IdleCpu(() -> 0, () -> 0), _ -> 0);
         room.take(header());
         assertThat(room.isWorthAnother(25_000), is(true));
         assertThat(room.isWorthAnother(15_000), is(false));

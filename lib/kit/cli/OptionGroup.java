@@ -14,7 +14,7 @@ import picocli.CommandLine.Model.OptionSpec;
 /** The topics of a run's options: headings in the help and the manual, and the units in which commands accept them. */
 public enum OptionGroup {
     SELECTION("Selection", "case-prefix tags system failed shard"),
-    GATES("Gates", "slow integration include-s3 include-rfc0008"),
+    GATES("Gates", "include-all slow integration include-random include-s3 include-rfc0008"),
     EXECUTION("Execution", "jobs fail-fast retries repeat until-fail timeout time-scale record-durations"),
     STRICTNESS("Strictness", "min accept require-faults require-target"),
     OUTPUT("Output", "format"),
