@@ -9,6 +9,16 @@ rows:
     releases: "<=2.57.0"
     kind: bug
     reproduce: ./jbang cases/715_queue_changes_under_load.java
+  - check: 715/history.none-lost
+    clause: Q1
+    seen: "An acknowledgement races with the rollback of a lost session, and its message stays in delivery until a restart."
+    anomaly: lost message
+    got: "lost message of {text} did not come again after its consumer was cut off{text}"
+    since: 2.57.0
+    releases: "<=2.57.0"
+    kind: bug
+    reproduce: ./jbang docs/discoveries/artemis-acknowledgement-race/ArtemisStrandsAMessage.java
+    sometimes: true
   - check: 717/history.none-lost
     clause: Q11
     seen: "The address.txt of a paging folder is never fsynced. A power loss empties it, and the pages are skipped."

@@ -128,6 +128,12 @@ public abstract class Session<C extends AnyClient> implements AutoCloseable {
         return last;
     }
 
+    /** What happens to this client now, as an entry for a history. */
+    protected final Call event(String words) {
+        long now = cluster.now();
+        return new Call("" + line, words, now, now);
+    }
+
     /** As the log calls it: {@code c1}, {@code c2} and so on. */
     public String name() {
         return name;

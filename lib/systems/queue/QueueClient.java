@@ -8,6 +8,7 @@ import driver.QueueServer.Client;
 import driver.QueueServer.Reason;
 import driver.QueueServer.Settings;
 import driver.Refused;
+import fault.Injected;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -147,6 +148,13 @@ public final class QueueClient extends Session<Client> {
     public void giveBack() {
         tell("give back " + QueueHistory.shown(held.body()), Client::giveBack);
         history.add(held.queue(), held.body(), Step.GIVEN_BACK, last());
+        held = null;
+    }
+
+    @Override
+    public Injected cut() {
+        if (held != null) history.add(held.queue(), held.body(), Step.CUT_OFF, event("cut off"));
+        return super.cut();
     }
 
     public void begin() {

@@ -35,7 +35,9 @@ final class QueueHistory {
         REDELIVERED,
         ACKED,
         PERHAPS_ACKED,
-        GIVEN_BACK
+        GIVEN_BACK,
+        /** A consumer lost its connection, and had received no other message since this one. */
+        CUT_OFF
     }
 
     private record Event(Step step, Call call) {}
@@ -60,6 +62,11 @@ final class QueueHistory {
 
         boolean isOwed() {
             return has(Step.CONFIRMED) && !has(Step.ACKED, Step.PERHAPS_ACKED);
+        }
+
+        boolean endsWithCut() {
+            return calls(Step.CUT_OFF).stream()
+                    .anyMatch(cut -> deliveries().stream().allMatch(delivery -> delivery.precedes(cut)));
         }
 
         String argument(String title, String conclusion) {
@@ -120,11 +127,15 @@ final class QueueHistory {
     }
 
     /** To be asked once all queues but these are drained. */
-    List<String> lostOutside(Set<String> undrained) {
-        return breaking(
-                life -> life.isOwed() && !undrained.contains(life.queue),
-                "lost message",
-                "was confirmed and never acknowledged, yet the queue is empty.");
+    synchronized List<String> lostOutside(Set<String> undrained) {
+        return lives.values().stream()
+                .filter(life -> life.isOwed() && !undrained.contains(life.queue))
+                .map(life -> life.argument(
+                        "lost message",
+                        life.endsWithCut()
+                                ? "did not come again after its consumer was cut off, yet the queue is empty."
+                                : "was confirmed and never acknowledged, yet the queue is empty."))
+                .toList();
     }
 
     List<String> invented() {

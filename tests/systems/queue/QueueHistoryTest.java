@@ -37,6 +37,17 @@ class QueueHistoryTest {
     }
 
     @Test
+    void aLossIsTiedToACutOnlyIfNoDeliveryFollowed() {
+        add("stranded", CONFIRMED, DELIVERED, CUT_OFF);
+        add("later", CONFIRMED, DELIVERED, CUT_OFF, REDELIVERED, GIVEN_BACK);
+        assertThat(
+                history.lostOutside(Set.of()),
+                contains(
+                        containsString("stranded did not come again after its consumer was cut off"),
+                        containsString("later was confirmed and never acknowledged")));
+    }
+
+    @Test
     void aMarkerIsKnownByItsOriginAndALargeBodyByAllItsBytes() {
         String marker = history.newMarker();
         add(marker, DELIVERED);
