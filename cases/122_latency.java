@@ -1,5 +1,5 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
-//DESCRIPTION A quarter of a second on the links of a follower, then of the leader, slows acknowledgements down by as much and changes neither leader nor term; without it they are fast again.
+//DESCRIPTION A quarter of a second on the links of a follower, then of the leader, changes neither leader nor term, and records are still acknowledged; without it they are fast again.
 //JAVA 25+
 //RUNTIME_OPTIONS -XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED
 //MAIN SlowLinks
@@ -33,8 +33,6 @@ class SlowLinks {
     private final int term;
     private final Topic topic;
     private final LogProducer producer;
-    /** The fastest median: the first one has to warm up. */
-    private long wholeMs = Long.MAX_VALUE;
 
     SlowLinks(Case c, LogCluster cluster) {
         this.c = c;
@@ -48,8 +46,8 @@ class SlowLinks {
     static void check(Case c) {
         try (var cluster = ReplicatedLog.cluster(c).nodes(3).links().start()) {
             var run = new SlowLinks(c, cluster);
-            c.step("with fast links, acknowledgements are fast", () -> run.fast("fast"));
-            c.step("the links of a follower are slow: so are acknowledgements", () -> run.slow("slow-follower", run.follower()));
+            c.step("with fast links, acknowledgements are fast", () -> run.acknowledged("fast"));
+            c.step("the links of a follower are slow: records are still acknowledged", () -> run.slow("slow-follower", run.follower()));
             c.step("they are fast again, and so are acknowledgements", () -> run.healed("follower-healed"));
             c.step("the links of the leader are slow: it goes on leading", () -> run.slow("slow-leader", run.leader));
             c.step("they are fast again, too", () -> run.healed("leader-healed"));
@@ -73,23 +71,16 @@ class SlowLinks {
         return median;
     }
 
-    private long fast(String when) {
-        long tookMs = acknowledged(when);
-        wholeMs = Math.min(wholeMs, tookMs);
-        return tookMs;
-    }
-
+    /** Probes over the links witness the latency. Acknowledgements cannot, since they need not wait for the slow node. */
     void slow(String when, int node) {
         cluster.network().delay(Duration.ofMillis(LATENCY_MS), node);
-        long slowMs = acknowledged(when);
-        c.witness(when + ", milliseconds by which it became slower", slowMs - wholeMs, greaterThanOrEqualTo(200L));
-        c.check(when + ".slow-ms", slowMs, lessThan(cluster.bounds().slowAck().toMillis()));
+        c.check(when + ".slow-ms", acknowledged(when), lessThan(cluster.bounds().slowAck().toMillis()));
         sameLeader(when);
     }
 
     void healed(String when) {
         cluster.network().heal();
-        c.check(when + ".fast-ms", fast(when), lessThan(cluster.bounds().quickAck().toMillis()));
+        c.check(when + ".fast-ms", acknowledged(when), lessThan(cluster.bounds().quickAck().toMillis()));
         sameLeader(when);
     }
 
