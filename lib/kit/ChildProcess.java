@@ -2,6 +2,7 @@ package kit;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +13,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import kit.cleanup.Lifeline;
 import kit.os.OperatingSystem;
+import kit.simulated.Simulator;
 
 /**
  * How this JVM starts others, servers and helpers alike: each carries the tag by which leftovers are found, and reaches its
@@ -28,6 +30,14 @@ public final class ChildProcess {
     /** Else letters, digits and dates would be those of the user's language. */
     private static final List<String> LANGUAGE = List.of("-Duser.language=en", "-Duser.country=US");
 
+    private static final String QUICK_COMPILER = "-XX:TieredStopAtLevel=1";
+    /**
+     * For a JVM that has chosen the quick compiler, and so lives briefly. Compiling takes a quarter of its CPU time,
+     * and less with less inlining. By default its exit waits 300 ms for any thread that is blocked on a socket.
+     */
+    private static final List<String> SHORT_LIVED =
+            List.of("-XX:C1MaxInlineSize=10", "-XX:C1MaxInlineLevel=3", "-XX:UserThreadWaitAttemptsAtExit=1");
+
     private static final Set<String> JAVA = Set.of("java", "java.exe");
     private static final Set<String> JBANG = Set.of("jbang", "jbang.cmd");
     private static final Predicate<String> NETWORK = Pattern.compile(
@@ -41,7 +51,7 @@ public final class ChildProcess {
         return Stream.concat(
                         Stream.of(
                                 OWN_JAVA,
-                                "-XX:TieredStopAtLevel=1",
+                                QUICK_COMPILER,
                                 "-XX:+UseSerialGC",
                                 "-XX:-UsePerfData",
                                 "-XX:+UnlockDiagnosticVMOptions",
@@ -69,12 +79,20 @@ public final class ChildProcess {
             builder.command(Stream.of(
                             line.subList(0, program + 1),
                             LANGUAGE,
+                            isShortLived(line, program) ? SHORT_LIVED : List.<String>of(),
                             SqliteLibrary.inherited(),
                             network,
                             line.subList(program + 1, line.size()))
                     .flatMap(List::stream)
                     .toList());
         return builder;
+    }
+
+    /** Another JDK may not know the options. In a simulation, they would change the traces of saved runs. */
+    private static boolean isShortLived(List<String> line, int program) {
+        return line.contains(QUICK_COMPILER)
+                && !Simulator.isInside()
+                && Unchecked.orElse(false, () -> Files.isSameFile(Path.of(line.get(program)), Path.of(OWN_JAVA)));
     }
 
     public static ProcessBuilder of(String... line) {

@@ -37,6 +37,17 @@ class ChildProcessTest {
     }
 
     @Test
+    void onlyAShortLivedJvmOfThisJdkIsTuned() {
+        String quick = "-XX:TieredStopAtLevel=1";
+        String tuning = "-XX:UserThreadWaitAttemptsAtExit=1";
+        List<String> line = builder(ChildProcess.OWN_JAVA, quick, "-version").command();
+        assertThat(line.contains(tuning), is(true));
+        assertThat(ChildProcess.output(new ProcessBuilder(line), Map.of()), containsString("Runtime Environment"));
+        assertThat(builder(ChildProcess.OWN_JAVA, "Server").command().contains(tuning), is(false));
+        assertThat(builder("/jdk/bin/java", quick, "Server").command().contains(tuning), is(false));
+    }
+
+    @Test
     void aJvmOfOursTakesNoOptionsOfTheUsersJvms() {
         for (String[] line : new String[][] {
             {"/jdk/bin/java", "Reaper"},
