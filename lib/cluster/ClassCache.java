@@ -6,6 +6,7 @@ import static java.nio.file.StandardOpenOption.CREATE;
 import compile.FileGuard;
 import java.io.File;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import kit.Case;
 import kit.ChildProcess;
+import kit.Digests;
 import kit.Patience;
 import kit.Unchecked;
 import kit.cleanup.Lifeline;
@@ -29,6 +31,15 @@ public record ClassCache(Path file) {
     private static final Duration LIMIT = Duration.ofMinutes(5);
     private static final List<String> UNVERIFIED =
             List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote");
+
+    /** The cache for programs whose class path begins with these jars, in a folder of its own below this one. */
+    public static ClassCache ofJars(List<Path> jars, Path parent) throws IOException {
+        var identity = new StringBuilder(Runtime.version().toString());
+        for (Path jar : jars) identity.append(jar).append(Files.getLastModifiedTime(jar));
+        String digest = Digests.sha256(identity.toString().getBytes(StandardCharsets.UTF_8));
+        return new ClassCache(
+                Files.createDirectories(parent.resolve(digest.substring(0, 12))).resolve("server.jsa"));
+    }
 
     /** The options of a JVM that starts from it. Moving it to a random address would cost a tenth of a bare start. */
     public List<String> options() {
@@ -53,7 +64,7 @@ public record ClassCache(Path file) {
     }
 
     /**
-     * Called before each use of a server: returns the options by which it lists its classes, until the archive is made.
+     * Called before each use of a server: returns the options by which it lists its classes, or starts from the archive.
      * So a user who runs a case or two, or keeps editing the server, does not wait for it. There is one attempt.
      * Classes are verified when they are archived, and not before: that took a fifth of a start of Kafka.
      *
@@ -62,10 +73,11 @@ public record ClassCache(Path file) {
     public List<String> use(List<String> command, int usesBefore) throws IOException {
         if (Simulator.isInside()) return UNVERIFIED;
         try (var _ = FileGuard.hold(file.resolveSibling("archive.lock"), LIMIT.multipliedBy(2), "makes a cache")) {
-            if (log().exists() || used() <= usesBefore || !lists().areComplete()) return listing();
+            if (log().exists()) return options();
+            if (used() <= usesBefore || !lists().areComplete()) return listing();
             Case.prepares("making the class cache of " + command.getLast());
             writeIfUsedSince(0, List.of(), command);
-            return List.of();
+            return options();
         }
     }
 

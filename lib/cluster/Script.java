@@ -60,7 +60,7 @@ public record Script(List<String> words, ClassCache cache) {
     }
 
     /** The words that start the server, its class cache included when there is one. */
-    public List<String> command() { return with(List.of()); }
+    public List<String> command() { return with(cache.options()); }
 
     /** As {@link #command()}, for a server that is used often: it gets a class cache after so many uses. */
     public List<String> command(int usesBefore) {
@@ -68,7 +68,7 @@ public record Script(List<String> words, ClassCache cache) {
     }
 
     private List<String> with(List<String> options) {
-        return Stream.of(words.subList(0, 1), options, cache.options(), words.subList(1, words.size()))
+        return Stream.of(words.subList(0, 1), options, words.subList(1, words.size()))
             .flatMap(List::stream).toList();
     }
 

@@ -149,8 +149,10 @@ final class LocalContext implements NodeContext, AutoCloseable {
     @Override
     public List<String> java() {
         String own = plan.server().classPath();
-        return List.of(
-                ChildProcess.OWN_JAVA, "-cp", own.equals(ClassPath.OWN) ? own : ClassPath.of(own, ClassPath.OWN));
+        List<String> line = new ArrayList<>(List.of(ChildProcess.OWN_JAVA));
+        line.addAll(plan.server().jvmOptions());
+        line.addAll(List.of("-cp", own.equals(ClassPath.OWN) ? own : ClassPath.of(own, ClassPath.OWN)));
+        return List.copyOf(line);
     }
 
     @Override

@@ -41,6 +41,11 @@ public interface ServerSpec {
         return ClassPath.OWN;
     }
 
+    /** The JVM options of {@link NodeContext#java} on this machine. */
+    default List<String> jvmOptions() {
+        return List.of();
+    }
+
     /** The certificate of {@link NodeContext#certificate}. */
     default Certificate certificate(int id) {
         throw new Skipped("this server has no certificates");

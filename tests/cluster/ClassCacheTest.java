@@ -43,8 +43,7 @@ class ClassCacheTest {
         assertThat(cache.use(List.of(JAVA), 2), hasItem(startsWith("-XX:DumpLoadedClassList=")));
         assertThat(cache.options(), is(empty()));
         Files.delete(growing);
-        assertThat(cache.use(List.of(JAVA), 2), is(empty()));
-        assertThat(cache.options(), hasItem(endsWith("server.jsa")));
+        assertThat(cache.use(List.of(JAVA), 2), hasItem(endsWith("server.jsa")));
         assertThat("the JVM accepts it", run(cache.options()).exitCode(), is(0));
     }
 
@@ -99,7 +98,6 @@ class ClassCacheTest {
         while (!writing.join(Duration.ofMillis(100))) SharedProcesses.endAll();
         assertThat(slow.get(), is(true));
         assertThat(cache.options(), is(empty()));
-        assertThat(cache.use(List.of(JAVA), 0), is(empty()));
-        assertThat(cache.options(), hasItem(endsWith("server.jsa")));
+        assertThat(cache.use(List.of(JAVA), 0), hasItem(endsWith("server.jsa")));
     }
 }

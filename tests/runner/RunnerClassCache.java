@@ -38,7 +38,6 @@ final class RunnerClassCache {
         List<String> options = new ArrayList<>(List.of(NATIVE_ACCESS, "-Dcasebook.image=" + cache.file()));
         List<String> program = ChildProcess.java(NATIVE_ACCESS, "-cp", ClassPath.OWN, RunAllProcess.class.getName());
         options.addAll(Unchecked.get(() -> cache.use(program, TRAINING_RUNS)));
-        options.addAll(cache.options());
         return options;
     }
 

@@ -36,7 +36,7 @@ public record EngineDriver(Case c, OwnServer<EmbeddedServer> own) {
         var group = new NodeGroup(List.of(new NodeGroup.Member(1, name, NodeGroup.NODE)));
         if (!(server() instanceof Engine)) return new OwnNodes(c, deployment, group, own, group.ids(), place);
         Path temporary = c.workspace().freshDataFolder("tmp");
-        var hosted = new HostedEngine(own, temporary, c.repository().cache().resolve("engines"));
+        var hosted = new HostedEngine(own, temporary, c.repository().cache().resolve("servers"));
         var host = new OwnServer<>(hosted, own.name(), own.fingerprint(), own.libraries());
         var nodes = new OwnNodes(c, deployment, group, host, group.ids(), place);
         nodes.process(1).beforeEachStart(hosted::deleteTemporaryFiles);

@@ -6,7 +6,6 @@ import driver.EmbeddedServer;
 import driver.Place;
 import driver.host.EngineHost;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -14,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import kit.ChildProcess;
-import kit.Digests;
 import kit.Leftovers;
 import kit.Unchecked;
 import kit.os.ClassPath;
@@ -59,13 +57,7 @@ record HostedEngine(OwnServer<EmbeddedServer> driver, Path temporaryFolder, Path
 
     /** The first store of these jars lists its classes, and later ones restart sooner by them. */
     private List<String> classCacheOptions(List<Path> jars) throws IOException {
-        var identity = new StringBuilder(Runtime.version().toString());
-        for (Path jar : jars) identity.append(jar).append(Files.getLastModifiedTime(jar));
-        String digest = Digests.sha256(identity.toString().getBytes(StandardCharsets.UTF_8));
-        Path folder = Files.createDirectories(cacheFolder.resolve(digest.substring(0, 12)));
-        var cache = new ClassCache(folder.resolve("host.jsa"));
-        List<String> listing = cache.use(java(ClassPath.of(jars)), 1);
-        return listing.isEmpty() ? cache.options() : listing;
+        return ClassCache.ofJars(jars, cacheFolder).use(java(ClassPath.of(jars)), 1);
     }
 
     private static Path jarOf(Class<?> type) {

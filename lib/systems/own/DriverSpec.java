@@ -105,6 +105,11 @@ final class DriverSpec implements ServerSpec {
     }
 
     @Override
+    public List<String> jvmOptions() {
+        return DriverClassPath.cacheOptions(driver, c.repository());
+    }
+
+    @Override
     public List<String> order(Order order, Place node) throws Exception {
         return server.order(order, node);
     }

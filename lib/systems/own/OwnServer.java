@@ -161,8 +161,8 @@ public record OwnServer<T extends Server>(T server, String name, String fingerpr
             T server = kind.cast(constructor.newInstance());
             if (server.ports().isEmpty())
                 throw new UsageError("--driver " + file + ": ports() is empty, and clients need one");
-            return new OwnServer<>(
-                    server, name, classes.getFirst().getFileName().toString(), ClassPath.of(classes));
+            String fingerprint = classes.getFirst().getFileName().toString();
+            return new OwnServer<>(server, name, fingerprint, DriverClassPath.of(file, classes, repository));
         } catch (NoSuchMethodException e) {
             throw new UsageError("--driver " + file + ": " + name + " has no constructor without parameters");
         } catch (ReflectiveOperationException e) {
