@@ -31,12 +31,8 @@ public final class ChildProcess {
     private static final List<String> LANGUAGE = List.of("-Duser.language=en", "-Duser.country=US");
 
     private static final String QUICK_COMPILER = "-XX:TieredStopAtLevel=1";
-    /**
-     * For a JVM that has chosen the quick compiler, and so lives briefly. Compiling takes a quarter of its CPU time,
-     * and less with less inlining. By default its exit waits 300 ms for any thread that is blocked on a socket.
-     */
-    private static final List<String> SHORT_LIVED =
-            List.of("-XX:C1MaxInlineSize=10", "-XX:C1MaxInlineLevel=3", "-XX:UserThreadWaitAttemptsAtExit=1");
+    /** By default, the exit of a JVM waits 300 ms for any thread that is blocked on a socket. */
+    private static final List<String> QUICK_EXIT = List.of("-XX:UserThreadWaitAttemptsAtExit=1");
 
     private static final Set<String> JAVA = Set.of("java", "java.exe");
     private static final Set<String> JBANG = Set.of("jbang", "jbang.cmd");
@@ -79,7 +75,7 @@ public final class ChildProcess {
             builder.command(Stream.of(
                             line.subList(0, program + 1),
                             LANGUAGE,
-                            isShortLived(line, program) ? SHORT_LIVED : List.<String>of(),
+                            isShortLived(line, program) ? QUICK_EXIT : List.<String>of(),
                             SqliteLibrary.inherited(),
                             network,
                             line.subList(program + 1, line.size()))
@@ -88,7 +84,7 @@ public final class ChildProcess {
         return builder;
     }
 
-    /** Another JDK may not know the options. In a simulation, they would change the traces of saved runs. */
+    /** Another JDK may not know the option of a quick exit. In a simulation, it would change saved traces. */
     private static boolean isShortLived(List<String> line, int program) {
         return line.contains(QUICK_COMPILER)
                 && !Simulator.isInside()
