@@ -203,7 +203,8 @@ final class CaseRun {
         try {
             JdbcDriverWatch.install();
             Gate gate = header.gate().map(g -> Gate.named(g).orElseThrow(() -> new UsageError("unknown //GATE " + g))).orElse(null);
-            if (gate != null) gate.shutReason(options, true).ifPresent(r -> { throw new Skipped(r); }); // the runner has left out those that nobody named
+            // A case that gets here counts as named, since the runner skips random searches that were not requested.
+            if (gate != null) gate.shutReason(options, true).ifPresent(r -> { throw new Skipped(r); });
             if (options.driver().isPresent() && header.tags().contains(TestedSystem.OWN_TOOLS)) throw new Skipped("it tests Casebook's own tools, not a server");
             ClassPath.versionConflicts(header.deps().stream().flatMap(line -> Stream.of(line.split("[\\s,;]+"))).toList()).forEach(this::announce);
             body.run(new Case(this));

@@ -31,7 +31,7 @@ public final class ChildProcess {
     private static final List<String> LANGUAGE = List.of("-Duser.language=en", "-Duser.country=US");
 
     private static final String QUICK_COMPILER = "-XX:TieredStopAtLevel=1";
-    /** By default, the exit of a JVM waits 300 ms for any thread that is blocked on a socket. */
+    /** Without this option, a JVM delays its exit by 300 ms if a thread is blocked on a socket. */
     private static final List<String> QUICK_EXIT = List.of("-XX:UserThreadWaitAttemptsAtExit=1");
 
     private static final Set<String> JAVA = Set.of("java", "java.exe");

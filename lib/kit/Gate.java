@@ -16,8 +16,9 @@ public record Gate(String name, String environmentSuffix, String reason) {
     public static final Gate FIND_MAX = new Gate("find-max", "ENABLE_FIND_MAX_IT", "it searches for a limit, and takes minutes");
     /** Of pipelines, whose variable has no prefix (docs/reference/runner.md#options-and-environment). */
     public static final Gate INTEGRATION = new Gate("integration", "INTEGRATION_TESTS", "it kills parts of a pipeline, and waits until their sessions have expired");
-    /** A red search of somebody else's product shows no change of ours. It runs for whoever asks for that case or product. */
-    public static final Gate RANDOM = new Gate("include-random", "ENABLE_RANDOM_IT", "it searches a bundled product at random, and may find one of its bugs");
+    /** Random searches of bundled products can fail without any change. Naming the case or product opens this gate. */
+    public static final Gate RANDOM = new Gate("include-random", "ENABLE_RANDOM_IT",
+        "it searches a bundled product at random, and may find one of its bugs");
     public static final List<Gate> ALL = List.of(S3, RFC0008, SLOW, FIND_MAX, INTEGRATION, RANDOM);
     /** The flag that opens all gates. */
     public static final String OPEN_ALL = "--include-all";

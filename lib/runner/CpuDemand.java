@@ -29,7 +29,7 @@ final class CpuDemand {
         this.past = past;
     }
 
-    /** What the case used last time, or else what the cases of its system have used in this run. */
+    /** The cores that the case used in its last run, or else the average of its system's cases in this run. */
     double cores(Header header) {
         return past.cores(header.name())
                 .or(() -> Optional.ofNullable(bySystem.get(header.system())).map(Usage::cores))

@@ -116,7 +116,8 @@ final class PastRuns implements RunListener {
     /** A case that broke off or never began says nothing about the time it needs. */
     private static Past past(CaseOutcome o) {
         boolean whole = o.verdict() != Verdict.ERROR && o.verdict() != Verdict.SKIP;
-        return new Past(whole ? o.result().durationMs() : null, whole && o.cpuMs() > 0 ? o.cpuMs() : null, List.of(o.verdict()), o.failing(), o.result().target());
+        return new Past(whole ? o.result().durationMs() : null, whole && o.cpuMs() > 0 ? o.cpuMs() : null,
+            List.of(o.verdict()), o.failing(), o.result().target());
     }
 
     private static Past joined(Past old, Past fresh) {

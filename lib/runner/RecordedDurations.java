@@ -48,7 +48,8 @@ record RecordedDurations(Map<String, Long> ms) {
                 Path file = repository.root().resolve(name);
                 Map<String, Long> all = new TreeMap<>(read(file).ms());
                 all.keySet().retainAll(CaseFile.all(repository).stream().map(CaseFile::name).toList());
-                result.cases().stream().filter(o -> o.good() && o.verdict() != Verdict.SKIP).forEach(o -> all.put(o.name(), ms.applyAsLong(o)));
+                result.cases().stream().filter(o -> o.good() && o.verdict() != Verdict.SKIP)
+                    .forEach(o -> all.put(o.name(), ms.applyAsLong(o)));
                 Unchecked.run("cannot write " + file, () -> ResultFile.replace(file, Json.indented(all)));
             }
         };

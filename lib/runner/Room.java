@@ -17,7 +17,7 @@ import kit.os.OperatingSystem;
 final class Room {
     /** For each lane. A worker computes for three seconds until it is as quick as the others, and slows them down by it: 22 quick cases took 20 s so, and 17 s without. */
     private static final long LEFT_FOR_ANOTHER_MS = 10_000;
-    /** Of each lane's core. The rest is for bursts, such as the start of a cluster. */
+    /** The share of each core that cases may fill. The rest is for bursts, such as the start of a cluster. */
     private static final double USABLE_SHARE = 0.9;
 
     private final int lanes;
@@ -39,7 +39,9 @@ final class Room {
     }
 
     /** As much memory as the system can give now. */
-    static Room of(int lanes, int further, CpuDemand demand) { return new Room(lanes, further, OperatingSystem.here().availableMib(), IdleCpu.ofThisMachine(), demand::cores); }
+    static Room of(int lanes, int further, CpuDemand demand) {
+        return new Room(lanes, further, OperatingSystem.here().availableMib(), IdleCpu.ofThisMachine(), demand::cores);
+    }
 
     /** Whether another worker pays, with so much left to do if cases ran one after the other. */
     boolean isWorthAnother(long leftMs) { return leftMs >= LEFT_FOR_ANOTHER_MS * (busy() + 1); }
@@ -47,7 +49,8 @@ final class Room {
     boolean fits(Header h) {
         if (lanesTaken == 0) return true;
         if (lanesTaken + lanesOf(h) > lanes + further || memoryTakenMib + h.memoryMib() > memoryMib) return false;
-        return (h.weight() == 0 ? waiting < Math.max(lanes, further) : busy() + lanesOf(h) <= lanes) || spare.isThere() && hasCoresFor(h);
+        return (h.weight() == 0 ? waiting < Math.max(lanes, further) : busy() + lanesOf(h) <= lanes)
+            || (spare.isThere() && hasCoresFor(h));
     }
 
     private boolean hasCoresFor(Header h) {

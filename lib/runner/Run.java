@@ -102,7 +102,9 @@ final class Run {
         if (f.problem().isPresent()) return Optional.of(unrun(t, 0, Verdict.ERROR, f.problem().get()));
         Optional<String> name = f.header().orElseThrow().gate();
         if (name.isEmpty()) return Optional.empty();
-        if (Gate.named(name.get()).isEmpty()) return Optional.of(unrun(t, 0, Verdict.ERROR, "unknown //GATE " + name.get() + "; choose from " + Gate.ALL.stream().map(Gate::name).toList()));
+        if (Gate.named(name.get()).isEmpty())
+            return Optional.of(unrun(t, 0, Verdict.ERROR,
+                "unknown //GATE " + name.get() + "; choose from " + Gate.ALL.stream().map(Gate::name).toList()));
         return asked.shutGate(f).map(why -> unrun(t, 0, Verdict.SKIP, why));
     }
 
@@ -116,7 +118,8 @@ final class Run {
             if (waiting.isEmpty() && round < rounds) turns(++round).forEach(waiting::add);
             if (waiting.isEmpty()) return null;
             boolean pays = hasWorker || idle == 0 && room.isWorthAnother(leftMs());
-            Optional<Turn> fitting = Stage.due(waiting).stream().filter(t -> pays && t.file().header().map(room::fits).orElse(true)).findFirst();
+            Optional<Turn> fitting = Stage.due(waiting).stream()
+                .filter(t -> pays && t.file().header().map(room::fits).orElse(true)).findFirst();
             if (fitting.isPresent()) {
                 waiting.remove(fitting.get());
                 fitting.get().file().header().ifPresent(room::take);

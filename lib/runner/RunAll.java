@@ -123,7 +123,9 @@ public final class RunAll {
         if (asked.recordDurations) listeners.add(RecordedDurations.recorder(repository));
         listeners.addAll(reports);
         listeners.add(new RunForecast(out, asked, past));
-        listeners.add(ink.on() ? new LiveLine(status) : new ProgressLines(line -> status.above(() -> out.println(line)), Duration.ofMinutes(1)));
+        listeners.add(ink.on()
+            ? new LiveLine(status)
+            : new ProgressLines(line -> status.above(() -> out.println(line)), Duration.ofMinutes(1)));
         listeners.add(new ConsoleReport(out, ink, status, repository, asked.options));
         listeners.add(new KnownRaces(repository, asked.options, out));
         if (asked.accept) listeners.add(new AcceptedRows(repository, asked.options, out));

@@ -45,7 +45,8 @@ public final class RunOptions {
     boolean untilFail;
     @Option(names = "--min", paramLabel = "N", description = "fail when fewer than N cases were checked (default: fail when a named case is skipped, or all are)")
     Integer minimum;
-    @Option(names = "--record-durations", description = "write the durations and CPU times of passing cases to expected/, for --shard and the scheduler")
+    @Option(names = "--record-durations",
+        description = "write the durations and CPU times of passing cases to expected/, for --shard and the scheduler")
     boolean recordDurations;
     @Option(names = "--accept", description = "retry failed cases twice and add their failures to the target's ledger, so that only new ones are red")
     boolean accept;

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What a run without arguments leaves out, in which order it runs the rest, and what it says of both. */
+/** Tests the gates, the order and the summary lines of a run without arguments. */
 @Tag("long")
 class DefaultRunTest {
     private static final String PASS = "c.check(\"it.holds\", 1, is(1));";

@@ -128,7 +128,7 @@ public abstract class Session<C extends AnyClient> implements AutoCloseable {
         return last;
     }
 
-    /** What happens to this client now, as an entry for a history. */
+    /** Returns a history entry for an event of this client at the present time. */
     protected final Call event(String words) {
         long now = cluster.now();
         return new Call("" + line, words, now, now);
