@@ -6,6 +6,7 @@
 //MAIN run_tests
 //SOURCES tests/**.java
 //SOURCES reference/common/*.java
+//SOURCES reference/common/raft/*.java
 //SOURCES reference/fetchbox/*.java
 //SOURCES reference/rimio/*.java
 //SOURCES reference/ferrium/*.java
@@ -13,9 +14,6 @@
 //SOURCES tools/benchmark/*.java
 //DEPS io.netty:netty-bom:4.2.7.Final@pom
 //DEPS lib/Casebook.java
-//DEPS org.apache.ratis:ratis-grpc:3.3.0
-//DEPS org.apache.ratis:ratis-server:3.3.0
-//DEPS org.apache.ratis:ratis-metrics-default:3.3.0
 //DEPS com.fasterxml.jackson.dataformat:jackson-dataformat-toml:2.22.1
 //DEPS org.junit.platform:junit-platform-launcher:1.14.4
 //DEPS org.junit.jupiter:junit-jupiter:5.14.4

@@ -8,6 +8,7 @@
 //DEPS org.slf4j:slf4j-nop:1.7.36
 //SOURCES rimio/*.java
 //SOURCES common/*.java
+//SOURCES common/raft/*.java
 // Without that provider all locales of the JDK are read for one calendar, which Jackson makes: a sixth of a start.
 //RUNTIME_OPTIONS -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx192m --enable-native-access=ALL-UNNAMED -Djava.locale.providers=FALLBACK -Duser.language=en -Duser.country=US
 

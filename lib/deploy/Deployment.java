@@ -94,6 +94,11 @@ public final class Deployment implements Deployed, AutoCloseable {
         return this;
     }
 
+    /** Whether the nodes have disks that can lose power. */
+    public boolean isOnLossyDisks() {
+        return folders.areLossy();
+    }
+
     /**
      * Declares that the server takes its addresses from its {@link NodeContext}. It then gets a private network under
      * {@code --network private}, or once it turns out to need one. To be called before nodes are added.

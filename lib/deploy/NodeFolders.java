@@ -18,6 +18,10 @@ final class NodeFolders {
         this.c = c;
     }
 
+    boolean areLossy() {
+        return lossy;
+    }
+
     void makeLossy(boolean wanted) {
         lossy = wanted;
     }

@@ -1,5 +1,6 @@
 package ferrium;
 
+import common.raft.Disk;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
@@ -16,21 +17,13 @@ final class DataDir {
     private DataDir(FileLock lock) { this.lock = lock; }
 
     static DataDir lock(Path folder, Defects defects) throws IOException {
-        Files.createDirectories(folder);
-        if (defects.on(Defect.DATA_DIR_NOT_LOCKED)) return unlocked(folder);
+        Disk.createDurably(folder);
+        if (defects.on(Defect.DATA_DIR_NOT_LOCKED)) return new DataDir(null);
         var channel = FileChannel.open(folder.resolve(LOCK_FILE), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         var lock = channel.tryLock();
         if (lock != null) return new DataDir(lock);
         channel.close();
         throw new IOException("data_dir " + folder + " is in use by another process");
-    }
-
-    /** For a defect. Ratis has a lock of its own, which holds only while its file is there. */
-    private static DataDir unlocked(Path folder) throws IOException {
-        try (var files = Files.walk(folder)) {
-            for (var file : files.filter(f -> f.endsWith("in_use.lock")).toList()) Files.delete(file);
-        }
-        return new DataDir(null);
     }
 
     /** For a defect. */

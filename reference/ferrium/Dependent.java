@@ -1,8 +1,7 @@
 package ferrium;
 
+import common.raft.Status;
 import java.util.concurrent.locks.LockSupport;
-import org.apache.ratis.protocol.RaftPeerId;
-import org.apache.ratis.server.RaftServer;
 
 /** For a defect: a leader that cannot do without its followers (K24). */
 final class Dependent {
@@ -14,13 +13,13 @@ final class Dependent {
 
     void start() {
         Thread.ofPlatform().daemon().start(() -> {
-            while (!(node.division() instanceof RaftServer.Division d && lostOne(d))) LockSupport.parkNanos(LOOK_EVERY_NANOS);
+            while (!hasLostOne(node.raft().status())) LockSupport.parkNanos(LOOK_EVERY_NANOS);
             Runtime.getRuntime().halt(1);
         });
     }
 
-    private static boolean lostOne(RaftServer.Division division) {
-        return division.getInfo().isLeader() && division.getInfo().getRoleInfoProto().getLeaderInfo().getFollowerInfoList().stream()
-            .anyMatch(f -> f.getLastRpcElapsedTimeMs() > SILENT_MS && division.getRaftConf().getPeer(RaftPeerId.valueOf(f.getId().getId())) != null);
+    private static boolean hasLostOne(Status status) {
+        return status.followers().entrySet().stream()
+            .anyMatch(f -> f.getValue().silence().toMillis() > SILENT_MS && status.membership().votes(f.getKey()));
     }
 }

@@ -1,71 +1,70 @@
 package ferrium;
 
 import java.io.IOException;
-import java.net.SocketAddress;
+import java.net.InetSocketAddress;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.Selector;
+import java.nio.channels.ServerSocketChannel;
 import java.util.Map;
-import java.util.concurrent.Executors;
 import java.util.function.UnaryOperator;
-import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
-import org.apache.ratis.thirdparty.io.grpc.Server;
-import org.apache.ratis.thirdparty.io.grpc.ServerServiceDefinition;
-import org.apache.ratis.thirdparty.io.grpc.Status;
-import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerBuilder;
-import org.apache.ratis.thirdparty.io.grpc.stub.ServerCalls;
-import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
 
-/** The gRPC port, with the classes of gRPC that Ratis brings along. */
+/**
+ * The gRPC port. It is bound at once, but its server starts only when the first client connects: that takes a third
+ * of a node's start, and most nodes are only asked by HTTP.
+ */
 final class GrpcDoor {
     /** One method: the types of its messages by name, and what it does. */
     record Method(String request, String response, UnaryOperator<GrpcMessage> action) {}
 
-    private final Server server;
+    private static final int BACKLOG = 1024;
 
-    private GrpcDoor(Server server) { this.server = server; }
+    private final ServerSocketChannel channel = ServerSocketChannel.open();
+    private final Selector firstClient = Selector.open();
+    private GrpcServer server;
+
+    private GrpcDoor(InetSocketAddress address, Tls tls, int maxBytes, Map<String, Map<String, Method>> services)
+            throws IOException {
+        channel.bind(address, BACKLOG).configureBlocking(false).register(firstClient, SelectionKey.OP_ACCEPT);
+        Thread.ofPlatform().daemon().name("grpc-start").start(() -> {
+            try (firstClient) {
+                while (channel.isOpen() && firstClient.select() == 0) Log.debug("no gRPC client yet");
+                start(tls, maxBytes, services);
+            } catch (IOException e) {
+                Log.warn("cannot serve gRPC: " + e);
+            }
+        });
+    }
 
     /** @param services by full name their methods, by name */
-    static GrpcDoor open(Config config, Tls tls, Defects defects, Map<String, Map<String, Method>> services) throws IOException {
-        boolean both = tls != null && defects.on(Defect.PLAIN_GRPC_ACCEPTED);
-        var server = start(config, both ? BothWays.LOOPBACK : config.grpc().socket(), tls, services, defects);
-        if (both) BothWays.open(config.grpc().socket(), server.getPort(), start(config, BothWays.LOOPBACK, null, services, defects).getPort());
-        return new GrpcDoor(server);
-    }
-
-    private static Server start(Config config, SocketAddress address, Tls tls, Map<String, Map<String, Method>> services, Defects defects) throws IOException {
-        int limit = defects.on(Defect.LARGE_VALUE_REFUSED) ? 1 << 20 : config.network().maxMessageBytes();
-        var builder = NettyServerBuilder.forAddress(address).maxInboundMessageSize(limit)
-            .executor(Executors.newVirtualThreadPerTaskExecutor());
-        if (tls != null) builder.sslContext(tls.grpcServer());
-        services.forEach((name, methods) -> builder.addService(definition(name, methods)));
+    static GrpcDoor open(Config config, Tls tls, Defects defects, Map<String, Map<String, Method>> services)
+            throws IOException {
+        int maxBytes = defects.on(Defect.LARGE_VALUE_REFUSED)
+                ? 1 << 20
+                : config.network().maxMessageBytes();
         try {
-            return builder.build().start();
+            if (tls == null || !defects.on(Defect.PLAIN_GRPC_ACCEPTED))
+                return new GrpcDoor(config.grpc().socket(), tls, maxBytes, services);
+            var secure = new GrpcDoor(BothWays.LOOPBACK, tls, maxBytes, services);
+            var plain = new GrpcDoor(BothWays.LOOPBACK, null, maxBytes, services);
+            BothWays.open(config.grpc().socket(), secure.port(), plain.port());
+            return secure;
         } catch (IOException e) {
-            throw new IOException("cannot listen on grpc_addr " + config.grpc() + ": " + (e.getCause() == null ? e : e.getCause()).getMessage(), e);
+            throw new IOException("cannot listen on grpc_addr " + config.grpc() + ": " + e.getMessage(), e);
         }
     }
 
-    private static ServerServiceDefinition definition(String name, Map<String, Method> methods) {
-        var definition = ServerServiceDefinition.builder(name);
-        methods.forEach((method, m) -> definition.addMethod(MethodDescriptor.<GrpcMessage, GrpcMessage>newBuilder().setType(MethodDescriptor.MethodType.UNARY)
-            .setFullMethodName(MethodDescriptor.generateFullMethodName(name, method)).setRequestMarshaller(GrpcMessage.marshaller(m.request))
-            .setResponseMarshaller(GrpcMessage.marshaller(m.response)).build(), ServerCalls.asyncUnaryCall((request, answer) -> answer(m.action, request, answer))));
-        return definition.build();
+    private int port() {
+        return channel.socket().getLocalPort();
     }
 
-    private static void answer(UnaryOperator<GrpcMessage> action, GrpcMessage request, StreamObserver<GrpcMessage> answer) {
-        GrpcMessage response;
-        try {
-            response = action.apply(request);
-        } catch (BadRequest e) {
-            answer.onError(Status.INVALID_ARGUMENT.withDescription(e.getMessage()).asRuntimeException());
-            return;
-        } catch (RuntimeException e) {
-            Log.warn("grpc: " + e);
-            answer.onError(Status.INTERNAL.withDescription(e.toString()).asRuntimeException());
-            return;
-        }
-        answer.onNext(response);
-        answer.onCompleted();
+    private synchronized void start(Tls tls, int maxBytes, Map<String, Map<String, Method>> services)
+            throws IOException {
+        if (channel.isOpen()) server = new GrpcServer(channel, tls, maxBytes, services);
     }
 
-    void close() { server.shutdownNow(); }
+    synchronized void close() throws IOException {
+        if (server != null) server.close();
+        channel.close();
+        firstClient.wakeup();
+    }
 }

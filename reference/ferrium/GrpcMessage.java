@@ -1,11 +1,11 @@
 package ferrium;
 
+import com.google.protobuf.DynamicMessage;
+import io.grpc.MethodDescriptor;
+import io.grpc.Status;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
-import org.apache.ratis.thirdparty.com.google.protobuf.DynamicMessage;
-import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
-import org.apache.ratis.thirdparty.io.grpc.Status;
 
 /** A message of {@link GrpcSchema}, read and written by the names of its fields. */
 record GrpcMessage(DynamicMessage message) {

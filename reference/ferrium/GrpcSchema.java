@@ -1,12 +1,12 @@
 package ferrium;
 
-import org.apache.ratis.thirdparty.com.google.protobuf.DescriptorProtos.DescriptorProto;
-import org.apache.ratis.thirdparty.com.google.protobuf.DescriptorProtos.FieldDescriptorProto;
-import org.apache.ratis.thirdparty.com.google.protobuf.DescriptorProtos.FileDescriptorProto;
-import org.apache.ratis.thirdparty.com.google.protobuf.DescriptorProtos.OneofDescriptorProto;
-import org.apache.ratis.thirdparty.com.google.protobuf.Descriptors.Descriptor;
-import org.apache.ratis.thirdparty.com.google.protobuf.Descriptors.DescriptorValidationException;
-import org.apache.ratis.thirdparty.com.google.protobuf.Descriptors.FileDescriptor;
+import com.google.protobuf.DescriptorProtos.DescriptorProto;
+import com.google.protobuf.DescriptorProtos.FieldDescriptorProto;
+import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
+import com.google.protobuf.DescriptorProtos.OneofDescriptorProto;
+import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Descriptors.DescriptorValidationException;
+import com.google.protobuf.Descriptors.FileDescriptor;
 
 /** The messages of docs/contracts/key-value.md#grpc, built without protoc: of each field {@code [repeated|optional] type name number}. */
 final class GrpcSchema {

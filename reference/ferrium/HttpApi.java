@@ -42,8 +42,7 @@ final class HttpApi implements HttpHandler {
         this.routes = new HashMap<>(Map.of("/health", Map.of("GET", this::health),
             "/leader", Map.of("GET", this::leader), "/is-leader", Map.of("GET", this::isLeader),
             "/metrics", Map.of("GET", call -> view.metrics()), "/init", Map.of("POST", this::init), "/add-learner", Map.of("POST", this::addLearner),
-            "/change-membership", Map.of("POST", this::changeMembership), "/write", Map.of("POST", this::write), "/read", Map.of("POST", this::read),
-            "/raft/join", Map.of("POST", this::join)));
+            "/change-membership", Map.of("POST", this::changeMembership), "/write", Map.of("POST", this::write), "/read", Map.of("POST", this::read)));
         routes.put("/backup", Map.of("GET", call -> backups.take()));
     }
 
@@ -79,16 +78,17 @@ final class HttpApi implements HttpHandler {
     }
 
     private JsonNode health(Call call) {
-        if (defects.on(Defect.HEALTH_NEEDS_LEADER) && node.division() != null && hint.leader() == null) throw new StoreFailure("no leader is known");
-        return Json.object().put("status", "healthy").put("service", "ferrium").put("version", VERSION).put("raft_addr", node.address().toString());
+        if (defects.on(Defect.HEALTH_NEEDS_LEADER) && node.belongs() && hint.leader() == null) throw new StoreFailure("no leader is known");
+        return Json.object().put("status", "healthy").put("service", "ferrium").put("version", VERSION)
+            .put("id", node.config().id()).put("raft_addr", node.address().toString());
     }
 
     private JsonNode leader(Call call) {
-        var leader = defects.on(Defect.LEADER_UNKNOWN) && !hint.leads() ? null : hint.leader();
-        return Json.object().put("leader", leader == null ? null : (Long) RaftNode.id(leader.getId()));
+        var leader = defects.on(Defect.LEADER_UNKNOWN) && !node.leads() ? null : hint.leader();
+        return Json.object().put("leader", leader == null ? null : (Long) RaftNode.id(leader));
     }
 
-    private JsonNode isLeader(Call call) { return Json.object().put("is_leader", hint.leads() && !defects.on(Defect.IS_LEADER_FALSE)); }
+    private JsonNode isLeader(Call call) { return Json.object().put("is_leader", node.leads() && !defects.on(Defect.IS_LEADER_FALSE)); }
 
     private JsonNode init(Call call) {
         var body = call.body(maxBytes());
@@ -114,7 +114,7 @@ final class HttpApi implements HttpHandler {
     }
 
     private JsonNode write(Call call) {
-        load.serve(hint.leads());
+        load.serve(node.leads());
         var body = object(call.json(maxBytes()), "the body");
         if (body.size() != 1) throw new BadRequest(400, "exactly one of Set, Delete, Get is expected");
         var name = body.fieldNames().next();
@@ -135,19 +135,12 @@ final class HttpApi implements HttpHandler {
     }
 
     private JsonNode read(Call call) {
-        load.serve(hint.leads());
+        load.serve(node.leads());
         var body = object(call.json(maxBytes()), "the body");
         var key = text(body, "key");
         var local = body.get("local");
         if (local != null && !local.isBoolean()) throw new BadRequest(400, "invalid type: `local` must be true or false");
         return Json.object().put("key", key).put("value", local != null && local.booleanValue() ? store.local(key) : store.get(key));
-    }
-
-    /** From a leader to one whom it is about to add: get ready, say where your Raft port is; and again once it is added. */
-    private JsonNode join(Call call) {
-        call.body(maxBytes());
-        boolean learner = members.prepareToJoin();
-        return Json.object().put("id", node.config().id()).put("learner", learner).put("raft_addr", node.address().toString());
     }
 
     private int maxBytes() { return defects.on(Defect.LARGE_VALUE_REFUSED) ? MIB : node.config().network().maxMessageBytes(); }

@@ -8,14 +8,12 @@ import java.util.concurrent.locks.LockSupport;
 final class Joiner {
     private static final int ASK_EVERY_MS = 100;
     private final RaftNode node;
-    private final Members members;
     private final PeerHttp http;
     private final Config config;
     private volatile boolean stopped;
 
-    Joiner(RaftNode node, Members members, PeerHttp http) {
+    Joiner(RaftNode node, PeerHttp http) {
         this.node = node;
-        this.members = members;
         this.http = http;
         this.config = node.config();
     }
@@ -57,12 +55,12 @@ final class Joiner {
     private long discover() {
         long deadline = System.nanoTime() + config.joining().discoveryTimeoutMs() * 1_000_000L;
         while (!stopped && System.nanoTime() < deadline) {
-            if (new Hint(node).leads()) return 0;
+            if (node.leads()) return 0;
             long leader = leaderNamed();
             if (leader != 0 || node.defects().on(Defect.AUTO_JOIN_ASKS_ONCE)) return leader;
             pause(ASK_EVERY_MS);
         }
-        if (!stopped && !members.belongs()) Log.warn("failed to discover leader within " + config.joining().discoveryTimeoutMs() + " ms");
+        if (!stopped && !node.belongs()) Log.warn("failed to discover leader within " + config.joining().discoveryTimeoutMs() + " ms");
         return 0;
     }
 

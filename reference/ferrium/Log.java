@@ -7,8 +7,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
-import java.util.logging.Level;
-import java.util.logging.Logger;
 
 /** Lines of time, level and text, on stdout or in logging.file_path (docs/contracts/key-value.md#configuration); for diagnosis only. */
 final class Log {
@@ -20,7 +18,6 @@ final class Log {
     private Log() {}
 
     static void open(String level, String format, String file) throws IOException {
-        Logger.getLogger("").setLevel(Level.SEVERE); // gRPC's own remarks
         least = LEVELS.indexOf(level);
         json = format.equals("json");
         if (file != null) out = new PrintStream(new FileOutputStream(file, true), true, StandardCharsets.UTF_8);

@@ -1,123 +1,86 @@
 package ferrium;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import common.raft.Member;
+import common.raft.Membership;
+import common.raft.RaftException;
 import java.io.IOException;
 import java.util.Collection;
-import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
+import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.BooleanSupplier;
-import java.util.stream.Stream;
-import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
-import org.apache.ratis.protocol.RaftPeer;
-import org.apache.ratis.protocol.SetConfigurationRequest;
-import org.apache.ratis.protocol.TransferLeadershipRequest;
-import org.apache.ratis.protocol.exceptions.LeaderNotReadyException;
-import org.apache.ratis.protocol.exceptions.LeaderSteppingDownException;
-import org.apache.ratis.protocol.exceptions.NotLeaderException;
-import org.apache.ratis.protocol.exceptions.ReconfigurationInProgressException;
-import org.apache.ratis.server.RaftServer;
-import org.apache.ratis.server.impl.Listeners;
+import java.util.function.UnaryOperator;
 
-/** Who belongs to the cluster, and changes of it, one after the other (docs/contracts/key-value.md#http). A learner is a LISTENER of Ratis. */
+/** Changes of the cluster's members, one after the other (docs/contracts/key-value.md#http). */
 final class Members {
-    private static final long PAUSE_NANOS = 10_000_000;
-    private static final long SUCCESSION_NANOS = 12_000_000_000L;
     private final RaftNode node;
     private final Hint hint;
     private final PeerHttp http;
-    /** A request that changes nothing is answered by a leader that has a quorum, too. */
-    private final Runnable proofOfLead;
+    private final Store store;
     private final Defects defects;
     private final ReentrantLock changing = new ReentrantLock(true);
 
-    Members(RaftNode node, Hint hint, PeerHttp http, Runnable proofOfLead) {
+    Members(RaftNode node, Hint hint, PeerHttp http, Store store) {
         this.node = node;
         this.hint = hint;
         this.http = http;
-        this.proofOfLead = proofOfLead;
+        this.store = store;
         this.defects = node.defects();
     }
 
-    /** Makes a cluster of which this node is the only voter, and waits until it leads. */
+    /** Makes a cluster of which this node is the only voter, and therefore the leader. */
     void initialize() {
-        changing.lock();
-        try {
-            if (belongs() && defects.on(Defect.SECOND_INIT_ACCEPTED)) return;
-            if (belongs() && !defects.on(Defect.SECOND_INIT_RESETS)) throw new StoreFailure("Failed to initialize: the cluster is already initialized");
-            if (node.division() != null) node.leave(true); // an empty group that no leader has filled
-            node.found(List.of(peer(node.config().id(), node.address().toString(), node.url(), node.url(), RaftPeerRole.FOLLOWER)));
-            await("Failed to initialize: this node does not lead yet", RaftNode.FOUNDING_MS * 1_000_000,
-                () -> node.division().getInfo().isLeaderReady());
-        } finally {
-            changing.unlock();
-        }
+        if (node.belongs() && defects.on(Defect.SECOND_INIT_RESETS)) node.forgetAll();
+        if (!node.raft().found(node.self()) && !defects.on(Defect.SECOND_INIT_ACCEPTED))
+            throw new StoreFailure("Failed to initialize: the cluster is already initialized");
     }
 
-    /** Whether this node is in a group that has, or had, members. */
-    boolean belongs() {
-        var division = node.division();
-        return division != null && (!division.getRaftConf().getAllPeers().isEmpty() || division.getRaftLog().getLastEntryTermIndex() != null);
-    }
-
-    /**
-     * Ready to be filled by a leader: an empty group where there is none, and one that was shut down at a removal is opened again.
-     *
-     * @return whether this node knows that it is a learner
-     */
-    boolean prepareToJoin() {
-        changing.lock();
-        try {
-            if (node.closed()) node.leave(false);
-            if (node.division() == null) node.found(List.of());
-            return Listeners.settle(node.division());
-        } finally {
-            changing.unlock();
-        }
-    }
-
-    /** Answered when it has caught up. */
+    /** Returns when the learner has caught up. */
     void addLearner(long id, String rpcAddr, String apiAddr) {
+        String name = Long.toString(id);
         guarded("Add learner failed: ", () -> {
-            var known = all().get(id);
-            if (known != null) requireSame(known, rpcAddr, apiAddr);
-            else add(peer(id, raftAddress(id, apiAddr), rpcAddr, apiAddr, RaftPeerRole.LISTENER));
+            Member known = membership().members().get(name);
+            if (known == null) add(RaftNode.member(id, raftAddress(id, apiAddr), rpcAddr, apiAddr));
+            else requireSame(known, rpcAddr, apiAddr);
             if (known != null && defects.on(Defect.REJOIN_DEMOTES_VOTER)) demote(known);
-            if (learners().stream().noneMatch(l -> RaftNode.id(l.getId()) == id)) return;
-            awaitCaughtUp(List.of(id));
-            await("node " + id + " does not know that it is a learner", () -> invite(id, apiAddr).path("learner").asBoolean());
-            Listeners.settled(division());
+            awaitLearners(Set.of(name));
         });
     }
 
-    private void add(RaftPeer learner) {
-        if (defects.on(Defect.LEARNER_VOTES)) change(Stream.concat(voters().stream(), Stream.of(as(learner, RaftPeerRole.FOLLOWER))).toList(), learners());
-        else change(voters(), Stream.concat(learners().stream(), Stream.of(learner)).toList());
+    private void add(Member learner) {
+        change(now -> now.with(learner));
+        if (!defects.on(Defect.LEARNER_VOTES)) return;
+        Set<String> voters = new TreeSet<>(membership().voters());
+        voters.add(learner.id());
+        change(now -> now.withVoters(voters));
     }
 
-    private void demote(RaftPeer known) {
-        var others = voters().stream().filter(v -> !v.getId().equals(known.getId())).toList();
-        change(others, Stream.concat(learners().stream(), Stream.of(as(known, RaftPeerRole.LISTENER))).toList());
+    private void demote(Member known) {
+        Set<String> voters = new TreeSet<>(membership().voters());
+        if (!voters.remove(known.id()) || voters.isEmpty()) return;
+        change(now -> now.withVoters(voters));
+        change(now -> now.with(known));
     }
 
-    private void requireSame(RaftPeer known, String rpcAddr, String apiAddr) {
+    private void requireSame(Member known, String rpcAddr, String apiAddr) {
         if (defects.on(Defect.ADDRESS_CONFLICT_ACCEPTED)) return;
-        if (known.getAdminAddress().equals(rpcAddr) && known.getClientAddress().equals(apiAddr)) return;
-        throw new StoreFailure("node " + known.getId() + " is a member already, at " + known.getClientAddress());
+        if (RaftNode.rpcAddr(known).equals(rpcAddr) && RaftNode.apiAddr(known).equals(apiAddr)) return;
+        throw new StoreFailure("node " + known.id() + " is a member already, at " + RaftNode.apiAddr(known));
     }
 
-    /** Where the newcomer's Raft port is: from the peer block, else it says so itself, as it does that it is ready and who it is. */
+    /** The newcomer's Raft port: from its peer block, else as it says itself. It must answer in either case. */
     private String raftAddress(long id, String apiAddr) {
-        var said = invite(id, apiAddr);
-        return node.config().peers().stream().filter(p -> p.id() == id && p.raftAddr() != null).map(Config.Peer::raftAddr).findFirst().orElse(said.path("raft_addr").asText());
+        JsonNode said = identify(id, apiAddr);
+        return node.config().peers().stream()
+                .filter(peer -> peer.id() == id && peer.raftAddr() != null)
+                .map(Config.Peer::raftAddr)
+                .findFirst()
+                .orElse(said.path("raft_addr").asText());
     }
 
-    private JsonNode invite(long id, String apiAddr) {
+    private JsonNode identify(long id, String apiAddr) {
         try {
-            var said = http.post(apiAddr, "/raft/join", Json.object());
+            JsonNode said = http.get(apiAddr, "/health");
             if (said.path("id").asLong() == id) return said;
             throw new StoreFailure("at " + apiAddr + " there is node " + said.path("id") + ", not " + id);
         } catch (IOException e) {
@@ -127,132 +90,65 @@ final class Members {
 
     /** Those named vote from now on; voters not named leave, learners not named stay learners. */
     void changeMembership(Collection<Long> wantedIds) {
-        var ids = new TreeSet<>(wantedIds);
+        Set<String> ids = new TreeSet<>(wantedIds.stream().map(String::valueOf).toList());
         guarded("Change membership failed: ", () -> {
-            if (defects.on(Defect.PROMOTION_IGNORED) || ids.isEmpty() && defects.on(Defect.LAST_VOTER_REMOVABLE)) return;
+            if (defects.on(Defect.PROMOTION_IGNORED)) return;
+            if (ids.isEmpty() && defects.on(Defect.LAST_VOTER_REMOVABLE)) return;
+            Membership before = membership();
+            if (defects.on(Defect.UNKNOWN_MEMBER_IGNORED))
+                ids.retainAll(before.members().keySet());
             if (ids.isEmpty()) throw new StoreFailure("the last voter can not be removed");
-            var known = all();
-            if (defects.on(Defect.UNKNOWN_MEMBER_IGNORED)) ids.retainAll(known.keySet());
-            if (defects.on(Defect.REMOVED_VOTER_STAYS)) ids.addAll(idsOf(voters()));
-            for (long id : ids) if (!known.containsKey(id)) throw new StoreFailure("node " + id + " is not a member");
-            var wanted = ids.stream().map(id -> as(known.get(id), RaftPeerRole.FOLLOWER)).toList();
-            if (idsOf(wanted).equals(idsOf(voters()))) return;
-            awaitCaughtUp(ids.stream().filter(id -> learners().stream().anyMatch(l -> RaftNode.id(l.getId()) == id)).toList());
-            Listeners.settled(division()); // whoever added them may have given up before it came to that
-            var left = learners().stream().filter(l -> !ids.contains(RaftNode.id(l.getId()))).toList();
-            if (ids.contains(node.config().id())) change(wanted, left);
-            else handOver(wanted, left);
+            if (defects.on(Defect.REMOVED_VOTER_STAYS)) ids.addAll(before.voters());
+            requireMembers(before, ids);
+            if (ids.equals(before.voters()) && !before.isJoint()) return;
+            awaitLearners(ids);
+            change(now -> requireMembers(now, ids).withVoters(ids));
         });
     }
 
-    /** A leader that is to leave lets another lead, which then makes the change: Ratis 3.3.0 cannot shut down a leader that removes itself, and so could not take it back. */
-    private void handOver(List<RaftPeer> wanted, List<RaftPeer> left) {
-        if (wanted.stream().noneMatch(w -> idsOf(voters()).contains(RaftNode.id(w.getId())))) change(Stream.concat(voters().stream(), wanted.stream()).toList(), left);
-        var successors = wanted.stream().filter(w -> idsOf(voters()).contains(RaftNode.id(w.getId()))).toList();
-        long deadline = System.nanoTime() + SUCCESSION_NANOS;
-        for (int attempt = 0; ; attempt++) {
-            hint.requireLeader();
-            var next = successors.get(attempt % successors.size());
-            var refused = transfer(next);
-            if (refused == null) {
-                passOn(next, wanted);
-                return;
-            }
-            if (System.nanoTime() > deadline) throw new StoreFailure("node " + next.getId() + " does not take over: " + refused);
-        }
+    private static Membership requireMembers(Membership membership, Set<String> ids) {
+        for (String id : ids)
+            if (!membership.members().containsKey(id)) throw new StoreFailure("node " + id + " is not a member");
+        return membership;
     }
 
-    /** Null once it leads, else why it does not. */
-    private String transfer(RaftPeer next) {
-        var request = new TransferLeadershipRequest(node.client(), node.server().getId(), RaftNode.GROUP, node.nextCall(), next.getId(), limitNanos() / 1_000_000);
-        try {
-            var reply = RaftNode.await(node.server().transferLeadershipAsync(request), 2 * limitNanos() / 1_000_000);
-            return reply.isSuccess() ? null : String.valueOf(reply.getException().getMessage());
-        } catch (IOException e) {
-            return e.getMessage();
-        }
-    }
-
-    private void passOn(RaftPeer leader, List<RaftPeer> wanted) {
-        try {
-            http.post(leader.getClientAddress(), "/change-membership", Json.array(idsOf(wanted)));
-        } catch (IOException e) {
-            throw new StoreFailure("node " + leader.getId() + ", which leads now: " + e.getMessage());
-        }
-    }
-
+    /** Commits an empty entry first. That proves a quorum, and only a learner that runs can catch up with it. */
     private void guarded(String prefix, Runnable change) {
-        if (!hint.leads()) throw hint.forward().prefixed(prefix);
+        if (!node.leads()) throw hint.forward().prefixed(prefix);
         changing.lock();
         try {
-            proofOfLead.run();
+            store.commitEmptyEntry();
             change.run();
         } catch (StoreFailure e) {
-            if (defects.on(Defect.MEMBERSHIP_FAILURE_NOT_TOLD)) return;
-            throw e.getMessage().startsWith(prefix) ? e : e.prefixed(prefix);
+            if (!defects.on(Defect.MEMBERSHIP_FAILURE_NOT_TOLD)) throw e.prefixed(prefix);
         } finally {
             changing.unlock();
         }
     }
 
-    private void change(List<RaftPeer> voters, List<RaftPeer> learners) {
-        long deadline = System.nanoTime() + limitNanos();
-        while (true) {
-            var arguments = SetConfigurationRequest.Arguments.newBuilder().setServersInNewConf(voters).setListenersInNewConf(learners)
-                .setServersInCurrentConf(voters()).setListenersInCurrentConf(learners()).setMode(SetConfigurationRequest.Mode.COMPARE_AND_SET).build();
-            var request = new SetConfigurationRequest(node.client(), node.server().getId(), RaftNode.GROUP, node.nextCall(), arguments);
-            try {
-                var reply = RaftNode.await(node.configure(request), (deadline - System.nanoTime()) / 1_000_000);
-                if (reply.isSuccess()) return;
-                var e = reply.getException();
-                if (e instanceof NotLeaderException || e instanceof LeaderSteppingDownException) throw hint.forward();
-                boolean soon = e instanceof LeaderNotReadyException || e instanceof ReconfigurationInProgressException;
-                if (!soon || System.nanoTime() > deadline) throw new StoreFailure(String.valueOf(e.getMessage()));
-            } catch (IOException e) {
-                throw new StoreFailure(e.getMessage());
-            }
-            LockSupport.parkNanos(PAUSE_NANOS);
+    private void change(UnaryOperator<Membership> change) {
+        try {
+            node.raft().reconfigure(change, node.requestLimit());
+        } catch (RaftException e) {
+            throw hint.explain(e);
         }
     }
 
-    private void awaitCaughtUp(List<Long> ids) {
-        long wanted = node.division().getRaftLog().getLastCommittedIndex();
-        for (long id : ids) await("node " + id + " has not caught up", () -> Progress.of(node.division()).getOrDefault(id, -1L) >= wanted);
-    }
-
-    private void await(String missing, BooleanSupplier done) { await(missing, limitNanos(), done); }
-
-    private void await(String missing, long limitNanos, BooleanSupplier done) {
-        long deadline = System.nanoTime() + limitNanos;
-        while (!done.getAsBoolean()) {
-            if (System.nanoTime() > deadline) {
-                if (defects.on(Defect.PROMOTION_STOPS_SERVICE)) node.stick();
-                throw new StoreFailure(missing);
-            }
-            LockSupport.parkNanos(PAUSE_NANOS);
+    /** Waits until the learners among these have all entries that are committed now. */
+    private void awaitLearners(Set<String> ids) {
+        long wanted = node.raft().status().applied().index();
+        for (String id : ids) {
+            if (membership().votes(id)) continue;
+            boolean inTime =
+                    node.raft().await(now -> now.hasReplicated(id, wanted) || !node.leads(), node.requestLimit());
+            hint.requireLeader();
+            if (inTime) continue;
+            if (defects.on(Defect.PROMOTION_STOPS_SERVICE)) node.stick();
+            throw new StoreFailure("node " + id + " has not caught up");
         }
     }
 
-    private long limitNanos() { return node.config().network().requestTimeoutMs() * 1_000_000L; }
-
-    private RaftServer.Division division() { return node.division(); }
-
-    private List<RaftPeer> voters() { return List.copyOf(division().getRaftConf().getCurrentPeers(RaftPeerRole.FOLLOWER)); }
-
-    private List<RaftPeer> learners() { return List.copyOf(division().getRaftConf().getCurrentPeers(RaftPeerRole.LISTENER)); }
-
-    private Map<Long, RaftPeer> all() {
-        var all = new TreeMap<Long, RaftPeer>();
-        Stream.concat(voters().stream(), learners().stream()).forEach(p -> all.put(RaftNode.id(p.getId()), p));
-        return all;
-    }
-
-    private static List<Long> idsOf(List<RaftPeer> peers) { return peers.stream().map(p -> RaftNode.id(p.getId())).sorted().toList(); }
-
-    private static RaftPeer as(RaftPeer peer, RaftPeerRole role) { return RaftPeer.newBuilder(peer).setStartupRole(role).build(); }
-
-    /** The addresses for clients travel with the membership, in two fields that Ratis does not use here. */
-    private static RaftPeer peer(long id, String raftAddr, String rpcAddr, String apiAddr, RaftPeerRole role) {
-        return RaftPeer.newBuilder().setId(RaftNode.peerId(id)).setAddress(raftAddr).setAdminAddress(rpcAddr).setClientAddress(apiAddr).setStartupRole(role).build();
+    private Membership membership() {
+        return node.raft().status().membership();
     }
 }

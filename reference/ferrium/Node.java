@@ -3,8 +3,6 @@ package ferrium;
 import java.io.IOException;
 import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
-import org.apache.ratis.conf.Parameters;
-import org.apache.ratis.grpc.GrpcConfigKeys;
 
 /** One running node: everything put together. */
 final class Node {
@@ -27,20 +25,18 @@ final class Node {
         Log.info("Starting Ferrium node " + config.id());
         var security = defects.on(Defect.FIRST_CERTIFICATE_KEPT) && config.security().tls() ? FirstFiles.of(config) : config.security();
         var tls = security.tls() ? Tls.of(security, defects) : null;
-        var parameters = new Parameters();
-        if (tls != null && !defects.on(Defect.RAFT_IN_PLAIN_TEXT)) GrpcConfigKeys.TLS.setConf(parameters, tls.raft());
         http = HttpDoor.bind(config, tls, defects);
         if (defects.on(Defect.STATE_FORGOTTEN_AT_RESTART)) DataDir.empty(config.dataDir());
         dataDir = DataDir.lock(config.dataDir(), defects);
-        raft = RaftNode.start(config, parameters, defects);
+        raft = new RaftNode(config, defects.on(Defect.RAFT_IN_PLAIN_TEXT) ? null : tls, defects);
         var client = new PeerHttp(config.network(), tls == null ? null : tls.client(), security.acceptInvalid());
         var hint = new Hint(raft);
         var store = new Store(raft, hint);
-        var members = new Members(raft, hint, client, store::proveLead);
+        var members = new Members(raft, hint, client, store);
         var view = new View(raft, hint);
         openGrpc(tls, new GrpcApi(store, members, hint, view, defects).services());
         http.serve(new HttpApi(raft, store, members, hint, view));
-        joiner = new Joiner(raft, members, client);
+        joiner = new Joiner(raft, client);
         joiner.start();
         if (defects.on(Defect.ENDS_WITH_A_FOLLOWER)) new Dependent(raft).start();
         Log.info("node " + config.id() + " serves on " + config.http());

@@ -1,23 +1,16 @@
 package ferrium;
 
-import java.io.IOException;
+import common.raft.RaftException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
-import org.apache.ratis.protocol.Message;
-import org.apache.ratis.protocol.RaftClientReply;
-import org.apache.ratis.protocol.RaftClientRequest;
-import org.apache.ratis.protocol.exceptions.LeaderNotReadyException;
-import org.apache.ratis.protocol.exceptions.LeaderSteppingDownException;
-import org.apache.ratis.protocol.exceptions.NotLeaderException;
-import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
-import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
 
 /** The pairs as the cluster has them, for both interfaces. Every call ends within request_timeout, or fails with {@link StoreFailure}. */
 final class Store {
-    private static final long NEW_LEADER_PAUSE_NANOS = 5_000_000;
     // For defects.
     private static final long TORN_NANOS = 200_000_000;
     private static final long LONG_NANOS = 60_000_000_000L;
@@ -28,12 +21,12 @@ final class Store {
     private final Hint hint;
     private final Defects defects;
     private final Flawed flawed;
-    private final Barrier barrier = new Barrier(() -> submit(new Command.SetAll(List.of())));
     private final AtomicInteger writing = new AtomicInteger();
     private final AtomicInteger writes = new AtomicInteger();
     // For defects.
     private volatile boolean outage;
     private volatile long ledNanos;
+    private volatile Map<String, String> pairsAsLeader;
 
     Store(RaftNode node, Hint hint) {
         this.node = node;
@@ -60,7 +53,7 @@ final class Store {
     boolean delete(String key) {
         boolean there = (defects.on(Defect.EXISTED_LOOKED_UP_BEFORE) || defects.on(Defect.DELETE_OF_ABSENT_FAILS)) && get(key) != null;
         if (defects.on(Defect.DELETE_OF_ABSENT_FAILS) && !there) throw new StoreFailure("Failed to write: the key is absent");
-        boolean removed = some(write(new Command.Delete(flawed.key(key))));
+        boolean removed = write(new Command.Delete(flawed.key(key)));
         return defects.on(Defect.EXISTED_LOOKED_UP_BEFORE) ? there : removed;
     }
 
@@ -76,33 +69,37 @@ final class Store {
     }
 
     private String read(String key) {
-        if (hint.leads()) ledNanos = System.nanoTime();
-        boolean led = ledNanos != 0 && System.nanoTime() - ledNanos < LONG_NANOS;
-        if (defects.on(Defect.READ_BY_FOLLOWER) || defects.on(Defect.READ_BY_DEPOSED_LEADER) && led) return local(key);
+        if (defects.on(Defect.READ_BY_FOLLOWER)) return local(key);
+        if (defects.on(Defect.READ_BY_DEPOSED_LEADER) && node.leads()) {
+            pairsAsLeader = node.machine().all();
+            ledNanos = System.nanoTime();
+        }
+        if (ledNanos != 0 && System.nanoTime() - ledNanos < LONG_NANOS) return pairsAsLeader.get(key);
         proveLead();
         return node.machine().read(key);
     }
 
     /** @throws StoreFailure unless this node leads and a majority still follows */
     void proveLead() {
-        hint.requireLeader();
-        barrier.pass();
+        requireService();
+        try {
+            node.raft().confirmLeadership(node.requestLimit());
+        } catch (RaftException e) {
+            throw failed(e);
+        }
     }
+
+    void commitEmptyEntry() { submit(new Command.SetAll(List.of())); }
 
     /** What this node has applied, which may be old. */
-    String local(String key) {
-        var machine = node.machine();
-        return machine == null ? null : machine.local(key);
-    }
+    String local(String key) { return node.machine().local(key); }
 
-    private static boolean some(ByteString answer) { return answer.byteAt(0) == 1; }
-
-    private ByteString write(Command command) {
+    private boolean write(Command command) {
         boolean crowded = writing.incrementAndGet() > CROWD;
         try {
             if (crowded && defects.on(Defect.CONCURRENT_WRITE_LOST)) {
                 hint.requireLeader();
-                return KvMachine.SOME.getContent();
+                return true;
             }
             if (defects.on(Defect.SOME_WRITES_NEVER_ANSWERED) && writes.incrementAndGet() % MANY == 0) LockSupport.parkNanos(LONG_NANOS);
             return submit(command);
@@ -113,36 +110,26 @@ final class Store {
         }
     }
 
-    private ByteString submit(Command command) {
-        var content = UnsafeByteOperations.unsafeWrap(command.encoded());
-        long deadline = System.nanoTime() + node.config().network().requestTimeoutMs() * 1_000_000L;
-        while (true) {
-            hint.requireLeader();
-            if (outage && defects.on(Defect.REFUSES_FOR_EVER_AFTER_OUTAGE) || node.stuck()) throw new StoreFailure("no quorum");
-            long leftMs = (deadline - System.nanoTime()) / 1_000_000;
-            if (leftMs <= 0) throw new StoreFailure("timed out: the leader has just been elected");
-            var reply = send(content, leftMs);
-            if (reply.isSuccess()) return reply.getMessage().getContent();
-            var e = reply.getException();
-            outage = true;
-            if (e instanceof NotLeaderException || e instanceof LeaderSteppingDownException) throw hint.forward();
-            if (!(e instanceof LeaderNotReadyException)) throw new StoreFailure(String.valueOf(e.getMessage()));
-            LockSupport.parkNanos(NEW_LEADER_PAUSE_NANOS); // nothing was done yet
+    /** @return whether it changed anything */
+    private boolean submit(Command command) {
+        requireService();
+        boolean hasty = defects.on(Defect.ACK_BEFORE_QUORUM);
+        try {
+            return node.raft().propose(command.encoded(), hasty ? Duration.ZERO : node.requestLimit());
+        } catch (RaftException e) {
+            if (hasty && e instanceof RaftException.TimedOut) return true;
+            throw failed(e);
         }
     }
 
-    private RaftClientReply send(ByteString content, long leftMs) {
-        var request = RaftClientRequest.newBuilder().setClientId(node.client()).setServerId(node.server().getId()).setGroupId(RaftNode.GROUP)
-            .setCallId(node.nextCall()).setType(RaftClientRequest.writeRequestType()).setMessage(Message.valueOf(content)).build();
-        try {
-            var reply = node.server().submitClientRequestAsync(request);
-            if (defects.on(Defect.ACK_BEFORE_QUORUM) && !reply.isDone()) return RaftClientReply.newBuilder().setRequest(request).setSuccess().setMessage(KvMachine.SOME).build();
-            return RaftNode.await(reply, leftMs);
-        } catch (IOException e) {
-            throw new StoreFailure(e.getMessage());
-        } catch (StoreFailure e) {
-            outage = true;
-            throw e;
-        }
+    private void requireService() {
+        hint.requireLeader();
+        boolean refuses = outage && defects.on(Defect.REFUSES_FOR_EVER_AFTER_OUTAGE);
+        if (refuses || node.stuck()) throw new StoreFailure("no quorum");
+    }
+
+    private StoreFailure failed(RaftException e) {
+        outage = true;
+        return hint.explain(e);
     }
 }

@@ -2,7 +2,14 @@ package ferrium;
 
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsParameters;
+import io.grpc.netty.shaded.io.grpc.netty.GrpcSslContexts;
+import io.grpc.netty.shaded.io.netty.handler.ssl.ClientAuth;
+import io.grpc.netty.shaded.io.netty.handler.ssl.SslContext;
+import io.grpc.netty.shaded.io.netty.handler.ssl.SslContextBuilder;
+import io.grpc.netty.shaded.io.netty.handler.ssl.SslProvider;
 import java.io.IOException;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
@@ -12,16 +19,12 @@ import java.util.List;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLServerSocket;
+import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedTrustManager;
-import org.apache.ratis.grpc.GrpcTlsConfig;
-import org.apache.ratis.thirdparty.io.grpc.netty.GrpcSslContexts;
-import org.apache.ratis.thirdparty.io.netty.handler.ssl.ClientAuth;
-import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContext;
-import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContextBuilder;
-import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslProvider;
 
 /** One certificate for all ports of a node, and for its own requests to other nodes (docs/contracts/key-value.md#certificates). Files are read once. */
 final class Tls {
@@ -31,16 +34,17 @@ final class Tls {
     private final Config.Security security;
     private final Defects defects;
     private final KeyManager own;
-    /** Whom this node believes when it dials, and whom it lets in where it demands a certificate. */
+    /** Whom this node lets in where it demands a certificate of a client. */
     private final X509ExtendedTrustManager trusted;
-    private final X509ExtendedTrustManager dialled;
+    private final SSLContext betweenNodes;
 
     private Tls(Config.Security security, Defects defects, KeyManager own, X509ExtendedTrustManager trusted) {
         this.security = security;
         this.defects = defects;
         this.own = own;
         this.trusted = defects.on(Defect.FOREIGN_CLIENT_ACCEPTED) ? Lenient.anybody() : trusted;
-        this.dialled = security.acceptInvalid() || defects.on(Defect.PEERS_NOT_CHECKED) ? Lenient.anybody() : trusted;
+        boolean believesAny = security.acceptInvalid() || defects.on(Defect.PEERS_NOT_CHECKED);
+        this.betweenNodes = context(believesAny ? Lenient.anybody() : trusted);
     }
 
     /** @throws Config.Bad naming the file that cannot be used */
@@ -101,10 +105,22 @@ final class Tls {
         return defects.on(Defect.TLS_1_1_ACCEPTED) ? OLD_TOO : PROTOCOLS;
     }
 
-    SSLSocketFactory client() { return context(dialled).getSocketFactory(); }
+    SSLSocketFactory client() { return betweenNodes.getSocketFactory(); }
 
     /** Between nodes each shows its certificate; without an authority of its own there is none to check it against. */
-    GrpcTlsConfig raft() { return new GrpcTlsConfig(own, dialled, security.ca() != null); }
+    ServerSocket raftServer() throws IOException {
+        var socket = (SSLServerSocket) betweenNodes.getServerSocketFactory().createServerSocket();
+        socket.setNeedClientAuth(security.ca() != null);
+        return socket;
+    }
+
+    Socket raftClient(Socket plain, Address peer) throws IOException {
+        var socket = (SSLSocket) client().createSocket(plain, peer.host(), peer.port(), true);
+        var parameters = socket.getSSLParameters();
+        parameters.setEndpointIdentificationAlgorithm("HTTPS");
+        socket.setSSLParameters(parameters);
+        return socket;
+    }
 
     private SSLContext context(TrustManager trust) {
         try {

@@ -2,9 +2,19 @@ package rimio;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import common.raft.Encodable;
+import common.raft.Member;
+import common.raft.Raft;
+import common.raft.RaftException;
+import common.raft.Reply;
+import common.raft.Request;
+import common.raft.Settings;
+import common.raft.Timing;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -16,6 +26,8 @@ import java.util.concurrent.locks.LockSupport;
  */
 final class EmbedRegistry implements Registry {
     private static final int SUBMIT_LIMIT_MS = 5_000;
+    private static final Timing TIMING = new Timing(1500, 3000, 500);
+    private static final int SNAPSHOT_ENTRIES = 1000;
     private static final int JOIN_LIMIT_MS = 30_000;
     private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
@@ -25,15 +37,23 @@ final class EmbedRegistry implements Registry {
     private final MetaState state;
     private final Defects defects;
     private final PeerClient client = new PeerClient();
-    private final Raft raft;
+    private final Raft<Void> raft;
 
-    private EmbedRegistry(String nodeId, String address, Path file, Door door, Defects defects) {
+    private EmbedRegistry(String nodeId, String address, Path folder, Door door, Defects defects) {
         this.nodeId = nodeId;
         this.address = address;
         this.door = door;
         this.defects = defects;
         this.state = new MetaState(defects);
-        this.raft = new Raft(nodeId, new MetaLog(file), state::apply, this::send, Raft.Timing.USUAL);
+        var settings = new Settings(nodeId, folder, TIMING, SNAPSHOT_ENTRIES, true, failure -> {
+            Log.warn("the embedded registry has failed, and the node ends: " + failure);
+            Runtime.getRuntime().halt(1);
+        });
+        try {
+            this.raft = new Raft<>(settings, state, this::sendRequest);
+        } catch (IOException e) {
+            throw new Bootstrap.Failed("cannot open the embedded registry: " + e.getMessage());
+        }
     }
 
     /**
@@ -50,7 +70,7 @@ final class EmbedRegistry implements Registry {
         } catch (IOException e) {
             throw new Bootstrap.Failed("server error: " + e.getMessage());
         }
-        var registry = new EmbedRegistry(self.id(), self.address(), file(profile, namespace, self, defects), door, defects);
+        var registry = new EmbedRegistry(self.id(), self.address(), folder(profile, namespace, self, defects), door, defects);
         door.route(MetaApi.BELOW, new MetaApi(registry.raft, namespace, defects));
         door.listen();
         registry.raft.start();
@@ -58,17 +78,17 @@ final class EmbedRegistry implements Registry {
         return registry;
     }
 
-    private static Path file(Profile profile, String namespace, ClusterState.Node self, Defects defects) {
-        var folder = System.getenv().getOrDefault("TMPDIR", System.getProperty("java.io.tmpdir"));
+    private static Path folder(Profile profile, String namespace, ClusterState.Node self, Defects defects) {
+        var temporary = System.getenv().getOrDefault("TMPDIR", System.getProperty("java.io.tmpdir"));
         var name = (namespace + "-" + self.id() + "-" + self.bindAddr()).replaceAll("[^A-Za-z0-9_.-]", "_");
         if (defects.on(Defect.EMBED_FORGETS_AT_RESTART)) name += "-" + ProcessHandle.current().pid();
-        return Path.of(folder, profile.markerDir(), "meta", name + ".sqlite3");
+        return Path.of(temporary, profile.markerDir(), "meta", name);
     }
 
     private void becomeMember(String namespace, List<String> seeds) {
-        if (raft.members().containsKey(nodeId)) {
+        if (raft.status().membership().votes(nodeId)) {
             if (defects.on(Defect.EMBED_RESTART_NEEDS_MAJORITY)) write(MetaState.GONE, nodeId);
-            if (defects.on(raft.members().size() == 1 ? Defect.EMBED_RESTART_ALONE_FAILS : Defect.EMBED_RESTART_AMONG_OTHERS_FAILS)) throw new Unavailable("it is a member already");
+            if (defects.on(seeds().size() == 1 ? Defect.EMBED_RESTART_ALONE_FAILS : Defect.EMBED_RESTART_AMONG_OTHERS_FAILS)) throw new Unavailable("it is a member already");
             return;
         }
         if (defects.on(Defect.EMBED_NEEDS_SEEDS) && seeds.isEmpty()) throw new Unavailable("no seeds");
@@ -80,12 +100,10 @@ final class EmbedRegistry implements Registry {
         do {
             for (var seed : others) {
                 long index = asked(seed, "join", request);
-                if (index >= 0 && raft.awaitApplied(index, SUBMIT_LIMIT_MS)) return;
+                if (index >= 0 && awaitApplied(index)) return;
             }
-            if (first) { // of nodes with one list of seeds, only the first of them may found the cluster
-                raft.found(address);
-                return;
-            }
+            // of nodes with one list of seeds, only the first of them may found the cluster
+            if (first && raft.found(new Member(nodeId, address, List.of()))) return;
             LockSupport.parkNanos(RETRY_NANOS);
         } while (System.nanoTime() < deadline);
         throw new Unavailable("failed to connect to the embedded registry: no seed of " + seeds + " takes this node in");
@@ -103,10 +121,26 @@ final class EmbedRegistry implements Registry {
         }
     }
 
+    private boolean awaitApplied(long index) {
+        return raft.await(now -> now.applied().index() >= index, Duration.ofMillis(SUBMIT_LIMIT_MS));
+    }
+
     private JsonNode send(String member, String action, ObjectNode message) {
-        var response = client.send("POST", member, MetaApi.BELOW + action, Json.bytes(message));
+        return Json.parse(post(member, action, Json.bytes(message)));
+    }
+
+    private Reply sendRequest(Member to, Request request) throws IOException {
+        try {
+            return Encodable.decode(post(to.address(), MetaApi.CONSENSUS, request.encode()), Reply::read);
+        } catch (Replica.Unreachable | UncheckedIOException e) {
+            throw new IOException(e);
+        }
+    }
+
+    private byte[] post(String member, String action, byte[] body) {
+        var response = client.send("POST", member, MetaApi.BELOW + action, body);
         if (response.status() != 200) throw new Replica.Unreachable(member + " answers " + response.status(), true);
-        return Json.parse(response.body());
+        return response.body();
     }
 
     /** Commits an entry through whoever leads, and returns once it has its effect here. Each may be repeated, so one whose outcome is unknown is. */
@@ -114,8 +148,10 @@ final class EmbedRegistry implements Registry {
         var request = Json.object().put("kind", kind).put("body", body);
         long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(SUBMIT_LIMIT_MS);
         while (System.nanoTime() < deadline) {
-            long index = raft.leads() ? proposed(kind, body) : raft.leaderAddress() instanceof String leader ? asked(leader, "propose", request) : -1;
-            if (index >= 0 && raft.awaitApplied(index, SUBMIT_LIMIT_MS)) return;
+            long index = raft.status().leader()
+                .map(leader -> leader.id().equals(nodeId) ? proposed(kind, body) : asked(leader.address(), "propose", request))
+                .orElse(-1L);
+            if (index >= 0 && awaitApplied(index)) return;
             LockSupport.parkNanos(RETRY_NANOS);
         }
         throw new Unavailable("the embedded registry has no majority");
@@ -123,8 +159,9 @@ final class EmbedRegistry implements Registry {
 
     private long proposed(String kind, String body) {
         try {
-            return raft.propose(kind, body, MetaApi.WORK_LIMIT_MS);
-        } catch (Unavailable e) {
+            raft.propose(MetaState.command(kind, body), MetaApi.WORK_LIMIT);
+            return raft.status().applied().index();
+        } catch (RaftException e) {
             return -1;
         }
     }
@@ -150,9 +187,19 @@ final class EmbedRegistry implements Registry {
 
     @Override public Map<String, String> nodes(List<String> nodeIds) { return state.nodes(nodeIds); }
 
-    @Override public List<String> seeds() { return raft.members().values().stream().sorted().toList(); }
+    @Override public List<String> seeds() {
+        var membership = raft.status().membership();
+        return membership.members().values().stream().filter(member -> membership.votes(member.id()))
+            .map(Member::address).sorted().toList();
+    }
 
     @Override public Door door(String bindAddr) { return door; }
 
-    @Override public void close() { raft.close(); }
+    @Override public void close() {
+        try {
+            raft.close();
+        } catch (IOException e) {
+            Log.warn("closing the registry's log: " + e.getMessage());
+        }
+    }
 }

@@ -3,21 +3,35 @@ package rimio;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
+import common.raft.Encodable;
+import common.raft.Member;
+import common.raft.Raft;
+import common.raft.RaftException;
+import common.raft.Reply;
+import common.raft.Request;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.TreeSet;
 
 /** Routes of the embedded registry between its members (docs/contracts/object-store.md#routes-between-nodes: private). */
-record MetaApi(Raft raft, String namespace, Defects defects) implements HttpHandler {
+record MetaApi(Raft<Void> raft, String namespace, Defects defects) implements HttpHandler {
     static final String BELOW = Profile.INTERNAL_PREFIX + "/meta/";
-    /** Shorter than a member waits for the answer. */
-    static final int WORK_LIMIT_MS = 1500;
+    static final String CONSENSUS = "raft";
+    /** For one step. A member that gives up waiting for the answer asks again. */
+    static final Duration WORK_LIMIT = Duration.ofMillis(1500);
     private static final int MAX_BODY_BYTES = 16 << 20;
 
     @Override public void handle(HttpExchange exchange) {
         var call = new Call(exchange);
         try {
-            call.json(200, answer(call.rawPath.substring(BELOW.length()), Json.parse(call.body(MAX_BODY_BYTES))));
+            String action = call.rawPath.substring(BELOW.length());
+            byte[] body = call.body(MAX_BODY_BYTES);
+            if (action.equals(CONSENSUS)) call.answer(200, reply(Encodable.decode(body, Request::read)).encode());
+            else call.json(200, answer(action, Json.parse(body)));
         } catch (Refusal e) {
             call.error(e.status(), e.getMessage());
-        } catch (Registry.Unavailable e) {
+        } catch (Registry.Unavailable | RaftException | IOException e) {
             call.error(503, e.getMessage());
         } catch (RuntimeException e) {
             Log.warn(call.rawPath + ": " + e);
@@ -25,23 +39,38 @@ record MetaApi(Raft raft, String namespace, Defects defects) implements HttpHand
         }
     }
 
+    private Reply reply(Request request) throws IOException {
+        boolean refused = request instanceof Request.Vote && defects.on(Defect.EMBED_VOTES_REFUSED);
+        return refused ? new Reply(0, false, 0) : raft.handle(request);
+    }
+
+    /** An index by which it was done, or who leads, if that is known. */
     private JsonNode answer(String action, JsonNode message) {
-        return switch (action) {
-            case "vote" -> defects.on(Defect.EMBED_VOTES_REFUSED) ? Json.object().put("granted", false) : raft.onVote(message);
-            case "append" -> raft.onAppend(message);
-            case "propose" -> done(raft.propose(message.path("kind").asText(), message.path("body").asText(), WORK_LIMIT_MS));
-            case "join" -> join(message);
-            default -> throw new Refusal(Refusal.Reason.NOT_FOUND, "no such route");
-        };
+        try {
+            switch (action) {
+                case "propose" -> raft.propose(
+                    MetaState.command(message.path("kind").asText(), message.path("body").asText()), WORK_LIMIT);
+                case "join" -> join(message);
+                default -> throw new Refusal(Refusal.Reason.NOT_FOUND, "no such route");
+            }
+            return Json.object().put("index", raft.status().applied().index());
+        } catch (RaftException.NotLeader e) {
+            return Json.object().put("leader", raft.status().leader().map(Member::address).orElse(null));
+        }
     }
 
-    private JsonNode join(JsonNode message) {
+    /** A newcomer votes once it has caught up as a learner. */
+    private void join(JsonNode message) {
         if (!message.path("namespace").asText().equals(namespace)) throw new Refusal(Refusal.Reason.CONFLICT, "this is the registry of namespace " + namespace);
-        return done(raft.add(message.path("id").asText(), message.path("address").asText(), WORK_LIMIT_MS));
-    }
-
-    /** The index at which it was done, or who leads, if that is known. */
-    private JsonNode done(long index) {
-        return index == Raft.NOT_LEADER ? Json.object().put("leader", raft.leaderAddress()) : Json.object().put("index", index);
+        var newcomer = new Member(message.path("id").asText(), message.path("address").asText(), List.of());
+        raft.reconfigure(now -> now.with(newcomer), WORK_LIMIT);
+        long added = raft.status().membership().index();
+        if (!raft.await(now -> now.hasReplicated(newcomer.id(), added), WORK_LIMIT))
+            throw new Registry.Unavailable(newcomer.id() + " does not catch up with the embedded registry");
+        raft.reconfigure(now -> {
+            var voters = new TreeSet<>(now.voters());
+            voters.add(newcomer.id());
+            return now.withVoters(voters);
+        }, WORK_LIMIT);
     }
 }

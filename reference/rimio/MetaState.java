@@ -1,14 +1,17 @@
 package rimio;
 
-import rimio.MetaLog.Entry;
-
+import com.fasterxml.jackson.databind.JsonNode;
+import common.raft.Encodable;
+import common.raft.StateMachine;
+import java.io.DataInputStream;
+import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /** What the committed entries of the embedded registry add up to (docs/contracts/object-store.md#registry). */
-final class MetaState {
+final class MetaState implements StateMachine<Void> {
     static final String BOOTSTRAP = "bootstrap/state";
     static final String NODE = "node";
     static final String GONE = "gone";
@@ -20,25 +23,43 @@ final class MetaState {
 
     private final Defects defects;
     private final Map<String, Presence> nodes = new HashMap<>();
-    private final Map<Integer, String> slots = new HashMap<>();
+    private String slots = "[]";
     private String bootstrap;
 
     MetaState(Defects defects) { this.defects = defects; }
 
-    synchronized void apply(Entry entry) {
-        switch (entry.kind()) {
-            case BOOTSTRAP -> bootstrap = bootstrap == null || defects.on(Defect.BOOTSTRAP_OVERWRITTEN) ? entry.body() : bootstrap; // write-once
-            case NODE -> {
-                var json = Json.parse(entry.body());
-                nodes.put(json.path("id").asText(), new Presence(json.path("record").asText(), json.path("at_ms").asLong()));
-            }
-            case GONE -> nodes.remove(entry.body());
-            case SLOTS -> {
-                int slot = 0;
-                for (var record : Json.parse(entry.body())) slots.put(slot++, record.asText());
-            }
-            default -> { } // only for the consensus itself
+    static byte[] command(String kind, String body) { return Json.bytes(Json.array().add(kind).add(body)); }
+
+    @Override public synchronized Void apply(byte[] command) {
+        var parts = Json.parse(command);
+        String body = parts.path(1).asText();
+        switch (parts.path(0).asText()) {
+            case BOOTSTRAP -> bootstrap = bootstrap == null || defects.on(Defect.BOOTSTRAP_OVERWRITTEN) ? body : bootstrap; // write-once
+            case NODE -> register(Json.parse(body));
+            case GONE -> nodes.remove(body);
+            case SLOTS -> slots = body;
+            default -> Log.warn("the registry ignores the entry " + parts);
         }
+        return null;
+    }
+
+    private void register(JsonNode node) {
+        nodes.put(node.path("id").asText(), new Presence(node.path("record").asText(), node.path("at_ms").asLong()));
+    }
+
+    @Override public synchronized Encodable snapshot() {
+        var json = Json.object().put("bootstrap", bootstrap).put("slots", slots);
+        var all = json.putArray("nodes");
+        nodes.forEach((id, node) -> all.addObject().put("id", id).put("record", node.record).put("at_ms", node.atMs));
+        return out -> Encodable.writeBytes(out, Json.bytes(json));
+    }
+
+    @Override public synchronized void restore(DataInputStream in) throws IOException {
+        var json = Json.parse(Encodable.readBytes(in));
+        bootstrap = Json.textOrNull(json, "bootstrap");
+        slots = json.path("slots").asText();
+        nodes.clear();
+        json.path("nodes").forEach(this::register);
     }
 
     synchronized String bootstrap() { return bootstrap; }

@@ -3,10 +3,10 @@ package ferrium;
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.*;
 
+import com.google.protobuf.ByteString;
+import io.grpc.MethodDescriptor;
 import java.io.IOException;
 import java.util.List;
-import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
-import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
 import org.junit.jupiter.api.Test;
 
 /** The gRPC messages of the key-value server as they travel: field numbers of the contract, and what is left out. */

@@ -57,7 +57,7 @@ public final class FerriumDriver extends HttpDriver {
         reference = FerriumProgram.binary(c).isEmpty();
         Ports http = addresses.forClients(c.options().baseHttpPort());
         Ports grpc = addresses.forClients(c.options().kv().baseGrpcPort());
-        Ports raft = addresses.forPeers("raft", reference ? Question.HTTP2 : Question.HTTP, 0);
+        Ports raft = addresses.forPeers("raft", Question.HTTP, 0);
         for (int d : config.all())
             peers.put(d, new ConfigWriter.Peer(d, http.at(d), grpc.at(d), "n" + d + ":" + raft.number(d)));
         List<String> program = FerriumProgram.words(c);
@@ -82,6 +82,8 @@ public final class FerriumDriver extends HttpDriver {
         String name = config.nodeName(id);
         var file = new ConfigWriter(peers.get(id), List.copyOf(peers.values()), dataFolder(id));
         config.certificates().ifPresent(certificates -> file.secure(certificates.files(id), config.tls()));
+        if (reference && deployment.isOnLossyDisks()) // so that power losses meet snapshots
+            file.mutate("raft.snapshot_policy.entries_since_last_snapshot", 50);
         config.settings().forEach(file::mutate);
         List<String> line = new ArrayList<>(program);
         if (reference) line.add(1, "-Djdk.net.hosts.file=" + addresses.writeHosts(id, shown(name + ".hosts")));
@@ -142,7 +144,7 @@ public final class FerriumDriver extends HttpDriver {
             number(m.path("last_log_index")), number(m.at("/last_applied/index")), number(m.at("/snapshot/index")));
     }
 
-    /** A number beyond 32 bits, such as a term taken from the clock, is unknown rather than wrapped around. */
+    /** A number beyond 32 bits is unknown rather than wrapped around. */
     static OptionalInt integer(JsonNode value) {
         boolean fits = value.isIntegralNumber() && value.canConvertToInt();
         return fits ? OptionalInt.of(value.asInt()) : OptionalInt.empty();
