@@ -2,8 +2,9 @@
 //DESCRIPTION A node of Apache Kafka in KRaft mode, as it comes from Maven Central: kafka.java CLUSTER_ID server.properties
 //JAVA 25+
 //DEPS org.apache.kafka:kafka_2.13:${kafka.version:4.3.1}
-//DEPS org.slf4j:slf4j-simple:1.7.36
-//RUNTIME_OPTIONS -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xms64m -Xmx256m -Duser.language=en -Duser.country=US
+//DEPS org.slf4j:slf4j-simple:2.0.17
+//DEPS org.slf4j:slf4j-api:2.0.17
+//RUNTIME_OPTIONS -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xms64m -Xmx256m -Djava.locale.providers=FALLBACK -Duser.language=en -Duser.country=US
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,8 +14,15 @@ import org.apache.kafka.common.utils.Exit;
 /** A script of its own, so that the server's libraries are on nobody else's class path. */
 class KafkaServer {
     static void main(String[] args) throws Exception {
+        shortenStart();
         if (!isFormatted(args[1])) format(args[0], args[1]);
         kafka.Kafka.main(new String[] {args[1]});
+    }
+
+    /** Kafka logs through SLF4J here, yet would also set up Log4j, and print all its settings several times. */
+    private static void shortenStart() {
+        System.setProperty("log4j2.loggerContextFactory", "org.apache.logging.log4j.simple.SimpleLoggerContextFactory");
+        System.setProperty("org.slf4j.simpleLogger.log.org.apache.kafka.common.config.AbstractConfig", "warn");
     }
 
     private static boolean isFormatted(String properties) throws Exception {

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import kit.Case;
 import kit.Running;
 import kit.TextFile;
@@ -27,8 +28,10 @@ public final class OneBroker implements AutoCloseable, Running {
 
     /** @param shown where its log and its settings are; @param data where its own folder is */
     private OneBroker(KafkaServer server, String name, Path shown, Path data, Trail trail) {
-        Launch launch = new KafkaProperties(server, addresses, 0, 0)
-            .launch(1, name, data.resolve("log"), Map.of("message.max.bytes", "" + (8 << 20)), shown);
+        Map<String, String> settings = new TreeMap<>(KafkaProperties.CHEAP_WHEN_IDLE);
+        settings.put("message.max.bytes", "" + (8 << 20));
+        var files = new KafkaProperties(server, addresses, 0, 0);
+        Launch launch = files.launch(1, name, data.resolve("log"), settings, shown);
         process = LocalSite.detached(name, launch, shown.resolve(name + ".log"), trail);
     }
 

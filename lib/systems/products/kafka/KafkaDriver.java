@@ -86,7 +86,7 @@ public class KafkaDriver extends DeployedDriver implements Driver {
         Map<String, String> wanted = new TreeMap<>();
         wanted.put("controller.quorum.election.timeout.ms", "" + config.electionTimeoutMs());
         wanted.put("controller.quorum.fetch.timeout.ms", "" + 2 * config.electionTimeoutMs());
-        if (Choices.isHunt(c)) wanted.putAll(KafkaSettings.drawn(deployment));
+        wanted.putAll(Choices.isHunt(c) ? KafkaSettings.drawn(deployment) : KafkaProperties.CHEAP_WHEN_IDLE);
         wanted.putAll(config.extraProperties());
         return wanted;
     }

@@ -41,7 +41,11 @@ public record KafkaProperties(KafkaServer server, String clusterId, Addresses ad
         replica.fetch.wait.max.ms=200
         group.initial.rebalance.delay.ms=0
         log.cleaner.dedupe.buffer.size=8388608
+        metrics.jmx.exclude=.*
         """;
+    /** Each idle thread wakes three times a second, and all nodes replicate each empty metadata record. */
+    public static final Map<String, String> CHEAP_WHEN_IDLE =
+        Map.of("num.network.threads", "1", "num.io.threads", "2", "metadata.max.idle.interval.ms", "5000");
 
     /** @param baseClient and @param baseController the ports of the first node; 0 for free ones */
     public KafkaProperties(KafkaServer server, Addresses all, int baseClient, int baseController) {
