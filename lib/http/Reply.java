@@ -55,13 +55,16 @@ public record Reply(String asked, int status, HttpHeaders headers, byte[] body, 
     public String etag() { return header("etag").replaceAll("^\"|\"$", ""); }
 
     @Override public String toString() {
-        String shown = body.length == 0 ? "" : printable() ? " " + text() : " (" + body.length + " bytes)";
+        // only the beginning is decoded: a body may have megabytes, and each answer is logged
+        String start = new String(body, 0, Math.min(body.length, 4 * SHOWN_CHARS), StandardCharsets.UTF_8);
+        start = start.substring(0, Math.min(start.length(), SHOWN_CHARS));
+        String shown = body.length == 0 ? "" : printable(start) ? " " + start : " (" + body.length + " bytes)";
         if (shown.length() > SHOWN_CHARS) shown = shown.substring(0, SHOWN_CHARS) + "…";
         return asked + " -> " + status + shown.replace("\n", "\\n");
     }
 
-    private boolean printable() {
+    private boolean printable(String start) {
         String type = header("content-type");
-        return (status >= 400 || type.contains("json") || type.contains("xml") || type.startsWith("text/")) && text().chars().noneMatch(ch -> ch == 0xfffd || ch < 0x20 && ch != '\n' && ch != '\t' && ch != '\r');
+        return (status >= 400 || type.contains("json") || type.contains("xml") || type.startsWith("text/")) && start.chars().noneMatch(ch -> ch == 0xfffd || ch < 0x20 && ch != '\n' && ch != '\t' && ch != '\r');
     }
 }

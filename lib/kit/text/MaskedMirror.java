@@ -24,7 +24,7 @@ import org.apache.commons.lang3.function.FailableConsumer;
  * was really written.
  */
 public final class MaskedMirror implements AutoCloseable {
-    private static final Duration PERIOD = Duration.ofMillis(100);
+    private static final Duration PERIOD = Duration.ofMillis(250);
     private static final int CHUNK_BYTES = 1 << 16;
     private static final int COMPARED_BYTES = 256;
 
