@@ -39,7 +39,7 @@ record Explanation(Repository repository, Options options, List<PastRuns> pasts,
     private String gate(String name) {
         Optional<Gate> gate = Gate.named(name);
         if (gate.isEmpty()) return name + ", which is unknown";
-        return name + gate.get().shutReason(options).map(why -> " is shut: " + why).orElse(" is open");
+        return name + gate.get().shutReason(options, true).map(why -> " is shut: " + why).orElse(" is open");
     }
 
     private static String lanes(Header h) {
