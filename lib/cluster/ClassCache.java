@@ -76,15 +76,16 @@ public record ClassCache(Path file) {
             if (log().exists()) return options();
             if (used() <= usesBefore || !lists().areComplete()) return listing();
             Case.prepares("making the class cache of " + command.getLast());
-            writeIfUsedSince(0, List.of(), command);
+            writeIfUsedSince(0, 1, List.of(), command);
             return options();
         }
     }
 
-    /** Makes it for a program that was used a few times, last after this moment. Returns whether it tried. */
-    public boolean writeIfUsedSince(long ms, List<String> before, List<String> command) throws IOException {
+    /** Makes it for a program that was used so many times, last after this moment. Returns whether it tried. */
+    public boolean writeIfUsedSince(long ms, int leastUses, List<String> before, List<String> command)
+            throws IOException {
         File uses = uses().toFile();
-        boolean wanted = !log().exists() && uses.length() >= Script.A_FEW_USES && uses.lastModified() >= ms;
+        boolean wanted = !log().exists() && uses.length() >= leastUses && uses.lastModified() >= ms;
         if (!wanted || !lists().areComplete()) return false;
         write(before, command, Files.write(Path.of(file + ".list"), lists().merged(ClassPath.in(command))));
         return true;

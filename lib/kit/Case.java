@@ -79,8 +79,9 @@ public final class Case {
     public static void run(String[] args, Body body) {
         if (StackWalker.getInstance().walk(frames -> frames.anyMatch(frame -> frame.getClassName().startsWith("org.junit."))) && host == null)
             throw new UsageError("Case.run would exit the test JVM: take the Case as a parameter of a @jupiter.CasebookTest method (docs/reference/junit.md)");
-        Surroundings.settle();
         Class<?> caller = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE).getCallerClass();
+        if (host == null) DaemonHandover.attempt(caller, args);
+        Surroundings.settle();
         Optional.ofNullable(host).ifPresentOrElse(runner -> CommandLineStart.hosted(args, body, runner),
             () -> CommandLineStart.alone(caller, args, body));
     }

@@ -1,6 +1,7 @@
 package kit;
 
 import incremental.Builder;
+import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -8,6 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The file of the script that this JVM runs, which a JBang script cannot see by itself. {@code ./jbang} tells it by a property. Any other JBang calls
@@ -16,13 +18,32 @@ import java.util.Optional;
 public final class ScriptFile {
     public static final String PROPERTY = "casebook.script";
     private static final String KEPT = Builder.SCRIPT_LOCATION;
+    private static final String SOURCE = "META-INF/casebook-source";
 
     private ScriptFile() {}
 
     /** Called by JBang, in its own JVM, before there is a class path of the kit. */
     public static Map<String, Object> postBuild(
-            Path classes, Path pom, List<?> repositories, List<?> libraries, List<String> comments, boolean isNative) {
-        return Map.of("files", Map.of(KEPT, System.getProperty("jbang.source").getBytes(StandardCharsets.UTF_8)));
+            Path classes, Path pom, List<?> repositories, List<?> libraries, List<String> comments, boolean isNative)
+            throws IOException {
+        String script = System.getProperty("jbang.source");
+        byte[] source = Files.readAllBytes(Path.of(script));
+        return Map.of("files", Map.of(KEPT, script.getBytes(StandardCharsets.UTF_8), SOURCE, source));
+    }
+
+    /** The text from which JBang has built the running script. */
+    static Optional<String> builtSource() {
+        return resource(SOURCE);
+    }
+
+    /** The script's file, if that still has this text. JBang also reuses a jar that it built in another checkout. */
+    static Optional<Path> withSource(String source) {
+        return packed(KEPT).stream()
+                .flatMap(built -> Stream.concat(
+                        Repository.nearest(Path.of("")).map(here -> here.cases().resolve(built.getFileName())).stream(),
+                        Stream.of(built)))
+                .filter(file -> Unchecked.orElse("", () -> TextFile.of(file)).equals(source))
+                .findFirst();
     }
 
     /** Empty for what is no script, or one that has moved since. */
@@ -42,10 +63,13 @@ public final class ScriptFile {
 
     /** A path that somebody packed into a jar. */
     static Optional<Path> packed(String name) {
+        return resource(name).map(text -> Path.of(text.strip()));
+    }
+
+    private static Optional<String> resource(String name) {
         return Unchecked.get(() -> {
             try (InputStream in = ScriptFile.class.getClassLoader().getResourceAsStream(name)) {
-                return Optional.ofNullable(
-                        in == null ? null : Path.of(new String(in.readAllBytes(), StandardCharsets.UTF_8).strip()));
+                return Optional.ofNullable(in == null ? null : new String(in.readAllBytes(), StandardCharsets.UTF_8));
             }
         });
     }

@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import kit.ChildProcess;
 import kit.Repository;
 import kit.Unchecked;
@@ -38,8 +37,15 @@ final class IdleCaches {
 
     /** Writes one that is missing, of a server or else of the kit, if that was used since this moment. */
     static void writeOne(Repository repository, long sinceMs) throws IOException {
+        if (writeForServer(repository, sinceMs) || KIT.isEmpty()) return;
         var line = ChildProcess.java("--enable-native-access=ALL-UNNAMED", "-cp", ClassPath.OWN);
-        for (Script s : Stream.concat(Script.built(repository), KIT.stream().map(k -> new Script(line, k)))
-                .toList()) if (s.cache().writeIfUsedSince(sinceMs, NICE, s.words())) return;
+        KIT.get().writeIfUsedSince(sinceMs, Script.A_FEW_USES, NICE, line);
+    }
+
+    /** A server's cache takes a few seconds, so one use is enough. Returns whether a server lacked one. */
+    static boolean writeForServer(Repository repository, long sinceMs) throws IOException {
+        for (Script server : Script.built(repository).toList())
+            if (server.cache().writeIfUsedSince(sinceMs, 1, NICE, server.words())) return true;
+        return false;
     }
 }

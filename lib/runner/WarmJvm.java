@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import kit.Leftovers;
 import kit.Repository;
@@ -32,6 +33,9 @@ import runner.DaemonChannel.Request;
 public final class WarmJvm {
     private static final long IDLE_MOST_NANOS = TimeUnit.MINUTES.toNanos(5);
     private static final int LOOK_SECONDS = 15;
+    /** A script sends its next command within this time. */
+    private static final int NEXT_COMMAND_MS = 300;
+
     private static final int MEMORY_LEAST_MIB = 1024;
     /** The second compilation takes a third of the first, the sixth a fifth. */
     private static final int REHEARSALS = 6;
@@ -46,6 +50,7 @@ public final class WarmJvm {
     private final DaemonChannel desk;
     private final CaseCompiler compiler;
     private final long startMs = System.currentTimeMillis();
+    private final Semaphore becameIdle = new Semaphore(0);
     private String surroundings;
     private volatile Path script;
     private int rehearsed;
@@ -62,7 +67,10 @@ public final class WarmJvm {
         CommandEnd.returnsHere();
         var jvm = new WarmJvm(Path.of(args[0]), Path.of(args[1]));
         Thread.ofPlatform().daemon().name("idle").start(jvm::endWhenIdle);
-        while (jvm.serve()) jvm.idleSinceNanos = System.nanoTime();
+        while (jvm.serve()) {
+            jvm.idleSinceNanos = System.nanoTime();
+            jvm.becameIdle.release();
+        }
         Runtime.getRuntime().halt(0);
     }
 
@@ -120,12 +128,14 @@ public final class WarmJvm {
 
     private void endWhenIdle() {
         while (true) {
-            Unchecked.run(() -> TimeUnit.SECONDS.sleep(LOOK_SECONDS));
+            boolean justEnded = Unchecked.get(() -> becameIdle.tryAcquire(LOOK_SECONDS, TimeUnit.SECONDS));
+            if (justEnded) Unchecked.run(() -> Thread.sleep(NEXT_COMMAND_MS));
             if (serves) continue;
             long idleNanos = System.nanoTime() - idleSinceNanos;
             boolean hasRoom = OperatingSystem.here().availableMib() > MEMORY_LEAST_MIB;
             boolean stays = idleNanos < IDLE_MOST_NANOS && hasRoom && !edited();
-            if (stays) prepare();
+            if (stays && justEnded) Unchecked.quietly(() -> IdleCaches.writeForServer(compiler.repository(), startMs));
+            else if (stays) prepare();
             // where the desk is not its own, a command has just taken it, or was killed before it asked
             if (!stays && (desk.close() || idleNanos > 2 * IDLE_MOST_NANOS))
                 Runtime.getRuntime().halt(0);

@@ -64,7 +64,7 @@ public final class StartTimes {
         ProcessBuilder inCi = jbang("cases/" + CASE, "--binary", binary, "--redis-url", redis);
         inCi.environment().put("CI", "true");
         add("013, CI=true", script, inCi);
-        add("013, stock jbang", script, jbang("run", "cases/" + CASE, "--binary", binary, "--redis-url", redis));
+        add("013, by JBang alone", script, jbang("run", "cases/" + CASE, "--binary", binary, "--redis-url", redis));
         for (String row : List.of("013, first start", "013, second start", "013, third start"))
             add(row, script, jbang("cases/" + CASE, "--binary", binary, "--redis-url", redis));
         Path edited = Files.createDirectories(ROOT.resolve("runs")).resolve(CASE); // finds the kit as cases/ does

@@ -51,13 +51,13 @@ class ClassCacheTest {
     void aJvmThatWaitsMakesItOnceForAServerInUse() throws IOException {
         var cache = new ClassCache(folder.resolve("server.jsa"));
         run(cache.use(List.of(JAVA), 9));
-        assertThat("used once", cache.writeIfUsedSince(0, List.of(), List.of(JAVA)), is(false));
+        assertThat("used once", cache.writeIfUsedSince(0, 2, List.of(), List.of(JAVA)), is(false));
         run(cache.use(List.of(JAVA), 9));
         long later = System.currentTimeMillis() + 1000;
-        assertThat("not used since", cache.writeIfUsedSince(later, List.of(), List.of(JAVA)), is(false));
-        assertThat(cache.writeIfUsedSince(0, List.of(), List.of(JAVA)), is(true));
+        assertThat("not used since", cache.writeIfUsedSince(later, 2, List.of(), List.of(JAVA)), is(false));
+        assertThat(cache.writeIfUsedSince(0, 2, List.of(), List.of(JAVA)), is(true));
         assertThat(cache.options(), hasItem(endsWith("server.jsa")));
-        assertThat("made already", cache.writeIfUsedSince(0, List.of(), List.of(JAVA)), is(false));
+        assertThat("made already", cache.writeIfUsedSince(0, 2, List.of(), List.of(JAVA)), is(false));
     }
 
     @Test
@@ -93,7 +93,7 @@ class ClassCacheTest {
         var cache = new ClassCache(folder.resolve("server.jsa"));
         for (int use = 0; use < 2; use++) run(cache.use(List.of(JAVA), 9));
         List<String> sleep = List.of("sh", "-c", "exec sleep 60");
-        var slow = new FutureTask<>(() -> cache.writeIfUsedSince(0, sleep, List.of(JAVA)));
+        var slow = new FutureTask<>(() -> cache.writeIfUsedSince(0, 2, sleep, List.of(JAVA)));
         Thread writing = Thread.ofPlatform().start(slow);
         while (!writing.join(Duration.ofMillis(100))) SharedProcesses.endAll();
         assertThat(slow.get(), is(true));

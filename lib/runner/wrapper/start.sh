@@ -154,6 +154,25 @@ run_script() { # ARGUMENT...
   exec "${java[@]}" $jvm_options "${java_command[@]:1}" runner.ScriptStart "$root" "$script" ${1+"$@"}
 }
 
+# Runs a case that a stock JBang has started in the daemon, on JBang's build of the kit. See kit.DaemonHandover.
+take_over() { # COUNT JAVA_COMMAND... SCRIPT ARGUMENT...; that command has COUNT words, and ends with CLASS_PATH MAIN
+  local original=("${@:2:$1}") class_path=${*:$1:1} before=
+  shift $(($1 + 1))
+  script=$1
+  shift
+  read_directives
+  class_path=${class_path#*:} # without the script's own jar
+  java_command=("${original[0]}" -Xlog:disable -classpath "$class_path")
+  saved=$state_dir/stock
+  if [ -n "$kit_starts_it" ] && daemon_may_run ${1+"$@"}; then
+    IFS= read -r before 2>/dev/null <"$saved"
+    [ "$before" = "$class_path" ] || { rm -rf "$saved.cache"; printf '%s\n' "$class_path" 2>/dev/null >"$saved"; }
+    run_in_daemon ${1+"$@"}
+  fi
+  exec "${original[0]}" "$(script_property)" "${original[@]:1}" ${1+"$@"}
+}
+
+[ "${1:-}" != --take-over ] || take_over "${@:2}"
 [[ ${1:-} == *.java && -f $1 ]] || hand_to_jbang ${1+"$@"}
 script=$1
 shift
