@@ -18,7 +18,7 @@
  *
  * 1. A fresh node belongs to no cluster and serves /health. /init makes it the only voter of a new one.
  * 2. A write is one entry of the log, a batch too. It is answered once a majority has it on disk and the leader has applied it.
- * 3. A read is answered by the leader only, once a majority has answered a heartbeat that was sent after the read began.
+ * 3. A read is answered by the leader only, once a majority has answered a heartbeat sent after the read began.
  * 4. Whoever does not lead refuses, and names the leader.
  * 5. A newcomer asks its peers for a leader, and the leader to become a learner. It votes once promoted.
  * 6. On disk: the log, synced before an entry counts, and snapshots; both below data_dir, which one process at a time may use.

@@ -3,7 +3,7 @@ package ferrium;
 import common.raft.Member;
 import common.raft.RaftException;
 
-/** Who leads as far as this node knows, and its answer to those who should ask there (docs/contracts/key-value.md#http). */
+/** The leader that this node knows, and the refusal that names it (docs/contracts/key-value.md#http). */
 final class Hint {
     private final RaftNode node;
     private final Defects defects;

@@ -149,7 +149,9 @@ final class EmbedRegistry implements Registry {
         long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(SUBMIT_LIMIT_MS);
         while (System.nanoTime() < deadline) {
             long index = raft.status().leader()
-                .map(leader -> leader.id().equals(nodeId) ? proposed(kind, body) : asked(leader.address(), "propose", request))
+                .map(leader -> leader.id().equals(nodeId)
+                    ? proposed(kind, body)
+                    : asked(leader.address(), "propose", request))
                 .orElse(-1L);
             if (index >= 0 && awaitApplied(index)) return;
             LockSupport.parkNanos(RETRY_NANOS);
