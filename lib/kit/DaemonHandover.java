@@ -43,16 +43,17 @@ final class DaemonHandover {
         String source = ScriptFile.builtSource().orElse("");
         List<String> options = ManagementFactory.getRuntimeMXBean().getInputArguments();
         if (!suitsDaemon(source, options) || Stream.of(arguments).anyMatch(OperatingSystem::namesOpenFile)) return;
-        Optional<Path> script = ScriptFile.withSource(source);
-        Optional<Path> wrapper =
-                script.flatMap(Repository::nearest).map(found -> found.root().resolve("jbang"));
-        if (wrapper.filter(DaemonHandover::takesOver).isEmpty()) return;
+        Repository repository = Unchecked.orElse(null, UsageError.class, Repository::find);
+        if (repository == null) return;
+        Optional<Path> script = ScriptFile.withSource(source, repository);
+        Path wrapper = repository.root().resolve("jbang");
+        if (script.isEmpty() || !takesOver(wrapper)) return;
 
         List<String> java = new ArrayList<>(List.of(ChildProcess.OWN_JAVA));
         java.addAll(options);
         java.addAll(List.of("-classpath", System.getProperty("java.class.path"), mainClass.getName()));
         List<String> command = new ArrayList<>(List.of("env", "JAVA_HOME=" + System.getProperty("java.home"), "bash"));
-        command.addAll(List.of(wrapper.get().toString(), TAKE_OVER, String.valueOf(java.size())));
+        command.addAll(List.of(wrapper.toString(), TAKE_OVER, String.valueOf(java.size())));
         command.addAll(java);
         command.add(script.get().toString());
         command.addAll(List.of(arguments));

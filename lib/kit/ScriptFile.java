@@ -37,11 +37,9 @@ public final class ScriptFile {
     }
 
     /** The script's file, if that still has this text. JBang also reuses a jar that it built in another checkout. */
-    static Optional<Path> withSource(String source) {
+    static Optional<Path> withSource(String source, Repository repository) {
         return packed(KEPT).stream()
-                .flatMap(built -> Stream.concat(
-                        Repository.nearest(Path.of("")).map(here -> here.cases().resolve(built.getFileName())).stream(),
-                        Stream.of(built)))
+                .flatMap(built -> Stream.of(repository.cases().resolve(built.getFileName()), built))
                 .filter(file -> Unchecked.orElse("", () -> TextFile.of(file)).equals(source))
                 .findFirst();
     }

@@ -51,7 +51,9 @@ class DaemonHandoverTest {
 
     private record Built(Path file, String classPath) {
         static Built of(String name, String beforeRun) throws IOException {
-            Path file = Files.writeString(ROOT.resolve(".cache/" + name), SOURCE.replace("BEFORE", beforeRun));
+            // JBang would reuse the jar of another checkout's file with the same text
+            String source = SOURCE.replace("BEFORE", beforeRun) + "// " + ROOT.hashCode();
+            Path file = Files.writeString(ROOT.resolve(".cache/" + name), source);
             ChildProcess.output(List.of(WRAPPER, "build", file.toString()));
             String printed = ChildProcess.output(List.of(WRAPPER, "info", "classpath", file.toString()));
             return new Built(file, printed.lines().toList().getLast());
