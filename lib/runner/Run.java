@@ -59,6 +59,7 @@ final class Run {
     private boolean stopped;
     private boolean interrupted;
     private volatile boolean endingBySignal;
+    private volatile boolean killed;
     private Hold hold;
     private boolean reported;
 
@@ -145,6 +146,7 @@ final class Run {
     void tell(Consumer<RunListener> event) {
         synchronized (listeners) {
             for (RunListener listener : listeners) {
+                if (killed) return;
                 try {
                     event.accept(listener);
                 } catch (UncheckedIOException e) {
@@ -239,8 +241,11 @@ final class Run {
         lanes.forEach(lane -> lane.worker().ifPresent(WorkerProcess::kill));
     }
 
-    /** At once, from any thread, whatever else is going on. */
-    void killWorkers() { for (Lane lane : lanes) lane.worker().ifPresent(WorkerProcess::cut); }
+    /** At once, from any thread, whatever else is going on. The listeners hear nothing more. */
+    void killWorkers() {
+        killed = true;
+        for (Lane lane : lanes) lane.worker().ifPresent(WorkerProcess::cut);
+    }
 
     private RunResult finish() {
         RunResult result;

@@ -81,8 +81,8 @@ public final class RunAll {
 
     /** A second Ctrl-C: no more waiting, no report; each worker's reaper ends its servers. */
     private void atOnce() {
-        err.println("Stopped at once; run.json holds the cases that had ended.");
         if (run != null) run.killWorkers();
+        err.println("Stopped at once; run.json holds the cases that had ended.");
     }
 
     private int select(boolean toRun, ToIntBiFunction<Repository, List<CaseFile>> action) {
