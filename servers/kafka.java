@@ -4,7 +4,8 @@
 //DEPS org.apache.kafka:kafka_2.13:${kafka.version:4.3.1}
 //DEPS org.slf4j:slf4j-simple:2.0.17
 //DEPS org.slf4j:slf4j-api:2.0.17
-//RUNTIME_OPTIONS -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xms64m -Xmx256m -Djava.locale.providers=FALLBACK -Duser.language=en -Duser.country=US
+//RUNTIME_OPTIONS -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xms64m -Xmx256m
+//RUNTIME_OPTIONS -Djava.locale.providers=FALLBACK -Duser.language=en -Duser.country=US
 
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -65,6 +65,7 @@ public record Reply(String asked, int status, HttpHeaders headers, byte[] body, 
 
     private boolean printable(String start) {
         String type = header("content-type");
-        return (status >= 400 || type.contains("json") || type.contains("xml") || type.startsWith("text/")) && start.chars().noneMatch(ch -> ch == 0xfffd || ch < 0x20 && ch != '\n' && ch != '\t' && ch != '\r');
+        return (status >= 400 || type.contains("json") || type.contains("xml") || type.startsWith("text/"))
+            && start.chars().noneMatch(ch -> ch == 0xfffd || ch < 0x20 && ch != '\n' && ch != '\t' && ch != '\r');
     }
 }

@@ -54,8 +54,10 @@ record GrpcApi(Store store, Members members, Hint hint, View view, Defects defec
     private GrpcMessage leader(GrpcMessage request) {
         var leader = hint.leader();
         if (leader == null) return GrpcMessage.of("GetLeaderResponse").build();
-        var info = GrpcMessage.of("LeaderInfo").with("rpc_addr", RaftNode.rpcAddr(leader)).with("api_addr", RaftNode.apiAddr(leader)).build();
-        return GrpcMessage.of("GetLeaderResponse").with("leader_id", RaftNode.id(leader) + (defects.on(Defect.GRPC_LEADER_DIFFERS) ? 1 : 0)).with("leader_info", info).build();
+        var info = GrpcMessage.of("LeaderInfo").with("rpc_addr", RaftNode.rpcAddr(leader))
+            .with("api_addr", RaftNode.apiAddr(leader)).build();
+        long id = RaftNode.id(leader) + (defects.on(Defect.GRPC_LEADER_DIFFERS) ? 1 : 0);
+        return GrpcMessage.of("GetLeaderResponse").with("leader_id", id).with("leader_info", info).build();
     }
 
     private GrpcMessage metrics(GrpcMessage request) {

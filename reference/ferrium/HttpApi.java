@@ -42,7 +42,8 @@ final class HttpApi implements HttpHandler {
         this.routes = new HashMap<>(Map.of("/health", Map.of("GET", this::health),
             "/leader", Map.of("GET", this::leader), "/is-leader", Map.of("GET", this::isLeader),
             "/metrics", Map.of("GET", call -> view.metrics()), "/init", Map.of("POST", this::init), "/add-learner", Map.of("POST", this::addLearner),
-            "/change-membership", Map.of("POST", this::changeMembership), "/write", Map.of("POST", this::write), "/read", Map.of("POST", this::read)));
+            "/change-membership", Map.of("POST", this::changeMembership),
+            "/write", Map.of("POST", this::write), "/read", Map.of("POST", this::read)));
         routes.put("/backup", Map.of("GET", call -> backups.take()));
     }
 

@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
 
-/** What the log amounts to: the pairs, in memory. The result of a command is whether it changed anything. */
+/** The key-value pairs, held in memory. Applying a command returns whether it changed them. */
 final class KvMachine implements StateMachine<Boolean> {
     private static final int LARGE_CHARS = 32 << 10;
     private static final long LAG_NANOS = 300_000_000;

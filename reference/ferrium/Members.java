@@ -49,10 +49,7 @@ final class Members {
 
     private void add(Member learner) {
         change(now -> now.with(learner));
-        if (!defects.on(Defect.LEARNER_VOTES)) return;
-        Set<String> voters = new TreeSet<>(membership().voters());
-        voters.add(learner.id());
-        change(now -> now.withVoters(voters));
+        if (defects.on(Defect.LEARNER_VOTES)) change(now -> now.promoting(learner.id()));
     }
 
     private void demote(Member known) {

@@ -91,7 +91,7 @@ final class Store {
 
     void commitEmptyEntry() { submit(new Command.SetAll(List.of())); }
 
-    /** What this node has applied, which may be old. */
+    /** Returns the value that this node has applied. It may be stale. */
     String local(String key) { return node.machine().local(key); }
 
     private boolean write(Command command) {
@@ -115,7 +115,7 @@ final class Store {
         requireService();
         boolean hasty = defects.on(Defect.ACK_BEFORE_QUORUM);
         try {
-            return node.raft().propose(command.encoded(), hasty ? Duration.ZERO : node.requestLimit());
+            return node.raft().propose(command.encode(), hasty ? Duration.ZERO : node.requestLimit());
         } catch (RaftException e) {
             if (hasty && e instanceof RaftException.TimedOut) return true;
             throw failed(e);

@@ -88,7 +88,9 @@ final class EmbedRegistry implements Registry {
     private void becomeMember(String namespace, List<String> seeds) {
         if (raft.status().membership().votes(nodeId)) {
             if (defects.on(Defect.EMBED_RESTART_NEEDS_MAJORITY)) write(MetaState.GONE, nodeId);
-            if (defects.on(seeds().size() == 1 ? Defect.EMBED_RESTART_ALONE_FAILS : Defect.EMBED_RESTART_AMONG_OTHERS_FAILS)) throw new Unavailable("it is a member already");
+            boolean isAlone = seeds().size() == 1;
+            if (defects.on(isAlone ? Defect.EMBED_RESTART_ALONE_FAILS : Defect.EMBED_RESTART_AMONG_OTHERS_FAILS))
+                throw new Unavailable("it is a member already");
             return;
         }
         if (defects.on(Defect.EMBED_NEEDS_SEEDS) && seeds.isEmpty()) throw new Unavailable("no seeds");

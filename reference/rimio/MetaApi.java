@@ -12,7 +12,6 @@ import common.raft.Request;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.TreeSet;
 
 /** Routes of the embedded registry between its members (docs/contracts/object-store.md#routes-between-nodes: private). */
 record MetaApi(Raft<Void> raft, String namespace, Defects defects) implements HttpHandler {
@@ -61,16 +60,13 @@ record MetaApi(Raft<Void> raft, String namespace, Defects defects) implements Ht
 
     /** A newcomer votes once it has caught up as a learner. */
     private void join(JsonNode message) {
-        if (!message.path("namespace").asText().equals(namespace)) throw new Refusal(Refusal.Reason.CONFLICT, "this is the registry of namespace " + namespace);
+        if (!message.path("namespace").asText().equals(namespace))
+            throw new Refusal(Refusal.Reason.CONFLICT, "this is the registry of namespace " + namespace);
         var newcomer = new Member(message.path("id").asText(), message.path("address").asText(), List.of());
         raft.reconfigure(now -> now.with(newcomer), WORK_LIMIT);
         long added = raft.status().membership().index();
         if (!raft.await(now -> now.hasReplicated(newcomer.id(), added), WORK_LIMIT))
             throw new Registry.Unavailable(newcomer.id() + " does not catch up with the embedded registry");
-        raft.reconfigure(now -> {
-            var voters = new TreeSet<>(now.voters());
-            voters.add(newcomer.id());
-            return now.withVoters(voters);
-        }, WORK_LIMIT);
+        raft.reconfigure(now -> now.promoting(newcomer.id()), WORK_LIMIT);
     }
 }

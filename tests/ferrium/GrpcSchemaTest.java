@@ -33,10 +33,10 @@ class GrpcSchemaTest {
 
     @Test void commandsComeBackFromTheLog() {
         for (String text : List.of("", "a\0b", "e\u0301", "😀", "x".repeat(1 << 20))) {
-            assertThat(Command.decoded(Command.set(text, text).encoded()), is(Command.set(text, text)));
-            assertThat(Command.decoded(new Command.Delete(text).encoded()), is(new Command.Delete(text)));
+            assertThat(Command.decoded(Command.set(text, text).encode()), is(Command.set(text, text)));
+            assertThat(Command.decoded(new Command.Delete(text).encode()), is(new Command.Delete(text)));
         }
-        assertThat(Command.decoded(new Command.SetAll(List.of()).encoded()), is(new Command.SetAll(List.of())));
+        assertThat(Command.decoded(new Command.SetAll(List.of()).encode()), is(new Command.SetAll(List.of())));
     }
 
     private static GrpcMessage pair(String key, String value) { return GrpcMessage.of("KeyValue").with("key", key).with("value", value).build(); }

@@ -46,6 +46,13 @@ public record Membership(long index, Map<String, Member> members, Set<String> vo
         return new Membership(index, members, new TreeSet<>(ids), voters);
     }
 
+    /** Begins a change by which this member becomes a voter, too. */
+    public Membership promoting(String id) {
+        Set<String> ids = new TreeSet<>(voters);
+        ids.add(id);
+        return withVoters(ids);
+    }
+
     /** The membership that ends this change of voters. */
     Membership afterChange() {
         Map<String, Member> staying = new TreeMap<>(members);

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What one member answers to single requests. Its timer does not run. */
+/** Tests one member's replies to single requests, with its election timer stopped. */
 class RaftRequestTest {
     private TestCluster cluster;
     private Raft<Integer> raft;
