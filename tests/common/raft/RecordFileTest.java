@@ -53,6 +53,20 @@ class RecordFileTest {
     }
 
     @Test
+    void zerosAreRefusedInAPartThatWasSynced() throws IOException {
+        try (var file = new RecordFile(new Disk(folder, _ -> {}), "log")) {
+            file.recover();
+            file.append(List.of(out -> out.writeBytes("y".repeat(4 * SECTOR))));
+            file.sync();
+            file.append(List.of(out -> out.writeBytes("z")));
+        }
+        byte[] damaged = Files.readAllBytes(folder.resolve("log"));
+        Arrays.fill(damaged, 5 * SECTOR, 6 * SECTOR, (byte) 0);
+        Files.write(folder.resolve("log"), damaged);
+        assertThat(assertThrows(IOException.class, this::reopenAndAppend).getMessage(), containsString("is damaged"));
+    }
+
+    @Test
     void aFlippedBitIsRefusedWhereverItIs() throws IOException {
         for (int at = 0; at < whole.length; at++) {
             byte[] damaged = whole.clone();
