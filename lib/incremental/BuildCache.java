@@ -27,6 +27,8 @@ record BuildCache(Path root) {
     static final String USED = "used";
 
     static final int ALWAYS_KEPT = 20;
+    /** Beyond so many, only the builds on the class path of a running JVM stay. */
+    static final int MOST_KEPT = 40;
     /** A long hunt still starts JVMs from its jar. */
     static final Duration KEPT_AFTER_USE = Duration.ofDays(3);
 
@@ -63,13 +65,21 @@ record BuildCache(Path root) {
 
     void prune() {
         long limit = System.currentTimeMillis() - KEPT_AFTER_USE.toMillis();
-        latestFirst()
-                .skip(ALWAYS_KEPT)
-                .filter(entry -> entry.usedMillis < limit)
-                .forEach(entry -> {
-                    list(entry.folder).forEach(File::delete);
-                    entry.folder.delete();
-                });
+        List<Entry> all = latestFirst().toList();
+        List<String> commands = all.size() <= MOST_KEPT ? List.of() : runningCommands();
+        for (int i = ALWAYS_KEPT; i < all.size(); i++) {
+            File folder = all.get(i).folder;
+            boolean isSurplus = i >= MOST_KEPT && commands.stream().noneMatch(it -> it.contains(folder.getName()));
+            if (!isSurplus && all.get(i).usedMillis >= limit) continue;
+            list(folder).forEach(File::delete);
+            folder.delete();
+        }
+    }
+
+    private static List<String> runningCommands() {
+        return ProcessHandle.allProcesses()
+                .flatMap(process -> process.info().commandLine().stream())
+                .toList();
     }
 
     private Stream<Entry> latestFirst() {

@@ -169,6 +169,20 @@ class BuilderTest {
     }
 
     @Test
+    void aDayOfEditsLeavesABoundedNumberOfBuildsAndThoseThatRun() throws Exception {
+        var cache = new BuildCache(project.cache);
+        Path running = cache.use("other", "running");
+        Files.setLastModifiedTime(
+                running.resolve(BuildCache.USED), FileTime.fromMillis(System.currentTimeMillis() - 9000));
+        Process jvm = new ProcessBuilder("sh", "-c", "read line", running.toString()).start();
+        for (int i = 0; i < 2 * BuildCache.MOST_KEPT; i++) cache.use("other", "build" + i);
+        cache.prune();
+        jvm.destroy();
+        assertThat(Leftovers.entries(project.cache), hasSize(BuildCache.MOST_KEPT + 1));
+        assertThat(Files.exists(running), is(true));
+    }
+
+    @Test
     void onlySurplusBuildsThatAreLongUnusedArePruned() throws IOException {
         var cache = new BuildCache(project.cache);
         for (int i = 0; i < BuildCache.ALWAYS_KEPT + 5; i++) cache.use("other", "build" + i);
