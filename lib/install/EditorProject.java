@@ -29,6 +29,14 @@ import picocli.CommandLine.ParseResult;
         footer = {"  ${ROOT-COMMAND-NAME} edit"})
 public final class EditorProject implements Subcommand {
     private static final String MARK = "<!-- For editors only. casebook edit writes it anew. -->\n";
+    /** The resources are those of lib/Casebook.java, without which an editor could not run a case. */
+    private static final String CHECKOUT = """
+        <sourceDirectory>lib</sourceDirectory><testSourceDirectory>cases</testSourceDirectory>
+          <resources>
+            <resource><directory>lib</directory><excludes><exclude>**/*.java</exclude></excludes></resource>
+            <resource><directory>lib/probe/agent</directory><targetPath>probe/agent-sources</targetPath></resource>
+          </resources>\
+        """;
 
     @Override
     public int execute(ParseResult parsed, PrintStream out, PrintStream err) {
@@ -70,10 +78,7 @@ public final class EditorProject implements Subcommand {
                 <configuration><excludes><exclude>runs/**</exclude><exclude>found_*</exclude></excludes></configuration>
               </plugin></plugins>
             </build>
-            """.formatted(
-                        checkout
-                                ? "<sourceDirectory>lib</sourceDirectory><testSourceDirectory>cases</testSourceDirectory>"
-                                : "<sourceDirectory>.</sourceDirectory>");
+            """.formatted(checkout ? CHECKOUT : "<sourceDirectory>.</sourceDirectory>");
         return Files.writeString(
                 pom, MARK + Pom.project("local", "cases", "0", build + Pom.dependencies(libraries, Map.of())));
     }
