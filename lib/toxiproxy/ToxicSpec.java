@@ -20,14 +20,16 @@ public record ToxicSpec(String name, String type, String stream, Map<String, Lon
         return ToxicDirection.valueOf(stream.toUpperCase(Locale.ROOT));
     }
 
-    /** What it does to the bytes of its stream. @throws IllegalArgumentException for a type that no link needs */
+    /** What it does to the bytes of its stream. @throws IllegalArgumentException for a type that is not built in */
     Effects effects() {
         return switch (type) {
-            case "latency" -> Effects.delay(attributes.get("latency"), attributes.get("jitter"));
+            case "latency" -> Effects.delay(attributes.get("latency"), attributes.getOrDefault("jitter", 0L));
             case "bandwidth" -> Effects.rate(attributes.get("rate"));
             case "timeout" -> Effects.silence(attributes.get("timeout").intValue());
             case "reset_peer" -> Effects.delay(attributes.get("timeout"), 0).and(Effects.cutAfter(0));
-            default -> throw new IllegalArgumentException("no link needs a toxic of type " + type);
+            case "limit_data" -> Effects.cutAfter(attributes.get("bytes"));
+            default ->
+                throw new IllegalArgumentException("a toxic of type " + type + " " + ProxyEndpoint.NEEDS_TOXIPROXY);
         };
     }
 

@@ -4,6 +4,8 @@ import cluster.Node;
 import cluster.Port;
 import cluster.Program;
 import cluster.Wait;
+import eu.rekawek.toxiproxy.Proxy;
+import eu.rekawek.toxiproxy.ToxiproxyClient;
 import http.Http;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -17,6 +19,7 @@ import java.util.Optional;
 import kit.Case;
 import kit.NoWitness;
 import kit.SetupError;
+import kit.Unchecked;
 import kit.os.OperatingSystem;
 import kit.verdict.KitComponent;
 import kit.verdict.KitFailure;
@@ -25,7 +28,7 @@ import kit.verdict.KitFailure;
  * The Toxiproxy of a case: the one of {@code --toxiproxy-bin} or TOXIPROXY_BIN, else the {@code toxiproxy-server} on the PATH, else
  * one that answers on 127.0.0.1:8474, else the proxies of this JVM. A note of the case says which.
  *
- * @param port of its HTTP API; the embedded one has none, and is found by {@link ProxyApi} alone
+ * @param port of its HTTP API; for the embedded one, the number by which {@link ProxyApi} finds it
  * @param shared others may use it, too: only what the case made on it may be touched
  * @param embedded with live counters, when it runs in this process
  */
@@ -97,6 +100,18 @@ public record ToxiproxyServer(int port, String origin, boolean shared, Optional<
     /** Some releases answer by JSON, others by plain text. */
     private static boolean answers(int port) {
         return Http.probe(HOST + ":" + port, "/version", REQUEST_LIMIT).isPresent();
+    }
+
+    /** The client of toxiproxy-java. Proxies that it creates end with the case, also on a shared server. */
+    public ToxiproxyClient client(Case c) {
+        int apiPort = embedded.map(proxies -> c.closeAtEnd(new ProxyEndpoint(proxies)).port()).orElse(port);
+        return new ToxiproxyClient(HOST, apiPort) {
+            @Override public Proxy createProxy(String name, String listen, String upstream) throws IOException {
+                Proxy proxy = super.createProxy(name, listen, upstream);
+                c.<AutoCloseable>closeAtEnd(() -> Unchecked.quietly(proxy::delete)); // the case may have deleted it
+                return proxy;
+            }
+        };
     }
 
     public String host() { return HOST; }

@@ -75,7 +75,7 @@ abstract class ProxyApiContract {
         refused("enable none: .*proxy not found", () -> api.enable("none"));
         refused("delete none: .*proxy not found", () -> api.delete("none"));
         refused("remove none from p: .*toxic not found", () -> api.remove("p", "none"));
-        refused("add noise .*: no link needs a toxic of type noise", () -> add("n", "noise", "upstream", Map.of()));
+        refused("add noise .*: .*toxic of type noise.*", () -> add("n", "noise", "upstream", Map.of()));
         refused("add latency sideways .*", () -> latency("late", "sideways", 1, 1));
         latency("late", "upstream", 1, 1);
         refused("add latency .* to p: .*toxic already exists", () -> latency("late", "upstream", 2, 2));
