@@ -7,6 +7,7 @@
 //SYSTEM rimio
 //NEEDS redis
 //TAGS archive disk s3
+//GATE include-s3 unless-reference
 //CLAUSES 26 put.whole-value-is-archived 27 *.reads-back 28 lost.same-bytes
 
 import static kit.SameBytes.sameBytes;

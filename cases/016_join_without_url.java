@@ -7,6 +7,7 @@
 //SYSTEM rimio
 //NEEDS redis
 //TAGS join cli
+//GATE include-rfc0008 unless-reference
 //CLAUSES 42 *-exits-2 beside-config.*
 
 import static org.hamcrest.Matchers.*;

@@ -7,6 +7,7 @@
 //SYSTEM rimio
 //NEEDS redis
 //TAGS join cli
+//GATE include-rfc0008 unless-reference
 //CLAUSES 45 *.says-invalid-registry-url
 
 import static org.hamcrest.Matchers.*;

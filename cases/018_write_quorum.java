@@ -7,6 +7,7 @@
 //SYSTEM rimio
 //NEEDS redis
 //TAGS quorum faults
+//GATE include-rfc0008 unless-reference
 //CLAUSES 1 one-down.get-new-value 4 one-left.*-is-503 6 back.refused-* 11 one-down.get-old-value one-down.unknown-is-404
 
 import static kit.SameBytes.sameBytes;

@@ -7,6 +7,7 @@
 //SYSTEM rimio
 //NEEDS redis
 //TAGS join faults
+//GATE include-rfc0008 unless-reference
 //CLAUSES 44 *.exits-2 *.the-node-serves-on 45 dead-seed-first.*
 
 import static kit.SameBytes.sameBytes;

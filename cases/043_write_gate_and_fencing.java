@@ -67,7 +67,8 @@ class WriteGateAndFencing {
 
     private RimioNode firstReplica(String path) {
         String id = cluster.node(1).blobs().resolve(path).json().at("/replicas/0").asText();
-        return cluster.nodes().stream().filter(n -> n.id().equals(id)).findFirst().orElseThrow();
+        return cluster.nodes().stream().filter(n -> n.id().equals(id)).findFirst()
+            .orElseThrow(() -> new AssertionError("the server names an unknown replica: " + id));
     }
 
     /** Three replicas must take a write, and one is away; for a read two are enough. */

@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import kit.Case;
+import kit.Unchecked;
 import systems.ReplicatedLog;
 import systems.log.Capability;
 import systems.log.GroupReader;
@@ -79,10 +80,6 @@ class ManyPartitions {
 
     private void ends(LogNode node) {
         Map<String, Long> expected = sent.stream().collect(Collectors.toMap(Append::partition, a -> a.offset() + 1, Math::max));
-        try {
-            c.check("ends.right-through-every-node", node.ends(List.of(topic)), is(expected));
-        } catch (Exception e) {
-            throw new IllegalStateException(e);
-        }
+        c.check("ends.right-through-every-node", Unchecked.get(() -> node.ends(List.of(topic))), is(expected));
     }
 }

@@ -99,7 +99,8 @@ class RetryAndDeadLetter {
     }
 
     private void letter(List<DeadLetter> letters, String resource, String code, int attempts) {
-        Task published = box.log().tasks(id).stream().filter(t -> t.resourceId().equals(resource)).findFirst().orElseThrow();
+        Task published = box.log().tasks(id).stream().filter(t -> t.resourceId().equals(resource)).findFirst()
+            .orElseThrow(() -> new AssertionError("no task was published for " + resource));
         DeadLetter letter = letters.stream().filter(d -> d.task().resourceId().equals(resource)).findFirst().orElse(DeadLetter.NONE);
         c.check(resource + ".letter-has-the-task-as-published", letter.task().raw(), sameBytes(published.raw()));
         c.check(resource + ".letter-has-the-code", letter.code(), is(code));

@@ -68,7 +68,8 @@ class TopicsAndMessages {
         submitted = box.submitManifest(manifest.bytes(), Pipeline.TYPE, Map.of("x-fetchbox-tenant", "acme", "traceparent", TRACE));
         List<Task> tasks = box.log().tasks(submitted.jobId());
         c.require("task.one-each", tasks.stream().map(Task::resourceId).toList(), containsInAnyOrder("a", "b"));
-        Task b = tasks.stream().filter(t -> t.resourceId().equals("b")).findFirst().orElseThrow();
+        Task b = tasks.stream().filter(t -> t.resourceId().equals("b")).findFirst()
+            .orElseThrow(() -> new AssertionError("no task was published for b"));
         c.check("task.names-job-and-url", List.of(b.jobType(), b.url(), b.manifestKey()), is(List.of(Pipeline.TYPE, origin.url("/b?q=1"), submitted.manifestKey())));
         c.check("task.header-names-are-lower-case", b.headers(), is(Map.of("x-mixed-case", "Kept As It Is")));
         c.check("task.has-the-tags", b.tags(), is(Map.of("content_type", "text/csv", "depth", "2")));

@@ -56,7 +56,8 @@ class LateRepeats {
     void doneAgain() {
         id = box.submit(Manifest.of("good", origin.url("/good")).resource("held", origin.url("/held"))).jobId();
         c.checkWithin(LIMIT, "done.counts-one", () -> box.job(id).completed(), is(1L));
-        good = box.log().tasks(id).stream().filter(t -> t.resourceId().equals("good")).findFirst().orElseThrow();
+        good = box.log().tasks(id).stream().filter(t -> t.resourceId().equals("good")).findFirst()
+            .orElseThrow(() -> new AssertionError("no task was published for good"));
         box.log().append(Topic.TASKS, id, good.raw());
         c.checkWithin(LIMIT, "done-again.is-asked-for-again", () -> origin.asked("/good").size(), is(greaterThan(1)));
         c.checkWithin(LIMIT, "done-again.is-told-again", () -> box.log().logs(id).size(), is(greaterThan(1)));

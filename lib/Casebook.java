@@ -8,6 +8,7 @@
 //FILES META-INF/services/=META-INF/services/jdk.jshell.spi.ExecutionControlProvider
 //FILES META-INF/services/kit.DriverInspector=META-INF/services/kit.DriverInspector
 //FILES META-INF/services/kit.SimulationSite=META-INF/services/kit.SimulationSite
+//FILES META-INF/services/kit.pause.PauseShell=META-INF/services/kit.pause.PauseShell
 //FILES cluster/=cluster/*.txt
 //FILES crash/report/calls.css=crash/report/calls.css
 //FILES history/TraceReplay.tla=history/TraceReplay.tla history/pictures.css=history/pictures.css

@@ -118,7 +118,8 @@ public final class LossyDisks implements KitComponent {
     /** That of a node. */
     public static LossyDisk of(Case c, String node) {
         return find(c, node)
-                .orElseThrow(() -> new SetupError(node + " cannot lose power: start it with onLossyDisks()"));
+                .orElseThrow(() -> new SetupError(node + " has no disk that faults can act on: add .onLossyDisks()"
+                        + " before .start(), or Need.LOSSY_DISKS to start(c, …)"));
     }
 
     /** That of the latest node of this name, if it has one. */

@@ -15,6 +15,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import kit.Case;
 import kit.ChildProcess;
 import kit.Result.NodeState;
@@ -60,6 +61,7 @@ public class Node implements AutoCloseable, Running, Wait.Server {
     private volatile Supplier<Map<String, String>> variablesOfStart = Map::of;
     private volatile Optional<NodeProbe> probe = Optional.empty();
     private volatile Supplier<List<TraceListener>> traceListeners = List::of;
+    private volatile Supplier<String> curlArguments = () -> "-v -m 1 telnet://" + address();
     private volatile boolean wanted;
     private volatile boolean ignoresInterrupts;
     private boolean paused;
@@ -89,6 +91,9 @@ public class Node implements AutoCloseable, Running, Wait.Server {
         for (String name : System.getenv().keySet()) if (name.startsWith(prefix)) environment.putIfAbsent(name, null);
         return environment;
     }
+
+    /** The user's {@code RUST_LOG}, or else the level that a server has by default. */
+    public static String rustLogOr(String usual) { return System.getenv().getOrDefault("RUST_LOG", usual); }
 
     /** It is a server under test, and no helper of the case: what it fails to do is its own fault. */
     public Node judged() {
@@ -184,8 +189,14 @@ public class Node implements AutoCloseable, Running, Wait.Server {
     }
 
     @Override public List<String> whereabouts() {
-        return List.of(id + "  http://" + address() + "  " + (isAlive() ? "pid " + pid() + (paused ? ", paused" : "") : "not running"), "    log  " + log);
+        String addresses = ports.stream().map(Port::address).collect(Collectors.joining(", "));
+        String state = isAlive() ? "pid " + pid() + (paused ? ", paused" : "") : "not running";
+        Stream<String> curl = ports.stream().limit(1).map(_ -> "    curl " + curlArguments.get());
+        return Stream.concat(Stream.of(id + "  " + addresses + "  " + state, "    log  " + log), curl).toList();
     }
+
+    /** Sets the request that {@link #whereabouts} suggests, in place of a bare connection. */
+    public void answersCurl(Supplier<String> arguments) { curlArguments = arguments; }
 
     /** TCP ports on which its process listens; {@link kit.Skipped} where the system does not tell. */
     public Set<Integer> listeningPorts() { return Sockets.listening(pid()); }

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -12,10 +13,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import kit.Digests;
 import kit.Leftovers;
+import kit.Options;
 import kit.Repository;
 import kit.TextFile;
 import kit.Unchecked;
 import kit.os.ClassPath;
+import kit.program.PinnedBuilds;
 import kit.simulated.Preparation;
 import kit.text.Json;
 
@@ -26,6 +29,7 @@ import kit.text.Json;
 public record Script(List<String> words, ClassCache cache) {
     /** Most newcomers run a case or two, and making a class cache costs as much as the starts of these clusters. */
     public static final int A_FEW_USES = 2;
+    static final int BUILDS_KEPT = 30;
     private static final Duration HOLD_LIMIT = Duration.ofMinutes(30); // others may build several in a row
     private static final Pattern SOURCES_ABOVE = Pattern.compile("(?m)^//SOURCES (\\.\\./\\S+)/\\*\\.java$");
 
@@ -36,6 +40,16 @@ public record Script(List<String> words, ClassCache cache) {
         return Unchecked.get("cannot prepare " + file.getFileName(), () -> read(Path.of(build.result().getFirst())));
     }
 
+    /** As {@link #of}, for a server under test: all cases of a run get the build that its first one got. */
+    public static Script pinned(String path, Repository repository, Options options) {
+        Path file = repository.root().resolve(path);
+        String failed = "cannot prepare " + file.getFileName();
+        var build = new Build(repository.root(), file, new TreeMap<>());
+        Path remembered = PinnedBuilds.script(file, options,
+            () -> Path.of(Unchecked.get(failed, build::result).getFirst()));
+        return Unchecked.get(failed, () -> read(remembered));
+    }
+
     /** Its result is the file with the command line. */
     private record Build(Path root, Path file, Map<String, String> properties) implements Preparation {
         @Override public List<String> prepare() throws IOException {
@@ -43,7 +57,9 @@ public record Script(List<String> words, ClassCache cache) {
             String name = file.getFileName() + "-" + fingerprint(file, properties);
             Path folder = repository.cache().resolve("scripts").resolve(name);
             Path remembered = folder.resolve("command.json");
-            Files.createDirectories(folder);
+            boolean isNew = !Files.exists(folder);
+            Files.createDirectories(folder).toFile().setLastModified(System.currentTimeMillis());
+            if (isNew) prune(folder.getParent());
             try (var _ = FileGuard.hold(Path.of(folder + ".lock"), HOLD_LIMIT, "builds " + file.getFileName())) {
                 if (!Files.exists(remembered) || !read(remembered).isUsable())
                     Files.write(remembered,
@@ -51,6 +67,13 @@ public record Script(List<String> words, ClassCache cache) {
             }
             return List.of(remembered.toString());
         }
+    }
+
+    /** Each edit of a server leaves a build with its class cache, so the longest unused ones go. */
+    static void prune(Path scripts) {
+        Leftovers.entries(scripts).stream().filter(Files::isDirectory)
+            .sorted(Comparator.comparingLong(folder -> -folder.toFile().lastModified())).skip(BUILDS_KEPT)
+            .flatMap(folder -> Stream.of(folder, Path.of(folder + ".lock"))).forEach(Leftovers::deleteTree);
     }
 
     /** All that were built in a checkout. */

@@ -8,12 +8,14 @@ import kit.ClientThreads;
 import kit.Patience;
 import kit.SetupError;
 import kit.WaitObserver;
-import kit.simulated.SkippedTime;
+import kit.pause.DeadlineClock;
 import kit.verdict.KitFailure;
 
 /** Waiting that has a condition and a deadline, says what it last saw, and ends at once when a node died. */
 public final class Wait {
     private static final Duration POLL = Duration.ofMillis(20);
+    /** A wait that a busy machine has stretched by this factor says how long it really was. */
+    private static final double STRETCHED = 1.5;
 
     private Wait() {}
 
@@ -59,8 +61,10 @@ public final class Wait {
 
     /** As {@link #until(String, Duration, Server, Callable)}, asked after each such period. */
     public static <T> T until(String what, Duration limit, Duration period, Server server, Callable<Seen<T>> probe) {
+        var clock = new DeadlineClock();
+        long fromNanos = clock.getAsLong();
         var patience = Patience.of(limit);
-        var starts = new StartWatch(server, limit, SkippedTime::nanoTime);
+        var starts = new StartWatch(server, limit, clock);
         String last = "nothing";
         while (!patience.isOver()) {
             server.requireAlive();
@@ -81,6 +85,8 @@ public final class Wait {
         }
         server.requireAlive();
         String waited = "waited " + limit.toSeconds() + " s until " + what + "; last seen: " + last;
+        long tookSeconds = Duration.ofNanos(clock.getAsLong() - fromNanos).toSeconds();
+        if (tookSeconds > limit.toSeconds() * STRETCHED + 1) waited += " (the wait took " + tookSeconds + " s)";
         var failed = starts.atTimeout();
         if (failed.isPresent()) throw failed.get().blame(server, waited);
         SetupError late = server.late(waited);

@@ -82,7 +82,7 @@ enum CommandName {
             case SHRINK -> new ShrinkCommand(new Reports());
             case BISECT -> new BisectCommand();
             case MERGE -> new MergeCommand();
-            case WHY -> new WhyCommand();
+            case WHY -> new WhyCommand(Reports::why);
             case COMPARE -> new CompareCommand();
             case CHECK -> new CheckCommand();
             case LOAD -> new LoadCommand(LoadSection::write);

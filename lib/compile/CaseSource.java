@@ -1,8 +1,11 @@
 package compile;
 
+import com.sun.source.tree.BlockTree;
+import com.sun.source.tree.ClassTree;
 import com.sun.source.tree.CompilationUnitTree;
 import com.sun.source.tree.MethodInvocationTree;
 import com.sun.source.tree.Tree;
+import com.sun.source.tree.VariableTree;
 import com.sun.source.util.JavacTask;
 import com.sun.source.util.SourcePositions;
 import com.sun.source.util.TreeScanner;
@@ -11,6 +14,10 @@ import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
+import javax.tools.DiagnosticCollector;
+import javax.tools.DiagnosticListener;
+import javax.tools.JavaFileObject;
 import javax.tools.SimpleJavaFileObject;
 import javax.tools.ToolProvider;
 import kit.Unchecked;
@@ -21,9 +28,7 @@ public final class CaseSource {
 
     /** Turns {@code Case.run(args, BODY)} into {@code Case.run(args, METHOD(BODY))}; empty without such a call. */
     public static Optional<String> wrapBody(String source, String method) {
-        var file = SimpleJavaFileObject.forSource(URI.create("string:///Case.java"), source);
-        var task = (JavacTask) ToolProvider.getSystemJavaCompiler()
-                .getTask(null, null, _ -> {}, List.of("-proc:none"), null, List.of(file));
+        JavacTask task = parser(source, _ -> {});
         CompilationUnitTree unit = Unchecked.get(task::parse).iterator().next();
         List<Tree> bodies = new ArrayList<>();
         new TreeScanner<Void, Void>() {
@@ -47,6 +52,41 @@ public final class CaseSource {
                                                 (int) positions.getEndPosition(unit, unwrapped(body)))
                                         + ")")
                         .toString());
+    }
+
+    private static JavacTask parser(String source, DiagnosticListener<JavaFileObject> errors) {
+        var file = SimpleJavaFileObject.forSource(URI.create("string:///Case.java"), source);
+        return (JavacTask) ToolProvider.getSystemJavaCompiler()
+                .getTask(null, null, errors, List.of("-proc:none"), null, List.of(file));
+    }
+
+    private static String inClass(String statements) {
+        return "class A {{\n" + statements + "\n}}";
+    }
+
+    /** Whether this text parses as statements, as a call with its semicolon does and a sum does not. */
+    public static boolean isStatement(String text) {
+        var errors = new DiagnosticCollector<JavaFileObject>();
+        Unchecked.get(parser(inClass(text), errors)::parse);
+        return errors.getDiagnostics().isEmpty();
+    }
+
+    /** The expression that a declaration gives to this variable. */
+    public static Optional<String> initializer(String declaration, String variable) {
+        String source = inClass(declaration);
+        JavacTask task = parser(source, _ -> {});
+        CompilationUnitTree unit = Unchecked.get(task::parse).iterator().next();
+        SourcePositions positions = Trees.instance(task).getSourcePositions();
+        var block = (BlockTree)
+                ((ClassTree) unit.getTypeDecls().getFirst()).getMembers().getFirst();
+        return block.getStatements().stream()
+                .flatMap(it -> it instanceof VariableTree declared
+                                && declared.getName().contentEquals(variable)
+                        ? Stream.ofNullable(declared.getInitializer())
+                        : Stream.empty())
+                .findFirst()
+                .map(value -> source.substring(
+                        (int) positions.getStartPosition(unit, value), (int) positions.getEndPosition(unit, value)));
     }
 
     /** A saved finding is wrapped already. */

@@ -2,6 +2,7 @@ package compile;
 
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.constantpool.MemberRefEntry;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
@@ -56,14 +57,17 @@ public final class SharedJvm {
 
     /** The first member that these classes use and that is not known to be safe. */
     public static Optional<String> objection(Path classes) {
-        for (Path file : Leftovers.tree(classes)
+        return Leftovers.tree(classes)
                 .filter(it -> it.toString().endsWith(".class"))
-                .toList())
-            for (var entry : Unchecked.get(() -> ClassFile.of().parse(file)).constantPool())
-                if (entry instanceof MemberRefEntry member
-                        && !isSafe(
-                                member.owner().asInternalName(), member.name().stringValue()))
-                    return Optional.of(member.owner().asInternalName() + "." + member.name());
+                .flatMap(file -> objection(Unchecked.get(() -> Files.readAllBytes(file))).stream())
+                .findFirst();
+    }
+
+    private static Optional<String> objection(byte[] classFile) {
+        for (var entry : ClassFile.of().parse(classFile).constantPool())
+            if (entry instanceof MemberRefEntry member
+                    && !isSafe(member.owner().asInternalName(), member.name().stringValue()))
+                return Optional.of(member.owner().asInternalName() + "." + member.name());
         return Optional.empty();
     }
 
@@ -77,6 +81,11 @@ public final class SharedJvm {
     /** For code that is loaded in mid-case, such as a driver: if it is not safe, this JVM takes no further case. */
     public static void loads(Path classes) {
         if (objection(classes).isPresent()) spent = true;
+    }
+
+    /** The same for one class, such as a line of a shell. */
+    public static void loads(byte[] classFile) {
+        if (objection(classFile).isPresent()) spent = true;
     }
 
     public static boolean isSpent() {

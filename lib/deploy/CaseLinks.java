@@ -80,8 +80,7 @@ final class CaseLinks implements AutoCloseable {
     synchronized Links links() {
         if (links == null)
             throw new NoWitness(
-                    "there is nothing to cut: ask the cluster for links(), or give a node of a service the address of"
-                            + " another by n.peer(2) or n.to(…)");
+                    "there is nothing to cut: give a node of a service the address of another by n.peer(2) or n.to(…)");
         return links;
     }
 

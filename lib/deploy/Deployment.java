@@ -192,6 +192,7 @@ public final class Deployment implements Deployed, AutoCloseable {
 
     private Links sharedLinks() {
         if (!caseLinks.exist() && nodes.size() > 1) proxiesAreBypassed("the nodes find each other without proxies");
+        if (!caseLinks.exist() && !linked) throw new SetupError(Network.NO_LINKS);
         Links links = caseLinks.links();
         links.onBypass(this::faultMissed);
         return links;

@@ -1,5 +1,6 @@
 package deploy;
 
+import eu.rekawek.toxiproxy.ToxiproxyClient;
 import fault.Cut;
 import fault.CutMode;
 import fault.Fault;
@@ -28,6 +29,10 @@ import links.Links;
  * proven when it begins and when it ends.
  */
 public class Network {
+    /** For a case that asks for a network fault on a cluster without links. */
+    public static final String NO_LINKS = "there is nothing to cut, as the cluster has no links: add .links() before"
+            + " .start(), or the Need for links to start(c, …)";
+
     private final Case c;
     private final Supplier<Links> links;
     private final IntFunction<String> endpoint;
@@ -49,6 +54,16 @@ public class Network {
     /** The links themselves, for other faults: {@code new Bandwidth(network.links(), …)}. */
     public Links links() {
         return links.get();
+    }
+
+    /** Toxiproxy's own client, for the proxies that carry the links. */
+    public ToxiproxyClient toxiproxy() {
+        return links().server().client(c);
+    }
+
+    /** The names that {@link #toxiproxy} has for the links from and to these nodes. */
+    public List<String> proxiesAround(Integer... nodes) {
+        return linksAround(List.of(nodes)).stream().map(links()::proxyName).toList();
     }
 
     /** Cuts these nodes off from all others, but not from each other: connections are refused, and open ones closed. */

@@ -7,6 +7,8 @@ import cluster.NodeStart;
 import cluster.OlderRelease;
 import cluster.Wait;
 import cluster.Wait.Seen;
+import http.OkHttpClients;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -16,10 +18,13 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import kit.Case;
 import kit.SetupError;
+import okhttp3.OkHttpClient;
+import tls.ClientTls;
 
 /** One node of a cluster as a case breaks it: its process is ended or paused, each with proof, until it answers again. */
 public class BreakableNode {
     private static final Duration START_LIMIT = Duration.ofSeconds(60);
+    private static final Duration REQUEST_LIMIT = Duration.ofSeconds(15);
     private static final Set<Integer> EXIT_CODES_OF_MEMORY_FAULTS = Set.of(132, 136, 139);
 
     protected final Case c;
@@ -57,6 +62,28 @@ public class BreakableNode {
 
     public Node process() {
         return process;
+    }
+
+    /** The file of all that it has printed, over all its starts. */
+    public Path log() {
+        return process.log();
+    }
+
+    /** The URL of a path on its first port, such as {@code httpUrl("/health")}. */
+    public String httpUrl(String path) {
+        return clientTls().scheme() + "://" + process.address() + path;
+    }
+
+    /** OkHttp's own client for {@link #httpUrl}, with the node's TLS settings. It is closed at the end of the case. */
+    public OkHttpClient okHttp() {
+        Duration timeout = c.options().requestTimeout(REQUEST_LIMIT);
+        OkHttpClient client = OkHttpClients.of(process.id(), clientTls(), timeout, c.trail());
+        c.<AutoCloseable>closeAtEnd(() -> OkHttpClients.close(client));
+        return client;
+    }
+
+    protected ClientTls clientTls() {
+        return ClientTls.PLAIN;
     }
 
     public boolean runs() {

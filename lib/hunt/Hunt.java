@@ -92,6 +92,8 @@ public final class Hunt {
         if (RemoteSite.of(c).filter(RemoteSite::isJoined).isPresent())
             throw new Skipped("a hunt needs empty clusters, and that of --on runs already");
         if (c.keepsServers()) throw new UsageError("a hunt ends each of its clusters: leave --keep-running out");
+        if (c.options().pauseOnFailure())
+            throw new UsageError("a hunt cannot pause between its timed faults: leave --pause-on-failure out");
         c.trail().logExchanges(false);
         var hunt = new Hunt(c, factory);
         if (Simulator.isInside() && hunt.replay.isEmpty()) hunt.followOrders();

@@ -11,13 +11,14 @@ import java.util.Set;
 import kit.Digests;
 import kit.HuntOptions;
 import kit.Leftovers;
+import kit.Repository;
 import kit.TextFile;
 import kit.Unchecked;
 
 /** Tells the files of an installation from those that the user added or edited there. */
 record InstalledFiles(Path folder) {
     /** Lists the installed files in the format of sha256sum. Earlier releases wrote none. */
-    static final String MANIFEST = ".installed";
+    static final String MANIFEST = Repository.INSTALLED;
 
     private static final String CACHE = ".cache";
     private static final String COMMIT_STAMP = ".build-commit";

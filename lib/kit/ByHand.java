@@ -1,27 +1,29 @@
 package kit;
 
-import java.util.List;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
-/** A cluster that a person tries line by line, under {@code --shell}. */
-public interface ByHand {
-    /** Starts the servers; the case closes them at its end. Returns what the person should know of them. */
-    String start(Case c);
-
-    /** Imports and declarations in Java that bind what {@link #start} made; {@code c} is bound already. */
-    String script();
-
-    /** @param starter as {@link #start} */
-    record Of(Function<Case, String> starter, String script) implements ByHand {
-        @Override
-        public String start(Case c) {
-            return starter.apply(c);
-        }
+/**
+ * How {@code casebook shell} starts the servers of one kind.
+ *
+ * @param script imports and declarations in Java; {@code c} and {@code cluster} are bound already
+ */
+public record ByHand(Starter starter, String script) {
+    @FunctionalInterface
+    public interface Starter {
+        /** With faults, the cluster has links and lossy disks as far as the server and the machine allow. */
+        Built<?> start(Case c, boolean withFaults);
     }
 
-    /** A text for {@link #start}. @param where the servers are; @param bound the names that the script declares */
-    static String greeting(List<String> where, String bound) {
-        return String.join("\n", where) + "\nBound: c, " + bound
-                + ". Lines of a case work here. /exit or Ctrl-D ends the servers.";
+    /** A builder or a cluster, with the expression that makes it in a saved case. */
+    public record Built<T>(T value, String source) {
+        /** Calls a method of the builder, if that is wanted. */
+        public Built<T> with(boolean wanted, String call, UnaryOperator<T> method) {
+            return wanted ? then(call, method) : this;
+        }
+
+        public <R> Built<R> then(String call, Function<T, R> method) {
+            return new Built<>(method.apply(value), source + "." + call);
+        }
     }
 }

@@ -8,13 +8,16 @@ import java.util.OptionalLong;
 import java.util.SplittableRandom;
 import java.util.concurrent.Executors;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import kit.Result.Failure;
 import kit.cli.CommandText;
 import kit.cli.FailureText;
+import kit.pause.Terminal;
 import kit.text.Secrets;
 import kit.verdict.Diagnosis;
+import kit.verdict.Ending;
 import kit.verdict.KitFailure;
 import org.hamcrest.Matcher;
 import org.hamcrest.StringDescription;
@@ -47,6 +50,9 @@ public final class Case {
 
         /** Under {@code --keep-running}: {@code soFar} is written, and the servers stay until the hold is released. */
         default void holds(Result soFar, List<String> running, Hold hold) { hold.release(); }
+
+        /** Gives the terminal to a paused case until the borrower returns. Returns false if there is none. */
+        default boolean lendTerminal(Consumer<Terminal> borrower) { return false; }
 
         /** A check was evaluated; the failure is there when it did not hold. */
         default void checked(String id, Optional<Failure> failure) {}
@@ -104,6 +110,12 @@ public final class Case {
         if (host == null) System.err.println("  · " + what);
         else host.prepares(what);
     }
+
+    /**
+     * Stops here with the servers alive, and opens JShell on them (docs/debugging.md). Leaving it resumes the case,
+     * whose deadlines stand still meanwhile. Without a terminal, the case ends as ERROR.
+     */
+    public void pause() { run.pause(Ending.at(new Throwable())); }
 
     /** A named part of the case, timed and shown while it runs. */
     public void step(String title, Work work) { run.step(title, work); }

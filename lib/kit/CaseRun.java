@@ -1,5 +1,7 @@
 package kit;
 
+import static java.util.regex.Matcher.quoteReplacement;
+
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -25,11 +27,15 @@ import kit.cleanup.CommandEnd;
 import kit.cleanup.RunFolders;
 import kit.cli.CaseConsole;
 import kit.cli.FailureText;
+import kit.cli.Ink;
 import kit.os.ClassPath;
+import kit.pause.DeadlineClock;
+import kit.pause.Pauses;
 import kit.simulated.Simulator;
 import kit.text.Excerpt;
 import kit.text.Secrets;
 import kit.verdict.Blame;
+import kit.verdict.CaseStack;
 import kit.verdict.Diagnosis;
 import kit.verdict.Ending;
 import kit.verdict.FailedRequests;
@@ -58,6 +64,8 @@ final class CaseRun {
     volatile KnownFailures knownFailures;
     volatile String release = "";
     private final CaseConsole console;
+    private final CaseStack stack;
+    private final Pauses pauses;
     private final Optional<Case.Host> host;
     volatile DoubleSupplier slowdown;
     private final CaseLeftovers leftovers;
@@ -122,6 +130,9 @@ final class CaseRun {
         this.host = host;
         this.slowdown = slowdown;
         console = new CaseConsole(header, options, seed, workspace.caseFolder(), host.isPresent());
+        stack = new CaseStack(header.file());
+        Pauses.TerminalLender lender = host.isPresent() ? host.get()::lendTerminal : console::lendTerminal;
+        pauses = new Pauses(new Case(this), lender, () -> resources.liveServers());
     }
 
     void use(KnownFailures rows) {
@@ -157,9 +168,11 @@ final class CaseRun {
         Runtime.getRuntime().addShutdownHook(atExit);
         console.begin();
         Thread worker = new Thread(() -> execute(body), "case-" + header.id());
+        if (!Simulator.isInside()) DeadlineClock.stopAtBreakpointsOf(worker);
         worker.start();
         awaitEnd(worker, options.limit(header).plus(Simulator.isInside() ? VIRTUAL_WAITING : Duration.ZERO));
         if (abandoned) CommandEnd.await();
+        pauses.awaitResume();
         if (relaunch != null) throw discard(atExit);
         if (options.keepRunning()) hold();
         Result result = conclude();
@@ -204,7 +217,8 @@ final class CaseRun {
             JdbcDriverWatch.install();
             Gate gate = header.gate().map(g -> Gate.named(g).orElseThrow(() -> new UsageError("unknown //GATE " + g))).orElse(null);
             // A case that gets here counts as named, since the runner skips random searches that were not requested.
-            if (gate != null) gate.shutReason(options, true).ifPresent(r -> { throw new Skipped(r); });
+            if (gate != null) gate.shutReason(options, true).filter(_ -> !Gate.sparesReference(header))
+                .ifPresent(r -> { throw new Skipped(r); });
             if (options.driver().isPresent() && header.tags().contains(TestedSystem.OWN_TOOLS)) throw new Skipped("it tests Casebook's own tools, not a server");
             ClassPath.versionConflicts(header.deps().stream().flatMap(line -> Stream.of(line.split("[\\s,;]+"))).toList()).forEach(this::announce);
             body.run(new Case(this));
@@ -237,20 +251,36 @@ final class CaseRun {
         if (theirs) blame(Blame.late(limit, ending.reason()), Diagnosis.UNFINISHED);
     }
 
-    private synchronized void end(Throwable e) {
+    void pause(String place) {
+        try {
+            pauses.pause(place);
+        } catch (UsageError e) {
+            end(e); // the case may catch it, as in a probe of a wait
+            throw e;
+        }
+    }
+
+    private void end(Throwable e) {
+        recordEnding(e);
+        if (!abandoned) pauses.pauseIfDue();
+    }
+
+    private synchronized void recordEnding(Throwable e) {
         abort.ifCausedByTools(e);
         if (toolsFailed()) ending = abort.ending().orElseThrow();
         if (abandoned || abort.happened()) return;
         if (ending != null) return; // the deadline came first
         if (e instanceof SetupError && optionalSetUp != null && !served) {
-            end(new Skipped(optionalSetUp + ": " + e.getMessage()));
+            recordEnding(new Skipped(optionalSetUp + ": " + e.getMessage()));
             return;
         }
-        trail.note("ended by " + e);
-        Optional<Blame> blame = abandoned ? Optional.empty() : Blame.of(e, served);
+        trail.note("ended by " + (Blame.isVerdict(e) ? e : ExceptionUtils.getStackTrace(e).strip()));
+        Optional<Blame> blame = abandoned ? Optional.empty() : Blame.of(e, served, stack);
         blame.ifPresent(b -> blame(b, e));
-        ending = blame.map(b -> new Ending(Verdict.FAIL, "stopped: " + b.got()))
-            .orElseGet(() -> Ending.by(e, header.id()).on(slowdown.getAsDouble(), e));
+        String trace = blame.filter(Blame::isUnexplained).map(_ -> stack.folded(e)).orElse("");
+        ending = blame.map(b -> new Ending(Verdict.FAIL, "stopped: " + b.got() + trace))
+            .orElseGet(() -> Ending.by(e, header.id(), stack).on(slowdown.getAsDouble(), e));
+        if (ending.verdict() == Verdict.ERROR && served) pauses.failed(ending.reason());
     }
 
     /** The case goes on, but cannot pass any more. A programming error is not held against the server. */
@@ -263,9 +293,10 @@ final class CaseRun {
             blame(new Blame("client.assertions-hold", "no failed assertion in " + client, e + Ending.at(e), Blame.symptomOf(e)), e);
             return;
         }
-        Blame.of(e, served).filter(_ -> !ClientThreads.isBug(e)).ifPresentOrElse(b -> blame(b, e), () -> {
-            Ending by = Ending.by(e, header.id());
-            var named = new Ending(by.verdict(), by.reason() + " (in " + client + ")", by.cause());
+        Blame.of(e, served, stack).ifPresentOrElse(b -> blame(b, e), () -> {
+            Ending by = Ending.by(e, header.id(), stack);
+            String reason = by.reason().replaceFirst("(?m)$", quoteReplacement(" (in " + client + ")"));
+            var named = new Ending(by.verdict(), reason, by.cause());
             recorder.clientError.compareAndSet(null, named);
         });
     }
@@ -341,7 +372,12 @@ final class CaseRun {
 
     private void closeResources() {
         closing = true;
-        for (Resources open : List.of(resources, ownResources)) open.close((r, e) -> end(e instanceof Inconclusive || Blame.of(e, served).isPresent() ? e : new SetupError("closing " + r + " failed: " + e.getMessage(), e)));
+        for (Resources open : List.of(resources, ownResources)) open.close(this::closingFailed);
+    }
+
+    private void closingFailed(AutoCloseable resource, Exception e) {
+        boolean isJudged = e instanceof Inconclusive || Blame.of(e, served, stack).isPresent();
+        end(isJudged ? e : new SetupError("closing " + resource + " failed: " + e.getMessage(), e));
     }
 
     /** What it checks, breaks and opens is its own, and gone when it ends. Returns the checks that failed. */
@@ -411,8 +447,8 @@ final class CaseRun {
             if (relaunch != null) throw relaunch;
             abort.ifCausedByTools(e);
             if (toolsFailed()) abort.throwIfHappened();
-            boolean ours = ClientThreads.isBug(e) || Thread.currentThread().isInterrupted();
-            Optional<Blame> blame = ours ? Optional.empty() : Blame.of(e, served);
+            boolean ours = Thread.currentThread().isInterrupted();
+            Optional<Blame> blame = ours ? Optional.empty() : Blame.of(e, served, stack);
             if (blame.isPresent()) blame(blame.get(), e);
             else if (e instanceof Inconclusive) observation.addGap(e.getMessage());
             else throw e instanceof RuntimeException unchecked ? unchecked : new IllegalStateException(e);
@@ -445,7 +481,7 @@ final class CaseRun {
     private String inStep() { return currentStep.isEmpty() ? "" : " in step '" + currentStep + "'"; }
 
     void step(String title, Case.Work work) {
-        if (rehearsing || recorder.observation != null) {
+        if (rehearsing || recorder.observation != null || pauses.isInShell()) {
             rehearseStep(title, work);
             return;
         }
@@ -461,11 +497,13 @@ final class CaseRun {
         try {
             work.run();
             verdict = recorder.failed() == failedBefore ? Verdict.PASS : Verdict.FAIL;
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | AssertionError e) {
             end(e);
             verdict = ending.verdict();
             throw e;
         } catch (Exception e) {
+            pauses.failed(e + stack.folded(e)); // it does not end the case yet, as the case may catch it
+            pauses.pauseIfDue();
             throw new IllegalStateException(e);
         } finally {
             trail.judging(false);
@@ -485,7 +523,9 @@ final class CaseRun {
 
     boolean passed(String id, Claim claim) {
         stopIfAbandoned();
+        pauses.awaitResume();
         String full = recorder.record(id, null, elapsedMs(), claim);
+        pauses.checked(full, Optional.empty());
         if (TimingAdapter.isTimingId(id) && slowdown.getAsDouble() > 1) recorder.boundWasStretched(full);
         host.ifPresent(h -> h.checked(full, Optional.empty()));
         return true;
@@ -515,6 +555,7 @@ final class CaseRun {
 
     void failed(String id, Mismatch mismatch, Claim claim, Diagnosis diagnosis) {
         if (abandoned || toolsFailed()) stopIfAbandoned();
+        pauses.awaitResume();
         failed(id, mismatch, claim, diagnosis, resources.newDeaths());
     }
 
@@ -551,6 +592,12 @@ final class CaseRun {
         host.ifPresent(h -> h.checked(full, Optional.of(failure)));
         trail.note((claim == Claim.UNDECIDED ? "UNDECIDED " : "FAILED ") + full + ": expected " + failure.expected() + ", but " + failure.got());
         if (failure.kind() == FailureKind.SAFETY) reportViolation(full, failure);
+        pauses.checked(full, Optional.of(failure));
+        if (options.pauseOnFailure() && !rehearsing && !abandoned && recorder.unexpected(ledger).contains(full)) {
+            var check = new Result.CheckResult(full, Verdict.FAIL, 1, 1, 0, List.of(failure));
+            pauses.failed(String.join("\n", FailureText.whole(check, new Ink(false), text -> text)));
+            if (!Thread.holdsLock(this)) pauses.pauseIfDue();
+        }
     }
 
     /** A case may run for minutes after its verdict is certain. */

@@ -12,6 +12,8 @@ import kit.cleanup.SharedProcesses;
 import kit.cli.CommandText;
 import kit.cli.Commands;
 import kit.cli.OptionsShown;
+import kit.pause.Pauses;
+import kit.program.ProgramsUnderTest;
 import kit.text.MaskedFiles;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
@@ -57,6 +59,8 @@ final class CommandLineStart {
                 options.given(parsed, List.of("--seed", "--run-folder"));
                 options.validateSimulation();
                 SqliteLibrary.properties(repository).forEach(System::setProperty);
+                if (options.pauseOnFailure()) Pauses.requireTerminal();
+                ProgramsUnderTest.prepare(TestedSystems.of(header).stream().toList(), options, repository);
                 options.requireJudgedBy(header, repository);
                 TestedSystems.of(header).flatMap(system -> system.announcement(options)).ifPresent(System.out::println);
                 return withMaskedConsole(() -> options.simulation().isPending()
@@ -113,7 +117,7 @@ final class CommandLineStart {
         if (script.isPresent()) return script.get();
         List<Header> mine = new ArrayList<>();
         List<String> broken = new ArrayList<>();
-        repository.caseFiles().forEach(file -> {
+        repository.sources().forEach(file -> {
             try {
                 Header header = Header.of(file);
                 if (header.mainClass().equals(mainClass)) mine.add(header);
@@ -121,6 +125,7 @@ final class CommandLineStart {
                 broken.add(e.getMessage());
             }
         });
+        if (mine.size() > 1) mine.removeIf(header -> !repository.caseFiles().contains(header.file())); // its copies
         if (mine.size() == 1) return mine.getFirst();
         if (mine.isEmpty()) throw new UsageError("no file in cases/ has the line //MAIN " + mainClass + ScriptFile.staleJarHint()
             + (broken.isEmpty() ? "" : "; " + String.join("; ", broken)));

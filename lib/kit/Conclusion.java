@@ -34,7 +34,7 @@ record Conclusion(Header header, Ledger ledger, Recorder recorder) {
         }
         if (verdict.good() && ended == null && !recorder.sampled && options.driver().isEmpty()) { // what a server of one's own has not is not asked of it
             var unreached = ledger.unreached(header.id(), checks.stream().map(CheckResult::id).collect(Collectors.toSet()));
-            if (!unreached.isEmpty()) {
+            if (!unreached.isEmpty() && !isCopy()) {
                 verdict = Verdict.FAIL;
                 reason = "the ledger " + ledger.target() + ".yaml lists checks that never ran: " + unreached;
             }
@@ -43,6 +43,9 @@ record Conclusion(Header header, Ledger ledger, Recorder recorder) {
             List.copyOf(steps), checks, recorder.faults(), List.copyOf(nodes), List.copyOf(notes),
             new Result.Conditions(starved, options.usedFlags(), appliedFaults));
     }
+
+    /** A scratch copy has the number of its original, and so its rows, but may have lost checks. */
+    private boolean isCopy() { return Repository.find().scratchFiles().contains(header.file().toAbsolutePath()); }
 
     private static Verdict verdict(List<CheckResult> checks, Verdict ended) {
         if (has(checks, Verdict.FAIL)) return Verdict.FAIL;

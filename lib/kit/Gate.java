@@ -23,7 +23,18 @@ public record Gate(String name, String environmentSuffix, String reason) {
     /** The flag that opens all gates. */
     public static final String OPEN_ALL = "--include-all";
 
-    public static Optional<Gate> named(String name) { return ALL.stream().filter(g -> g.name.equals(name)).findFirst(); }
+    /** After the name in {@code //GATE}: only the runner shuts it, and not for the reference server. */
+    public static final String UNLESS_REFERENCE = " unless-reference";
+
+    /** As {@code //GATE} names it. */
+    public static Optional<Gate> named(String line) {
+        return ALL.stream().filter(g -> line.equals(g.name) || line.equals(g.name + UNLESS_REFERENCE)).findFirst();
+    }
+
+    /** Whether the case has a gate that keeps only a real product from running it. */
+    public static boolean sparesReference(Header header) {
+        return header.gate().filter(line -> line.endsWith(UNLESS_REFERENCE)).isPresent();
+    }
 
     /** The variable that opens it, in this profile. */
     public String variable(Options options) { return this == INTEGRATION ? environmentSuffix : options.environmentPrefix() + environmentSuffix; }

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import kit.cli.CommandText;
@@ -49,7 +50,8 @@ public record Header(Path file, int number, String name, String description, Str
         Broken(Path file, String what) { super(file.getFileName() + ": " + what); }
     }
 
-    private static final Pattern FILE = Pattern.compile("(?:(\\d{3})_)?([a-z0-9_]+)\\.java");
+    private static final Pattern NUMBERED = Pattern.compile("(\\d{3})_.*");
+    private static final Pattern CLASS = Pattern.compile("(?:public |final )*class (\\w+).*");
     private static final Pattern LINE = Pattern.compile("//([A-Z_]+)\\s+(.*)");
     private static final Pattern NEARLY = Pattern.compile("//\\s*([A-Z_]{3,}+)(?![a-z-]).*");
     /** What the runner reads and JBang does not: no other program tells a mistake in one of these. */
@@ -59,7 +61,19 @@ public record Header(Path file, int number, String name, String description, Str
     public static Header of(Path file) { return parse(file, lines(file)); }
 
     /** Whether this is the script with this class; one that runs cases, such as the tests, has another. */
-    static boolean names(Path file, String mainClass) { return keys(lines(file)).getOrDefault("MAIN", List.of()).contains(mainClass); }
+    static boolean names(Path file, String mainClass) {
+        List<String> lines = lines(file);
+        return keys(lines).getOrDefault("MAIN", firstClass(lines)).contains(mainClass);
+    }
+
+    private static List<String> firstClass(List<String> lines) {
+        return lines.stream().map(CLASS::matcher).filter(Matcher::matches).map(it -> it.group(1)).limit(1).toList();
+    }
+
+    /** The name of a case in results and folders: that of its file, in letters, digits and underscores. */
+    public static String nameOf(Path file) {
+        return file.getFileName().toString().replaceFirst("\\.java$", "").replaceAll("\\W", "_");
+    }
 
     private static List<String> lines(Path file) {
         try {
@@ -74,19 +88,19 @@ public record Header(Path file, int number, String name, String description, Str
 
     /** Reads the header of {@code file} from its lines; stops at the first line that is no comment. */
     public static Header parse(Path file, List<String> lines) {
-        var name = FILE.matcher(file.getFileName().toString());
+        String name = nameOf(file);
         Map<String, List<String>> keys = keys(lines);
-        boolean own = keys.getOrDefault("DEPS", List.of()).stream().anyMatch(library -> library.startsWith(Repository.COORDINATES));
-        if (!name.matches() || name.group(1) == null && !own)
-            throw new Broken(file, "the file name is not " + (own ? "" : "NNN_") + "lower_case_words.java");
-        String description = one(file, keys, "DESCRIPTION");
+        keys.putIfAbsent("DESCRIPTION", List.of("A case without a //DESCRIPTION."));
+        keys.computeIfAbsent("MAIN", _ -> firstClass(lines));
+        keys.computeIfAbsent("SYSTEM", _ -> List.of(TestedSystems.usedBy(lines)));
         String main = one(file, keys, "MAIN");
-        if (!main.matches("[A-Z][A-Za-z0-9]*")) throw new Broken(file, "//MAIN " + main + " is not a class name");
+        if (!main.matches("[A-Za-z]\\w*")) throw new Broken(file, "//MAIN " + main + " is not a class name");
         if (keys.getOrDefault("DEPS", List.of()).stream().noneMatch(Header::isKit))
             throw new Broken(file, "no line //DEPS ../lib/Casebook.java");
-        int number = name.group(1) == null ? 0 : Integer.parseInt(name.group(1));
-        return new Header(file, number, name.group().replaceFirst("\\.java$", ""), description, main,
-            SystemNames.folder(one(file, keys, "SYSTEM")), words(keys, "NEEDS"), words(keys, "GATE").stream().findFirst(), words(keys, "TAGS"),
+        int number = NUMBERED.matcher(name).matches() ? Integer.parseInt(name.substring(0, name.indexOf('_'))) : 0;
+        Optional<String> gate = Optional.of(String.join(" ", words(keys, "GATE"))).filter(line -> !line.isEmpty());
+        return new Header(file, number, name, one(file, keys, "DESCRIPTION"), main,
+            SystemNames.folder(one(file, keys, "SYSTEM")), words(keys, "NEEDS"), gate, words(keys, "TAGS"),
             List.copyOf(judged(file, keys).keySet()), keys.getOrDefault("DEPS", List.of()),
             numbers(file, keys, "TIMEOUT").stream().findFirst(), weight(file, keys), numbers(file, keys, "MEMORY_MIB").stream().findFirst().orElse(0),
             keys.getOrDefault("LONG", List.of()).stream().findFirst(),
@@ -107,10 +121,14 @@ public record Header(Path file, int number, String name, String description, Str
     }
 
     /** Whether this is the kit, as a line {@code //DEPS} names it. */
-    public static boolean isKit(String library) { return library.equals("../lib/Casebook.java") || library.startsWith(Repository.COORDINATES); }
+    public static boolean isKit(String library) {
+        return library.matches("(.*/)?lib/Casebook\\.java") || library.startsWith(Repository.COORDINATES);
+    }
 
-    /** Whether it is a case of the user's, outside the collection. */
-    public boolean isOwn() { return deps.stream().anyMatch(library -> library.startsWith(Repository.COORDINATES)); }
+    /** Whether it is a case of the user's, outside the collection: one without a number, or on the installed kit. */
+    public boolean isOwn() {
+        return !NUMBERED.matcher(name).matches() || deps.stream().anyMatch(it -> it.startsWith(Repository.COORDINATES));
+    }
 
     /** As it is written everywhere: the number in three digits, or the whole name of one's own case, whose number may be one of the collection's. */
     public String id() { return isOwn() ? name : "%03d".formatted(number); }

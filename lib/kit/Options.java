@@ -80,7 +80,11 @@ public final class Options {
     boolean keepArtifacts;
     @Option(names = "--keep-running", description = "keep the servers running after the verdict and print their addresses; Enter or Ctrl-C stops them")
     boolean keepRunning;
-    @Option(names = "--build-if-missing", description = "if --binary names TREE/target/release/NAME and it is missing, build it there with cargo")
+    @Option(names = "--pause-on-failure",
+        description = "open JShell on the live cluster at the first failure of a case")
+    boolean pauseOnFailure;
+    @Option(names = "--build-if-missing",
+        description = "build the project's target/release/NAME with cargo if it is missing")
     boolean buildIfMissing;
     @Option(names = "--seed", paramLabel = "LONG", description = "seed for all random choices (default: random, and printed)")
     Long seed;
@@ -237,6 +241,33 @@ public final class Options {
     /** Of several systems, whose program the binary is. */
     public void binaryIsOf(String system) { binaryOf = system; }
 
+    /** Whether nothing but {@code --target} keeps cases from testing a program of the user's project. */
+    public boolean namesNoServer() { return binary == null && driver == null && at().isEmpty() && defects.isEmpty(); }
+
+    public boolean isGiven(String flag) { return given.names().contains(flag); }
+
+    /** Sets an option for the cases of one system, as if it had been given. */
+    public void assume(TestedSystem system, String flag, Object value) {
+        CommandSpec.forAnnotatedObject(this).findOption(flag).setValue(value);
+        if (flag.equals("--binary")) binaryOf = system.name();
+        given = given.assuming(system.name(), flag, value.toString());
+    }
+
+    /** This flag has done its work before the cases start, and is not handed on. */
+    public void settle(String flag) { given = given.without(flag); }
+
+    /** The programs and other files that options or their variables name as input, by their flags. */
+    public Map<String, Path> inputFiles() {
+        Map<String, Optional<Path>> all = Map.of("--binary", binary(), "--old-binary", olderBinary(),
+            "--chronik-binary", chronikBinary(), "--ferrium-binary", ferriumBinary(), "--etcd-binary", kv.etcdBinary(),
+            "--minio-binary", minioBinary(), "--iggy-binary", iggyBinary(), "--tlc-jar", tlcJar(),
+            "--toxiproxy-bin", toxiproxyBin().filter(word -> !word.equals("embedded")).map(Path::of),
+            "--schedule", log.schedule());
+        Map<String, Path> named = new TreeMap<>();
+        all.forEach((flag, file) -> file.ifPresent(it -> named.put(flag, it)));
+        return named;
+    }
+
     public String profile() { return usage.read("--profile", profile); }
 
     /** What {@code --target} names, without a version, or else the file of {@code --driver}. */
@@ -366,6 +397,8 @@ public final class Options {
     public boolean keepArtifacts() { return keepArtifacts; }
 
     public boolean keepRunning() { return keepRunning; }
+
+    public boolean pauseOnFailure() { return pauseOnFailure; }
 
     public boolean buildIfMissing() { return usage.read("--build-if-missing", buildIfMissing); }
 

@@ -9,8 +9,8 @@ import java.util.function.DoubleSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import kit.pause.DeadlineClock;
 import kit.simulated.Simulator;
-import kit.simulated.SkippedTime;
 import org.apache.commons.lang3.function.FailableSupplier;
 
 /**
@@ -51,7 +51,7 @@ public final class Patience {
 
     /** @param slowdown how many times slower than alone the servers are */
     static Patience of(Duration limit, DoubleSupplier slowdown) {
-        return new Patience(limit, slowdown, SkippedTime::nanoTime);
+        return new Patience(limit, slowdown, new DeadlineClock());
     }
 
     /** The longest that a wait with this limit can take. */

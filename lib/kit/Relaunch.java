@@ -8,6 +8,7 @@ import kit.cleanup.CommandEnd;
 import kit.cleanup.Lifeline;
 import kit.os.ClassPath;
 import kit.os.Namespaces;
+import kit.pause.DeadlineClock;
 
 /** Ends a case that needs a private network. Whoever started it starts it again, inside {@link Namespaces}. */
 public final class Relaunch extends Inconclusive {
@@ -33,6 +34,8 @@ public final class Relaunch extends Inconclusive {
         ProcessBuilder jvm = ChildProcess.of(command);
         jvm.environment().put("CASEBOOK_HOME", Repository.find().root().toString());
         jvm.environment().put("CASEBOOK_FOLDER", Repository.find().folder().toString());
+        if (DeadlineClock.hasDebugAgent())
+            System.err.println("The case starts again on a private network, where the debugger cannot follow it.");
         // the streams of a daemon are not those of its process
         return Unchecked.get(
                 "cannot start the case on a private network",

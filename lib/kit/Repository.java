@@ -2,15 +2,19 @@ package kit;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 import kit.simulated.Simulator;
 
 /**
  * The collection that a script belongs to, and the folder that gets its runs and ledgers: the same for whoever stands in a checkout, else the working directory.
  *
- * <p>The collection is {@code CASEBOOK_HOME}, or the nearest folder above the working directory that holds {@code jbang-catalog.json}, or above the script, or
- * the one inside the installed jar.
+ * <p>The collection is {@code CASEBOOK_HOME}, or the nearest folder above the working directory
+ * that holds {@code jbang-catalog.json}, or above the script or its kit, or the one inside the installed jar.
  *
  * @param own cases outside the collection that this run is about, too
  */
@@ -19,6 +23,8 @@ public record Repository(Path root, Path folder, List<Path> own) {
     public static final String COORDINATES = "casebook:casebook:";
     /** Where the jar of 1.1.0 named its collection. Later ones hold a {@link PackedCollection}. */
     public static final String HOME = "META-INF/casebook-home";
+    /** The list of files that an installation has. */
+    public static final String INSTALLED = ".installed";
     private static final String MARKER = "jbang-catalog.json";
     /** Each simulation starts with an empty cache. Costly work is a {@link kit.simulated.Preparation}. */
     private static final Path SIMULATED_CACHE = Path.of("/var/tmp/casebook-cache");
@@ -30,7 +36,9 @@ public record Repository(Path root, Path folder, List<Path> own) {
         String folder = System.getenv("CASEBOOK_FOLDER");
         if (home != null && !home.isBlank()) return at(Path.of(home).toAbsolutePath().normalize()).usedIn(folder == null || folder.isBlank() ? home : folder);
         Path here = Path.of("").toAbsolutePath();
-        return nearest(here).or(() -> ScriptFile.find().flatMap(Repository::nearest).or(() -> PackedCollection.root().map(Repository::new)).map(r -> r.usedIn(here.toString())))
+        return nearest(here).or(() -> ScriptFile.find().flatMap(Repository::nearest)
+                .or(() -> ScriptFile.kit().flatMap(Repository::nearest))
+                .or(() -> PackedCollection.root().map(Repository::new)).map(r -> r.usedIn(here.toString())))
             .orElseThrow(Repository::none);
     }
 
@@ -84,13 +92,31 @@ public record Repository(Path root, Path folder, List<Path> own) {
 
     public Path cases() { return root.resolve("cases"); }
 
-    public Path runs() { return folder.resolve("runs"); }
+    /** In the user's cache if the folder is read-only. */
+    public Path runs() { return canWrite(folder, "runs") ? folder.resolve("runs") : insteadOf(folder).resolve("runs"); }
+
+    private static boolean canWrite(Path folder, String name) {
+        return Files.isWritable(folder.resolve(name)) || !Files.exists(folder)
+            || !Files.exists(folder.resolve(name)) && Files.isWritable(folder);
+    }
+
+    private static Path insteadOf(Path readOnly) {
+        return PackedCollection.cache().resolveSibling("read-only").resolve(readOnly.toString().replaceAll("\\W", "_"));
+    }
+
+    /** Whether it is an installation or the content of the installed jar, and no checkout. */
+    public boolean isInstalled() {
+        return Files.exists(root.resolve(INSTALLED)) || root.startsWith(PackedCollection.cache());
+    }
 
     /** As one names it who stands in the folder. */
     public Path shown(Path file) { return file.startsWith(folder) ? folder.relativize(file) : file; }
 
     /** Built programs, compiled cases and archives; everything in it can be made again. */
-    public Path cache() { return Simulator.isInside() ? SIMULATED_CACHE : root.resolve(".cache"); }
+    public Path cache() {
+        if (Simulator.isInside()) return SIMULATED_CACHE;
+        return canWrite(root, ".cache") ? root.resolve(".cache") : insteadOf(root).resolve("cache");
+    }
 
     /** The wrapper that starts JBang, whichever system this is. */
     public Path jbang() { return root.resolve(System.getProperty("os.name").startsWith("Windows") ? "jbang.cmd" : "jbang"); }
@@ -104,8 +130,30 @@ public record Repository(Path root, Path folder, List<Path> own) {
         return name.endsWith(".java") && !name.startsWith(".");
     }
 
-    /** All files in cases/ that should be cases, by number. */
-    public List<Path> caseFiles() {
+    /** All Java files in cases/. */
+    public List<Path> sources() {
         return Leftovers.entries(cases()).stream().filter(Repository::isSource).sorted().toList();
+    }
+
+    /** The cases of the collection, by number. Of several files with one number, that is the one in the catalog. */
+    public List<Path> caseFiles() {
+        Map<String, Path> byNumber = new TreeMap<>();
+        for (Path file : sources()) {
+            String name = file.getFileName().toString();
+            if (name.matches("\\d{3}_.*"))
+                byNumber.merge(name.substring(0, 3), file, (first, next) -> isInCatalog(next) ? next : first);
+        }
+        return List.copyOf(byNumber.values());
+    }
+
+    private boolean isInCatalog(Path file) {
+        return Unchecked.orElse("", () -> TextFile.of(root.resolve(MARKER))).contains("/" + file.getFileName() + '"');
+    }
+
+    /** The other files in cases/, which run only if they are named. */
+    public List<Path> scratchFiles() {
+        List<Path> files = new ArrayList<>(sources());
+        files.removeAll(Set.copyOf(caseFiles()));
+        return files;
     }
 }

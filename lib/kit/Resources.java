@@ -52,6 +52,9 @@ final class Resources {
     /** Where the servers are that some of them run. */
     synchronized List<String> whereabouts() { return open.stream().filter(r -> r instanceof Running).flatMap(r -> ((Running) r).whereabouts().stream()).toList(); }
 
+    /** Those that have not ended, in the order of their starts; also one that is making its last checks. */
+    List<Running> liveServers() { return servers.stream().distinct().filter(server -> !server.hasEnded()).toList(); }
+
     /** Includes those that wait to be closed, since a cluster makes its last checks before its disks close. */
     synchronized <C> List<C> ofType(Class<C> type) {
         return Stream.concat(closing.stream(), open.stream()).filter(type::isInstance).map(type::cast).toList();

@@ -7,6 +7,9 @@ public interface Running {
     /** Where to find them, as lines for a person: address, pid, log and data. */
     List<String> whereabouts();
 
+    /** Whether the case has closed it, so that a pause leaves it out. */
+    default boolean hasEnded() { return false; }
+
     /** How servers ended that nobody told to, each with its last log lines; of {@code all}, also what the others logged last. */
     default List<String> lastWords(boolean all) { return List.of(); }
 }

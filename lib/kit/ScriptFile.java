@@ -17,6 +17,9 @@ import java.util.stream.Stream;
  */
 public final class ScriptFile {
     public static final String PROPERTY = "casebook.script";
+    /** A property with the checkout whose {@code ./jbang} has started the script. */
+    public static final String CHECKOUT = "casebook.checkout";
+
     private static final String KEPT = Builder.SCRIPT_LOCATION;
     private static final String SOURCE = "META-INF/casebook-source";
 
@@ -48,6 +51,19 @@ public final class ScriptFile {
     public static Optional<Path> find() {
         String told = System.getProperty(PROPERTY);
         return (told == null ? packed(KEPT) : Optional.of(Path.of(told))).filter(Files::isRegularFile);
+    }
+
+    /** The kit that the script's {@code //DEPS} names by a path; for a moved copy, that of {@code ./jbang}. */
+    static Optional<Path> kit() {
+        Optional<Path> script = find();
+        if (script.isEmpty()) return Optional.empty();
+        return Unchecked.orElse(List.<String>of(), () -> TextFile.lines(script.get())).stream()
+                .filter(line -> line.startsWith("//DEPS "))
+                .flatMap(line -> Stream.of(line.split("[\\s,;]+")))
+                .filter(word -> word.endsWith(".java") && Header.isKit(word))
+                .findFirst()
+                .map(word -> script.get().resolveSibling(word).normalize())
+                .map(kit -> Files.exists(kit) ? kit : Path.of(System.getProperty(CHECKOUT, kit.toString())));
     }
 
     /** Explains a missing script if JBang reused the jar that it built at another path; otherwise empty. */

@@ -132,7 +132,7 @@ public final class SimulationOptions {
     private static Optional<String> conflictOf(String flag) {
         if (OUTSIDE_SERVERS.contains(flag))
             return Optional.of("a simulation reaches only local servers that it starts");
-        if (flag.equals("--keep-running"))
+        if (flag.equals("--keep-running") || flag.equals("--pause-on-failure"))
             return Optional.of("no outside client reaches the servers; use --stop-at TIME");
         return Optional.empty();
     }

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import kit.program.ProjectProgram;
 
 /**
  * One kind of server that cases judge. A folder {@code lib/systems/NAME/} with a class {@code ThisSystem} that has a public constructor and implements this
@@ -67,6 +68,21 @@ public interface TestedSystem {
     /** Whether {@code --binary} can name the program that its cases start. */
     default boolean takesBinary(Options options) {
         return false;
+    }
+
+    /** The programs that its cases test if the user's project has one, unless the options name another server. */
+    default List<ProjectProgram> projectPrograms(Options options) {
+        return List.of();
+    }
+
+    /** The file that its cases test under these options; empty for a bundled server. */
+    default Optional<Path> programUnderTest(Options options) {
+        return options.binary(this);
+    }
+
+    /** The class by which a case starts its servers. It tells the system of a case without {@code //SYSTEM}. */
+    default Optional<String> builder() {
+        return Optional.empty();
     }
 
     /** Whether its cases say how nodes start, so that {@code --on ssh:} needs no driver. */

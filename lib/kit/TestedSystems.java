@@ -42,6 +42,17 @@ public final class TestedSystems {
         }
     }
 
+    /** The system whose builder these lines of a case call first; that of services if there is none. */
+    static String usedBy(List<String> source) {
+        List<TestedSystem> all = all();
+        for (String line : source)
+            for (TestedSystem system : all)
+                if (system.builder()
+                        .filter(name -> line.matches("\\s*+(?!import |/|\\*).*\\b" + name + "[.:].*"))
+                        .isPresent()) return system.name();
+        return "service";
+    }
+
     /** All, in the order of their numbers. */
     public static List<TestedSystem> all() {
         return places().stream()

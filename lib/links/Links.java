@@ -153,6 +153,9 @@ public final class Links implements AutoCloseable {
         throw new Skipped("Toxiproxy is not used with --on or on a private network");
     }
 
+    /** The name of a link's proxy on the {@link #server}. */
+    public String proxyName(Link link) { return Proxies.name(server(), link); }
+
     /** As {@link Carrier#whole}. */
     public String whole() { return carrier.whole(); }
 

@@ -19,6 +19,10 @@ import toxiproxy.ToxiproxyServer;
 record Proxies(Links links, ToxiproxyServer server, ProxyApi api) implements Carrier {
     /** The name of a link's proxy. Other runs on a shared server use names such as l1_2_ctl, too. */
     String name(Link link) {
+        return name(server, link);
+    }
+
+    static String name(ToxiproxyServer server, Link link) {
         return (server.shared() ? "casebook-" + ProcessHandle.current().pid() + "-" : "") + link;
     }
 

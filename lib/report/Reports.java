@@ -41,6 +41,9 @@ public final class Reports implements RunListener {
         stepSummary.ifPresent(to -> write(to, file -> append(result, file)));
     }
 
+    /** The text of {@code why.md}. */
+    public static String why(RunResult result) { return SummaryMarkdown.why(result); }
+
     private void write(Path file, FailableConsumer<Path, Exception> writing) {
         try {
             writing.accept(file);

@@ -1,12 +1,17 @@
 package runner;
 
 import java.io.PrintStream;
+import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import kit.Options;
 import kit.TestedSystem;
 import kit.TestedSystems;
 import kit.cli.TargetValidator;
+import kit.pause.Pauses;
+import kit.program.ProgramsUnderTest;
 
 /** Of the selected cases, those that judge what {@code --target} and {@code --binary} name. A run must not tell of a target that it did not judge. */
 record CasesForTarget(RunOptions asked, TargetValidator judged, boolean toRun, PrintStream out) {
@@ -34,11 +39,13 @@ record CasesForTarget(RunOptions asked, TargetValidator judged, boolean toRun, P
 
     /** What is listed only need not make sense as a run. */
     private List<CaseFile> checked(List<CaseFile> concerned) {
-        if (toRun)
-            systems(concerned).forEach(system -> {
-                judged.requireReady(system);
-                system.announcement(asked.options).ifPresent(out::println);
-            });
+        if (!toRun) return concerned;
+        if (asked.options.pauseOnFailure()) Pauses.requireTerminal();
+        ProgramsUnderTest.prepare(systems(concerned), asked.options, judged.repository());
+        for (TestedSystem system : systems(concerned)) {
+            judged.requireReady(system);
+            system.announcement(asked.options).ifPresent(out::println);
+        }
         return concerned;
     }
 
@@ -54,14 +61,27 @@ record CasesForTarget(RunOptions asked, TargetValidator judged, boolean toRun, P
         return left;
     }
 
+    /** What these cases test, in words; empty if they are of no known system. */
+    static Optional<String> tested(List<CaseFile> files, Options options) {
+        return Optional.of(ProgramsUnderTest.names(systems(files), options)).filter(names -> !names.isEmpty());
+    }
+
+    static List<Path> programs(List<CaseFile> files, Options options) {
+        return systems(files).stream()
+                .flatMap(system -> system.programUnderTest(options).stream())
+                .toList();
+    }
+
     private static List<TestedSystem> systems(List<CaseFile> files) {
         List<String> names = files.stream()
                 .flatMap(f -> system(f).stream())
                 .map(TestedSystem::name)
                 .distinct()
                 .toList();
-        return TestedSystems.all().stream()
-                .filter(s -> names.contains(s.name()))
+        return names.stream()
+                .flatMap(name -> TestedSystems.named(name).stream())
+                .sorted(Comparator.comparing((TestedSystem s) -> s.numbers().from())
+                        .thenComparing(TestedSystem::name))
                 .toList();
     }
 

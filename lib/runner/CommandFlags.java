@@ -36,14 +36,14 @@ final class CommandFlags {
         if (asked.printsJson() && (list || explain || why || shell != null || !compared.isEmpty() || !merged.isEmpty()))
             throw new UsageError("--format json prints the events of a run, and this command runs no case");
         if (asked.words.isEmpty()) return;
-        if (why) throw new UsageError("why takes no cases: run them first, then " + CommandText.command("why"));
+        if (why) throw new UsageError("--why takes no cases; see " + CommandText.command("help why"));
         if (!merged.isEmpty()) throw new UsageError("--merge takes folders with commas between them, and no cases");
         if (shell != null) throw new UsageError("--shell takes no cases");
     }
 
     /** Returns the exit code of the command that a flag stands for, or nothing if none was given. */
     OptionalInt execute(RunOptions asked, PrintStream out, PrintStream err) {
-        if (why) return OptionalInt.of(WhyCommand.print(out));
+        if (why) return OptionalInt.of(WhyCommand.print(WhyCommand.lastRun(), out));
         if (!compared.isEmpty()) return OptionalInt.of(CompareCommand.print(compared, out));
         if (!merged.isEmpty()) return OptionalInt.of(MergeCommand.merge(merged, asked.options, out, err));
         if (doctor) return OptionalInt.of(DoctorCommand.print(asked.printsJson() ? err : out));

@@ -48,6 +48,8 @@ record ConsoleReport(PrintStream out, Ink ink, StatusLine status, Repository rep
             running.stream().map(line -> "    " + line), Stream.of("The servers stay up. Press Enter or Ctrl-C to end them.")).flatMap(lines -> lines));
     }
 
+    @Override public void terminalIsLent(boolean lent) { status.hide(lent); }
+
     @Override public void caseEnded(CaseOutcome outcome, RunResult soFar) {
         if (hasFinding(outcome) && soFar.cases().size() == 1 && soFar.notRun().isEmpty()) { // it stands just above
             print(Stream.concat(Stream.of(verdict(outcome)), known(outcome)));
@@ -76,6 +78,10 @@ record ConsoleReport(PrintStream out, Ink ink, StatusLine status, Repository rep
         if (!result.bad().stream().allMatch(ConsoleReport::hasFinding)) lines.add("Clauses, logs, next steps: " + CommandText.command("why"));
         lines.add(counts(result));
         lines.addAll(closing(result));
+        List<CaseFile> judged = result.cases().stream().filter(o -> o.verdict() != Verdict.SKIP)
+            .map(CaseOutcome::file).toList();
+        CasesForTarget.tested(judged, options).map(names -> "Tested: " + names + ".")
+            .ifPresent(tested -> lines.add(lines.getLast().endsWith(".") ? lines.removeLast() + " " + tested : tested));
         print(lines.stream());
     }
 

@@ -31,7 +31,7 @@ final class DaemonChannel {
     private InputStream asked;
     private InputStream command;
 
-    /** @param terminal its rows and columns; empty where standard output is none */
+    /** @param terminal its file; empty where standard output is none */
     record Request(
             String surroundings,
             String terminal,

@@ -21,7 +21,7 @@ import picocli.CommandLine.ParseResult;
         })
 public final class HuntCommand extends RunCommand {
     private static final Set<String> NOT_FOR_HUNTS =
-            Set.of("--at", "--keep-running", "--moment", "--tags", "--record-durations");
+            Set.of("--at", "--keep-running", "--pause-on-failure", "--moment", "--tags", "--record-durations");
 
     public HuntCommand(RunListener... reports) {
         super(reports);

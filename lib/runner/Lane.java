@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import kit.Header;
 import kit.Patience;
@@ -17,6 +18,7 @@ import kit.SimulationOptions;
 import kit.TextFile;
 import kit.Unchecked;
 import kit.Verdict;
+import kit.pause.Terminal;
 import kit.text.Secrets;
 
 /** One of the {@code --jobs} lanes of a run: takes case after case and runs each in its worker, which it replaces when lost. */
@@ -85,6 +87,8 @@ final class Lane {
         var share = alone ? run.machine.writeLock() : run.machine.readLock();
         share.lock();
         try {
+            Optional<String> change = run.pinned.change();
+            if (change.isPresent()) return run.unrun(t, retry, Verdict.ERROR, change.get());
             return judge(t, earlier, t.file().header().orElseThrow());
         } catch (CompileError | SetupError e) {
             return run.unrun(t, retry, Verdict.ERROR, e.getMessage());
@@ -108,18 +112,18 @@ final class Lane {
         WorkerProcess mine = build.mayShareJvm() ? ready() : ownWorker(build, false);
         try {
             long cpuBeforeMs = mine.cpuMs();
-            Wire.Report report = mine.run(order, limit.toMillis(), said -> run.tell(l -> progress(l, t, said)));
+            Wire.Report report = follow(t, mine, order, limit);
             boolean relaunched = report.kind() == Wire.Report.Kind.RELAUNCH;
             if (relaunched) {
                 mine = ownWorker(build, true);
                 cpuBeforeMs = 0;
-                report = mine.run(order, limit.toMillis(), said -> run.tell(l -> progress(l, t, said)));
+                report = follow(t, mine, order, limit);
             }
             if (report.kind() == Wire.Report.Kind.HELD) report = held(t, retry, mine, report.text());
             long cpuMs = Math.max(0, mine.cpuMs() - cpuBeforeMs);
             if (report.spent() || relaunched || !build.mayShareJvm()) take().end(); // the next case gets a fresh worker
             if (report.kind() == Wire.Report.Kind.BROKEN) return run.unrun(t, retry, Verdict.ERROR, report.text() + tail(log, List.of()));
-            return run.outcome(t, retry, Result.read(folder.resolve("result.json"))).withCpuMs(cpuMs);
+            return run.outcome(t, retry, ofOneBuild(folder.resolve("result.json"))).withCpuMs(cpuMs);
         } catch (WorkerLost e) {
             take();
             if (run.isInterrupted()) return run.outcome(t, retry, partial(t, retry, "interrupted"));
@@ -129,6 +133,26 @@ final class Lane {
             lost.write(folder.resolve("result.json"));
             return run.outcome(t, retry, lost);
         }
+    }
+
+    /** A case during which its program has changed may have started two builds. */
+    private Result ofOneBuild(Path file) {
+        Result result = Result.read(file);
+        Optional<Result> spoiled = run.pinned.change()
+            .map(why -> result.judged(Verdict.ERROR, why, result.durationMs()));
+        spoiled.ifPresent(it -> it.write(file));
+        return spoiled.orElse(result);
+    }
+
+    /** Runs the case through all its pauses, after each of which the limit begins anew. */
+    private Wire.Report follow(Turn t, WorkerProcess mine, Wire.Order order, Duration limit) throws WorkerLost {
+        Consumer<Wire.Report> progress = said -> run.tell(l -> progress(l, t, said));
+        Wire.Report report = mine.run(order, limit.toMillis(), progress);
+        while (report.kind() == Wire.Report.Kind.PAUSED) {
+            run.silently(() -> mine.lend(Terminal.ofCommand().map(Terminal::path)));
+            report = mine.report(limit.toMillis(), progress);
+        }
+        return report;
     }
 
     private static void progress(RunListener listener, Turn t, Wire.Report said) {

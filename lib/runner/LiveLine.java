@@ -4,12 +4,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import kit.ChildProcess;
+import kit.SetupError;
 import kit.Unchecked;
-import kit.cli.Ink;
 import kit.cli.StatusLine;
-import org.apache.commons.lang3.StringUtils;
-import org.apache.commons.lang3.math.NumberUtils;
+import kit.pause.Terminal;
 
 /**
  * The last line of a terminal while a run goes on: how far it is, and each running case with its step and seconds.
@@ -65,12 +63,9 @@ final class LiveLine implements RunListener {
         return "  " + t.id() + " " + (step.length() <= room ? step : step.substring(0, Math.max(0, room - 1)) + "…") + seconds;
     }
 
-    /** Java does not tell the width of its terminal; stty does, here or where the command was typed. */
     private static int columnsOfTerminal() {
-        String told = System.getProperty(Ink.TERMINAL);
-        var stty = ChildProcess.of("stty", "size").redirectInput(ProcessBuilder.Redirect.INHERIT);
-        String size = told == null ? Unchecked.orElse("", () -> ChildProcess.run(stty).text()) : told;
-        int columns = NumberUtils.toInt(StringUtils.substringAfter(size.strip(), ' '));
+        int columns = Unchecked.orElse(0, SetupError.class,
+            () -> Terminal.ofCommand().map(Terminal::columns).orElse(0));
         return columns > 20 ? columns : USUAL_COLUMNS;
     }
 }

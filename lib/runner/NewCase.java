@@ -1,11 +1,13 @@
 package runner;
 
+import compile.CaseTemplate;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import kit.Leftovers;
@@ -21,7 +23,6 @@ import kit.cleanup.CommandEnd;
 import kit.cli.CommandText;
 import kit.cli.Commands;
 import kit.cli.Subcommand;
-import kit.cli.SystemNames;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -30,7 +31,8 @@ import picocli.CommandLine.ParseResult;
 /** The command behind new_case.java: allots the next number of a system, writes the skeleton, adds the alias. */
 @Command(name = "new", description = "Writes the skeleton of a new case.",
     footer = {"  ${COMMAND-FULL-NAME} object-store blob_overwrites \"All nodes read the new blob.\"",
-        "  ${COMMAND-FULL-NAME} service one_holder", "", "For any server of your own, see docs/application.md."})
+        "  ${COMMAND-FULL-NAME} service one_holder", "  ${COMMAND-FULL-NAME} --from 013 my_copy", "",
+        "For any server of your own, see docs/application.md."})
 public final class NewCase implements Subcommand {
     /** Whichever the system. */
     static final NumberRange FAULTS = new NumberRange(521, 550);
@@ -42,6 +44,8 @@ public final class NewCase implements Subcommand {
     @Parameters(index = "2", arity = "0..1", paramLabel = "DESCRIPTION", description = "one sentence: the claim that the case checks",
         defaultValue = "TODO: one sentence that says what must hold.")
     String description;
+    @Option(names = "--from", paramLabel = "CASE", description = "copy this case to a scratch file; give only its NAME")
+    String from;
     @Option(names = "--faults", description = "write a fault case for any system, numbered from 521")
     boolean faults;
     @Option(names = "--load", description = "write a load case, numbered from 601")
@@ -74,6 +78,8 @@ public final class NewCase implements Subcommand {
             Path page = repository.root().resolve("docs/words/" + TestedSystems.called(system).name() + ".md");
             return Unchecked.orElse("See docs/writing-cases.md and the cases of " + system, () -> TextFile.of(page));
         }
+        if (from != null && name != null) throw new UsageError("--from takes the name of the copy, and no system");
+        if (from != null) return new CaseCopy(repository).write(from, Optional.ofNullable(system));
         if (system == null || name == null)
             throw new UsageError("give a system and a name, such as: object-store blob_overwrites; --help shows more");
         if (!name.matches("[a-z][a-z0-9]*(_[a-z0-9]+)*")) throw new UsageError(name + ": lower case words joined by underscores, please");
@@ -81,8 +87,8 @@ public final class NewCase implements Subcommand {
         if (repository.isElsewhere()) return writeOwn(repository, about);
         Path file = repository.cases().resolve("%03d_%s.java".formatted(number(repository.cases(), about), name));
         String mainClass = mainClass(repository);
-        create(file, skeleton(mainClass, about));
-        catalog.write();
+        create(file, skeleton(file, repository, about).replace("$CLASS", mainClass));
+        catalog.add(file);
         return "cases/" + file.getFileName() + "\nrun it: ./jbang cases/" + file.getFileName();
     }
 
@@ -91,11 +97,11 @@ public final class NewCase implements Subcommand {
         boolean numbered = about.numbersOwnCases() || faults || load;
         String number = numbered ? "%03d_".formatted(number(repository.folder(), about)) : "";
         Path file = repository.folder().resolve(number + name + ".java");
-        create(file, skeleton(className(), about).replace("../lib/Casebook.java", Repository.COORDINATES + repository.version()));
+        create(file, skeleton(file, repository, about).replace("$CLASS", className()));
         return file.getFileName() + "\nrun it: " + CommandText.aCase(file, true);
     }
 
-    private static void create(Path file, String text) {
+    static void create(Path file, String text) {
         Unchecked.run("cannot write " + file, () -> Files.writeString(file, text, StandardOpenOption.CREATE_NEW));
     }
 
@@ -115,17 +121,7 @@ public final class NewCase implements Subcommand {
 
     private String className() { return Arrays.stream(name.split("_")).map(w -> Character.toUpperCase(w.charAt(0)) + w.substring(1)).collect(Collectors.joining()); }
 
-    private String skeleton(String mainClass, TestedSystem about) {
-        return (HEAD + about.skeleton()).replace("$CLASS", mainClass).replace("$SYSTEM", SystemNames.documented(about.name())).replace("$DESCRIPTION", description.strip().replaceAll("\\s+", " "));
+    private String skeleton(Path file, Repository repository, TestedSystem about) {
+        return new CaseTemplate(file, repository).header(description, "$CLASS", about.name()) + about.skeleton();
     }
-
-    private static final String HEAD = """
-        ///usr/bin/env jbang "$0" "$@" ; exit $?
-        //DESCRIPTION $DESCRIPTION
-        //JAVA 25+
-        //RUNTIME_OPTIONS -XX:TieredStopAtLevel=1
-        //MAIN $CLASS
-        //DEPS ../lib/Casebook.java
-        //SYSTEM $SYSTEM
-        """;
 }

@@ -4,7 +4,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
+import kit.Header;
 import kit.Repository;
 import kit.Unchecked;
 import kit.UsageError;
@@ -15,13 +17,24 @@ record OwnCases(List<Path> files) {
     static OwnCases takenFrom(List<String> words, Repository repository) {
         List<Path> files = new ArrayList<>();
         words.removeIf(word -> {
-            Path file = Path.of(word).toAbsolutePath().normalize();
-            if (!word.endsWith(".java") || !Files.isRegularFile(file)) return false;
-            if (Unchecked.get(() -> Files.isSameFile(repository.cases(), file.getParent()))) return false;
-            if (!files.contains(file)) files.add(file);
-            return true;
+            Optional<Path> file = fileOf(word, repository);
+            file.filter(it -> !files.contains(it)).ifPresent(files::add);
+            return file.isPresent();
         });
         return new OwnCases(List.copyOf(files));
+    }
+
+    /** A scratch file in cases/ is found by its name, too. */
+    private static Optional<Path> fileOf(String word, Repository repository) {
+        Path file = Path.of(word).toAbsolutePath().normalize();
+        boolean isOutside = word.endsWith(".java")
+                && Files.isRegularFile(file)
+                && !Unchecked.get(() -> Files.isSameFile(repository.cases(), file.getParent()));
+        if (isOutside) return Optional.of(file);
+        if (word.matches("[\\d,-]*") || file.getFileName() == null) return Optional.empty();
+        return repository.scratchFiles().stream()
+                .filter(scratch -> Header.nameOf(scratch).equals(Header.nameOf(file)))
+                .findFirst();
     }
 
     /** What is asked for. @param all of the collection, and these */

@@ -30,6 +30,8 @@ import kit.Unchecked;
 import kit.Verdict;
 import kit.cleanup.CommandEnd;
 import kit.cli.FailureText;
+import kit.program.PinnedBuilds;
+import org.apache.commons.lang3.function.FailableRunnable;
 
 /** One run of the selected cases: judges at once what needs no worker, hands out the rest, and tells the listeners. */
 final class Run {
@@ -49,6 +51,7 @@ final class Run {
     final Workers workers;
     private final List<CaseOutcome> outcomes = new ArrayList<>();
     private final CpuDemand demand;
+    final PinnedBuilds pinned;
     private final Room room;
     private final List<Turn> waiting = new ArrayList<>();
     private int round;
@@ -76,6 +79,7 @@ final class Run {
         rounds = Hunts.rounds(asked, cases);
         this.listeners = new ArrayList<>(listeners);
         this.compiler = compiler;
+        pinned = new PinnedBuilds(nothingYet.folder(), CasesForTarget.programs(cases, options));
     }
 
     /** Runs to the end. When {@link #interrupt} comes, that one reports and the JVM ends; this call then never returns. */
@@ -156,6 +160,18 @@ final class Run {
         }
     }
 
+    /** Prints nothing, and begins no case, while a paused case has the terminal. */
+    void silently(FailableRunnable<WorkerLost> pause) throws WorkerLost {
+        synchronized (listeners) {
+            listeners.forEach(listener -> listener.terminalIsLent(true));
+            try {
+                pause.run();
+            } finally {
+                listeners.forEach(listener -> listener.terminalIsLent(false));
+            }
+        }
+    }
+
     /** Whether a bad attempt should be followed by another one; then it is told. */
     boolean triesAgain(CaseOutcome attempt, int retriesSoFar) {
         synchronized (this) {
@@ -196,7 +212,8 @@ final class Run {
     }
 
     CaseOutcome outcome(Turn t, int retry, Result result) {
-        String again = FailureText.again(t.file().typed(), result.seed(), options.flagsGiven());
+        List<String> flags = t.file().header().map(options::flagsGiven).orElseGet(options::flagsGiven);
+        String again = FailureText.again(t.file().typed(), result.seed(), flags);
         return new CaseOutcome(t, result, folder(t, retry), again, List.of(), past.failing(result));
     }
 
@@ -254,6 +271,7 @@ final class Run {
             if (reported) return result;
             reported = true;
         }
+        pinned.close();
         tell(l -> l.runEnded(result));
         return result;
     }

@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.function.ToIntBiFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import kit.Few;
+import kit.Header;
 import kit.Repository;
 import kit.Surroundings;
 import kit.Unchecked;
@@ -93,6 +95,9 @@ public final class RunAll {
         List<CaseFile> selected = new CasesForTarget(asked, new TargetValidator(asked.options, repository), toRun, out)
             .of(own.with(asked, all));
         all.stream().filter(f -> f.problem().isPresent() && !selected.contains(f)).forEach(f -> err.println("not selected, but broken: " + f.problem().get()));
+        List<String> scratch = repository.scratchFiles().stream().map(Header::nameOf).toList();
+        if (!scratch.isEmpty() && asked.words.isEmpty() && own.files().isEmpty())
+            err.println("Scratch cases run only if you name them: " + String.join(", ", Few.of(scratch)));
         List<CaseFile> part = asked.shard == null || Hunts.areAll(selected) ? selected : asked.shard.part(selected, RecordedDurations.of(repository));
         List<CaseFile> left = asked.failed ? new PastRuns(repository, asked.options.target()).notGoodYet(part) : part;
         if (part.isEmpty()) {

@@ -52,7 +52,7 @@ public class RunCommand extends RunnerCommand {
                 "--fail-fast",
                 "--seed",
                 "--watch",
-                "--keep-running",
+                "--pause-on-failure",
                 "--accept",
                 "--format");
     }

@@ -2,9 +2,10 @@ package runner;
 
 import java.io.PrintStream;
 import java.util.List;
+import java.util.Optional;
 import kit.Header;
 
-/** The first line of a run of several cases: how many will run, how long that takes, and how to run fewer. */
+/** The first line of a run: how many cases will run, how long that takes, how to run fewer, and what they test. */
 record RunForecast(PrintStream out, RunOptions asked, PastRuns past) implements RunListener {
     private static final double BUSY_SHARE_OF_CORES = 0.8;
     private static final long LONG_RUN_SECONDS = 90;
@@ -14,12 +15,17 @@ record RunForecast(PrintStream out, RunOptions asked, PastRuns past) implements 
     public void runBegins(RunResult nothingYet, List<CaseFile> selected) {
         List<CaseFile> open =
                 selected.stream().filter(file -> asked.shutGate(file).isEmpty()).toList();
-        if (open.size() < 2 || Hunts.areAll(open)) return; // --minutes decides their time
+        Optional<String> tested = CasesForTarget.tested(open, asked.options).map(names -> "Testing " + names + ".");
+        if (open.size() < 2 || Hunts.areAll(open)) { // --minutes decides their time
+            tested.ifPresent(out::println);
+            return;
+        }
         int gated = selected.size() - open.size();
         long seconds = expectedMs(open) / 1000;
         out.println("Running " + open.size() + " cases" + (gated == 0 ? "" : " (" + gated + " more are gated)")
                 + ", in about " + rounded(seconds) + (asked.rounds() > 1 ? " a round." : ".")
-                + (seconds < LONG_RUN_SECONDS ? "" : " For fewer, give numbers such as 1-99, or --tags first."));
+                + (seconds < LONG_RUN_SECONDS ? "" : " For fewer, give numbers such as 1-99, or --tags first.")
+                + tested.map(" "::concat).orElse(""));
     }
 
     /** The cases that share the machine are limited by its cores, by the lanes, or by the longest of them. */

@@ -22,6 +22,9 @@ public interface RunListener {
     /** Its servers stay up until a person lets them go; {@code running} tells where they are. */
     default void caseHolds(CaseOutcome verdictSoFar, List<String> running) {}
 
+    /** A paused case takes the terminal, or gives it back. Nothing may be printed in between. */
+    default void terminalIsLent(boolean lent) {}
+
     /** @param soFar the run with this outcome in it */
     default void caseEnded(CaseOutcome outcome, RunResult soFar) {}
 

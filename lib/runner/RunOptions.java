@@ -8,6 +8,7 @@ import kit.Header;
 import kit.HuntOptions;
 import kit.On;
 import kit.Options;
+import kit.TestedSystem;
 import kit.TestedSystems;
 import kit.UsageError;
 import kit.cli.OptionsShown;
@@ -96,8 +97,12 @@ public final class RunOptions {
     /** Why this case's gate keeps it from running; empty if it has none, or an open or unknown one. */
     Optional<String> shutGate(CaseFile file) {
         boolean isNamed = file.isOwn() || selection().names(file) || tags.contains(HuntOptions.TAG) && Hunts.isHunt(file);
+        if (file.header().filter(Gate::sparesReference).filter(it -> file.isOwn() || isOnReference(it)).isPresent())
+            return Optional.empty();
         return file.header().flatMap(Header::gate).flatMap(Gate::named).flatMap(gate -> gate.shutReason(options, isNamed));
     }
+
+    private boolean isOnReference(Header header) { return options.target(header).equals(TestedSystem.REFERENCE); }
 
     Selection selection() {
         return new Selection(Selector.parse(words), Optional.ofNullable(casePrefix), tags.stream().map(String::strip).toList(), systemFolders());

@@ -32,6 +32,7 @@ public final class ScriptStart {
     static void run(Path script, String[] arguments, CaseCompiler compiler) throws Throwable {
         Path file = script.toAbsolutePath().normalize();
         System.setProperty(ScriptFile.PROPERTY, file.toString());
+        System.setProperty(ScriptFile.CHECKOUT, compiler.repository().root().toString());
         try {
             Path classes = compiler.compile(List.of(file), List.of()).getFirst();
             var loader = ClassPath.loader(List.of(classes), ScriptStart.class.getClassLoader()); // stays open

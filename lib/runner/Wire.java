@@ -15,10 +15,13 @@ final class Wire {
 
     private Wire() {}
 
-    /** @param outputLog where the case's own output goes */
+    /** @param file of the case, or of the terminal; @param outputLog where the case's own output goes */
     record Order(Kind kind, String file, List<String> classPath, List<String> args, String outputLog) {
-        /** CASE: run this one. RELEASE: let go of the servers of one that is HELD. REST: end what cases share, and say bye. STOP: end now, in mid-case. */
-        enum Kind { CASE, RELEASE, REST, STOP }
+        /**
+         * CASE: run this one. RELEASE: let go of the servers of one that is HELD. REST: end what cases share, and say
+         * bye. STOP: end now, in mid-case. TERMINAL: the answer to PAUSED; its file is null if there is no terminal.
+         */
+        enum Kind { CASE, RELEASE, REST, STOP, TERMINAL }
 
         static Order of(Kind kind) { return new Order(kind, null, List.of(), List.of(), null); }
     }
@@ -31,8 +34,9 @@ final class Wire {
          * VIOLATION: text names a failed safety check; the case goes on.
          * RELAUNCH: the case needs a worker with a private network; text says why.
          * SECRET: text is a value that the runner has to mask.
+         * PAUSED: the case asks for the terminal, which it keeps until it says RESUMED.
          */
-        enum Kind { STEP, PREPARES, VIOLATION, HELD, ENDED, BROKEN, BYE, RELAUNCH, SECRET }
+        enum Kind { STEP, PREPARES, VIOLATION, HELD, ENDED, BROKEN, BYE, RELAUNCH, SECRET, PAUSED, RESUMED }
     }
 
     /** Begins with a line break: what was written before it may lack one. */

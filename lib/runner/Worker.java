@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kit.Case;
@@ -32,6 +33,7 @@ import kit.cleanup.CommandEnd;
 import kit.cleanup.Lifeline;
 import kit.cleanup.SharedProcesses;
 import kit.os.ClassPath;
+import kit.pause.Terminal;
 import kit.text.Secrets;
 import kit.verdict.MissingLibrary;
 
@@ -47,6 +49,7 @@ public final class Worker implements Case.Host {
     private final PrintStream runner;
     private final CaseOutput output = new CaseOutput();
     private final BlockingQueue<Wire.Order> orders = new LinkedBlockingQueue<>();
+    private final BlockingQueue<Wire.Order> terminals = new LinkedBlockingQueue<>();
     private Header header;
     private boolean ended;
     private boolean relaunch;
@@ -80,6 +83,7 @@ public final class Worker implements Case.Host {
         switch (order.kind()) {
             case STOP -> Thread.ofPlatform().start(() -> System.exit(STOPPED));
             case RELEASE -> hold.release();
+            case TERMINAL -> terminals.add(order);
             default -> orders.add(order);
         }
     }
@@ -157,6 +161,17 @@ public final class Worker implements Case.Host {
     @Override public void holds(Result soFar, List<String> running, Hold hold) {
         this.hold = hold;
         report(Wire.Report.Kind.HELD, Stream.of(soFar.notes(), running).flatMap(List::stream).collect(Collectors.joining("\n")), false);
+    }
+
+    @Override public boolean lendTerminal(Consumer<Terminal> borrower) {
+        report(Wire.Report.Kind.PAUSED, null, false);
+        try {
+            String device = Unchecked.get(terminals::take).file();
+            if (device != null) borrower.accept(Terminal.at(device));
+            return device != null;
+        } finally {
+            report(Wire.Report.Kind.RESUMED, null, false);
+        }
     }
 
     @Override public boolean relaunches() { return true; }

@@ -3,6 +3,7 @@ package runner;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -27,6 +28,7 @@ import kit.text.Json;
 final class WorkerProcess {
     private static final int BYE_LIMIT_SECONDS = 5;
     private static final int DRAIN_LIMIT_MS = 500;
+    private static final Duration LONGEST_PAUSE = Duration.ofDays(365);
     private static final AtomicBoolean WARNED = new AtomicBoolean();
 
     private final Process process;
@@ -72,7 +74,7 @@ final class WorkerProcess {
     }
 
     /**
-     * Runs one case and waits for its report: how it ended, or that it is HELD.
+     * Runs one case and waits for its report: how it ended, or that it is HELD or PAUSED.
      *
      * @throws WorkerLost when the worker is gone, or is killed because the limit passed
      */
@@ -88,7 +90,15 @@ final class WorkerProcess {
         return report(limitMs, progress -> {});
     }
 
-    private Wire.Report report(long limitMs, Consumer<Wire.Report> progress) throws WorkerLost {
+    /** Lends the terminal to a case that was reported as PAUSED. Returns when the case resumes. */
+    void lend(Optional<String> terminal) throws WorkerLost {
+        var order = new Wire.Order(Wire.Order.Kind.TERMINAL, terminal.orElse(null), List.of(), List.of(), null);
+        orders.println(Json.line(order));
+        report(LONGEST_PAUSE.toMillis(), _ -> {});
+    }
+
+    /** Waits for the next report that is more than progress. */
+    Wire.Report report(long limitMs, Consumer<Wire.Report> progress) throws WorkerLost {
         long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(limitMs);
         while (true) {
             var report = Unchecked.get(() -> reports.poll(deadline - System.nanoTime(), TimeUnit.NANOSECONDS));

@@ -1,9 +1,12 @@
 package shell;
 
+import compile.SharedJvm;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.LockSupport;
 import jdk.jshell.execution.LocalExecutionControl;
 import jdk.jshell.execution.LocalExecutionControlProvider;
@@ -18,10 +21,16 @@ public final class SnippetExecution extends LocalExecutionControlProvider {
     static final String NAME = "casebook";
 
     private static final Duration POLL = Duration.ofMillis(1);
+    private static final List<Boolean> OUTCOMES = new CopyOnWriteArrayList<>();
     /** The engine can call only a static method without arguments. */
     private static volatile Snippet current;
 
     private record Snippet(Method method, Thread caller) {}
+
+    /** Whether each call of the open shell has returned, in their order. */
+    static List<Boolean> outcomes() {
+        return List.copyOf(OUTCOMES);
+    }
 
     @Override
     public String name() {
@@ -30,11 +39,22 @@ public final class SnippetExecution extends LocalExecutionControlProvider {
 
     @Override
     public ExecutionControl createExecutionControl(ExecutionEnv environment, Map<String, String> parameters) {
+        OUTCOMES.clear();
         return new LocalExecutionControl() {
+            @Override
+            public void load(ClassBytecodes[] classes)
+                    throws ClassInstallException, NotImplementedException, EngineTerminationException {
+                for (ClassBytecodes snippet : classes) SharedJvm.loads(snippet.bytecodes());
+                super.load(classes);
+            }
+
             @Override
             protected String invoke(Method method) throws Exception {
                 current = new Snippet(method, Thread.currentThread());
-                return super.invoke(SnippetExecution.class.getMethod("runOnceJoined"));
+                OUTCOMES.add(false);
+                String value = super.invoke(SnippetExecution.class.getMethod("runOnceJoined"));
+                OUTCOMES.set(OUTCOMES.size() - 1, true);
+                return value;
             }
         };
     }

@@ -1,2 +1,2 @@
-/** A cluster and a JShell with the words of a case, for {@code --shell}. Cases do not use it. */
+/** JShell on a live cluster, for {@code casebook shell} and for a paused case. */
 package shell;

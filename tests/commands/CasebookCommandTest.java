@@ -28,7 +28,7 @@ class CasebookCommandTest {
         replay x --blind    | --blind does not apply to replay
         replay              | help replay
         shrink no-such      | no-such: no such file or folder
-        why 013             | why takes no cases
+        why 013             | why takes the folder of a run
         why --format json   | this command runs no case
         crash --check true  | give either a command
         crash --jobs 2 true | --jobs needs --check

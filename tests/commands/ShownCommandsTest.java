@@ -100,8 +100,8 @@ class ShownCommandsTest {
                         .parseArgs(args);
             case "load_test.java" -> parse("cases/606_ingest_at_a_rate.java", args);
             default -> {
-                // other scripts are servers and reproducers, which read their arguments themselves
-                if (script.startsWith("cases/"))
+                // other scripts are the reader's scratch cases, or servers and reproducers with their own arguments
+                if (script.matches("cases/\\d.*"))
                     Options.parse(Header.of(REPOSITORY.root().resolve(script)), args);
             }
         }

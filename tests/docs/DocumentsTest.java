@@ -40,13 +40,20 @@ class DocumentsTest {
     private final Path root = Repository.find().root();
     @TempDir Path temp;
 
-    @Test void theExampleOfTheReadmeCompiles() throws Exception {
-        var block = Pattern.compile("```java\n(.*?)```", Pattern.DOTALL).matcher(Files.readString(root.resolve("README.md")));
+    @Test void theExampleOfTheGuideCompiles() throws Exception {
+        var block = Pattern.compile("```java\n(.*?)```", Pattern.DOTALL)
+            .matcher(read(root.resolve("docs/writing-cases.md")));
         assertThat(block.find(), is(true));
         Path file = Files.writeString(temp.resolve("299_survives_its_leader.java"), block.group(1));
         assertThat(Header.of(file).mainClass(), is("SurvivesItsLeader"));
         int exit = ToolProvider.getSystemJavaCompiler().run(null, null, null, "-cp", System.getProperty("java.class.path"), "-d", temp.toString(), file.toString());
         assertThat(exit, is(0));
+    }
+
+    @Test void theExampleOfTheReadmeIsACaseOfAtMostFortyLines() {
+        String example = read(root.resolve("cases/078_client_libraries.java"));
+        assertThat(read(root.resolve("README.md")), containsString(example));
+        assertThat(example.lines().count(), lessThanOrEqualTo(40L));
     }
 
     @Test void linksLeadSomewhere() throws IOException {
@@ -78,6 +85,7 @@ class DocumentsTest {
         known.addAll(CommandSpec.forAnnotatedObject(new TestCommand()).optionsMap().keySet());
         known.addAll(CommandSpec.forAnnotatedObject(new CrashCommand()).optionsMap().keySet());
         known.addAll(List.of("--help", "--all", "--peers", "--list-defects", "--data", "--enable-native-access", "--release", "--kills-only", "--resume", "--part", "--address"));
+        known.add("--debug"); // JBang's
         ClauseTables.sources(root.resolve("reference")).forEach(server -> FLAG.matcher(read(server)).results().forEach(flag -> known.add(flag.group())));
         for (Path document : documents()) {
             var flag = FLAG.matcher(Files.readString(document));

@@ -65,13 +65,12 @@ class HeaderTest {
 
     @Test void namesWhatIsBroken() {
         for (String key : List.of("DESCRIPTION", "MAIN", "SYSTEM")) {
-            assertThat(complaint(FILE, WHOLE.replaceAll("(?m)^//" + key + " .*\n", "")), is("013_s3_gateway_basic.java: no line //" + key));
             assertThat(complaint(FILE, WHOLE.replaceFirst("(?m)^(//" + key + " .*\n)", "$1$1")), containsString("more than one line //" + key));
         }
         assertThat(complaint(FILE, WHOLE.replace("//DEPS ../lib", "//DEPS ../lab")), containsString("no line //DEPS ../lib/Casebook.java"));
         assertThat(complaint(FILE, WHOLE.replace("S3GatewayBasic", "13th")), containsString("is not a class name"));
         assertThat(complaint(FILE, WHOLE.replace("//TIMEOUT 60", "//TIMEOUT soon")), containsString("//TIMEOUT has a value that is not a number"));
-        for (String name : List.of("13_short.java", "013_Upper.java", "x.java", "0133_long.java")) assertThat(complaint(Path.of("cases", name), WHOLE), containsString("NNN_lower_case_words.java"));
+        assertThat(complaint(FILE, "//DEPS ../lib/Casebook.java"), is("013_s3_gateway_basic.java: no line //MAIN"));
     }
 
     @Test void aWordThatIsNearlyOneIsNotPassedOver() {

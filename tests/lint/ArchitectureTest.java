@@ -117,7 +117,7 @@ class ArchitectureTest {
                         nameMatching("hunt\\.(Hunt|Replay|Round|StandaloneSteps|WorkloadRound)"),
                         resideInAPackage("hunt.."))
                 // a kind registers its released builder, which is in the package above
-                .ignoreDependency(nameMatching("systems\\..*\\.(ThisSystem|KeyValueByHand)"), alwaysTrue())
+                .ignoreDependency(nameMatching("systems\\..*\\.ThisSystem"), alwaysTrue())
                 .check(kit);
     }
 

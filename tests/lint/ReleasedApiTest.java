@@ -23,7 +23,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 class ReleasedApiTest {
     /** The promise covers what the manual shows. Programs can reach these members, but no page or case has named them. */
-    private static final Set<String> NEVER_DOCUMENTED = Set.of("probe.NodeProbe.isPaused: METHOD_REMOVED");
+    private static final Set<String> NEVER_DOCUMENTED =
+            Set.of("probe.NodeProbe.isPaused: METHOD_REMOVED", "kit.ByHand");
 
     @TempDir
     private Path scratch;
@@ -40,7 +41,7 @@ class ReleasedApiTest {
         assertThat(api.types(), hasItems("kit.Case", "driver.Place", "systems.log.LinkFaults"));
         assertThat(api.types(), hasItems("hunt.Target", "exchange.ExchangeSearch", "jupiter.Cases"));
         List<String> broken = api.brokenBy(TestedSystems.kit()).stream()
-                .filter(change -> !NEVER_DOCUMENTED.contains(change))
+                .filter(change -> NEVER_DOCUMENTED.stream().noneMatch(change::startsWith))
                 .toList();
         assertThat(String.join("\n", broken), broken, is(empty()));
     }

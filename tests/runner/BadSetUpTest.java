@@ -43,16 +43,29 @@ class BadSetUpTest {
         return folder.find() && Files.exists(Path.of(folder.group(1))) ? List.of(folder.group(1)) : List.of();
     }
 
-    @Test void missingBinary() throws Exception { assertThat(error("--binary", temp + "/none"), containsString("none: no such file (--build-if-missing")); }
+    private String usageError(String... arguments) throws Exception {
+        Path file = repository.root.resolve("cases/" + CASE + ".java");
+        Files.writeString(file, Files.readString(file).replace("//SYSTEM none", "//SYSTEM object-store"));
+        var ended = repository.run(arguments);
+        assertThat(ended.output(), ended.exitCode(), is(2));
+        return ended.output().strip();
+    }
+
+    @Test void missingBinary() throws Exception {
+        assertThat(usageError("--binary", temp + "/target/release/none"),
+            endsWith("file; --build-if-missing builds it"));
+    }
 
     @Test void folderForABinary() throws Exception { assertThat(error("--binary", temp.toString()), endsWith("is a folder")); }
 
     @Test void binaryThatIsNotExecutable() throws Exception {
-        assertThat(error("--binary", Files.writeString(temp.resolve("plain"), "x").toString()), endsWith("is not executable"));
+        Path plain = Files.writeString(temp.resolve("plain"), "x");
+        assertThat(usageError("--binary", plain.toString()), endsWith("is not executable"));
     }
 
     @Test void buildIfMissingNeedsACargoTree() throws Exception {
-        assertThat(error("--binary", temp + "/target/release/none", "--build-if-missing"), containsString("is not TREE/target/release/NAME with a Cargo.toml in TREE"));
+        assertThat(usageError("--binary", temp + "/target/release/none", "--build-if-missing"),
+            containsString("is not TREE/target/release/NAME with a Cargo.toml in TREE"));
     }
 
     @Tag(Speed.BENCHMARK)

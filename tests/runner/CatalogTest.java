@@ -21,6 +21,12 @@ class CatalogTest {
 
     @Test void everyHeaderIsWhole() { assertThat(files.stream().flatMap(f -> f.problem().stream()).toList(), is(empty())); }
 
+    @Test void everyCaseOfTheCollectionStatesItsClaimAndSystem() throws Exception {
+        for (CaseFile f : files)
+            assertThat(Files.readString(f.file()),
+                stringContainsInOrder("\n//DESCRIPTION ", "\n//MAIN ", "\n//SYSTEM "));
+    }
+
     @Test void theCatalogIsWhatNewCaseWouldWrite() throws Exception {
         var catalog = new AliasCatalog(repository);
         assertThat("run ./jbang new_case.java --catalog", Files.readString(catalog.file()), is(catalog.text()));

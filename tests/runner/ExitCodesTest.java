@@ -131,7 +131,7 @@ class ExitCodesTest {
         var ended = repository.run("--list", "--case-prefix", "0");
         assertThat(ended.exitCode(), is(0));
         assertThat(ended.output().lines().toList(), hasItem(matchesPattern("001 +passes +none +quick +001_passes is a synthetic case\\.")));
-        assertThat(ended.output(), containsString("ERROR broken header: 099_broken.java: no line //DESCRIPTION"));
+        assertThat(ended.output(), containsString("ERROR broken header: 099_broken.java: no line //DEPS"));
         assertThat(Files.exists(repository.root.resolve("runs")), is(false));
     }
 }

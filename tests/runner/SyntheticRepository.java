@@ -80,6 +80,16 @@ public final class SyntheticRepository implements AutoCloseable {
     /** A case alone, without run_all. */
     Process startAlone(String name, String... arguments) throws IOException { return java(List.of(), Map.of(), "cases/" + name + ".java", arguments); }
 
+    /** run_all in a terminal. */
+    PseudoTerminal inTerminal(String... arguments) throws IOException {
+        return new PseudoTerminal(jvm(List.of(), RunAllProcess.class.getName(), arguments), root.resolve("screen"));
+    }
+
+    /** A case alone, in a terminal. */
+    PseudoTerminal aloneInTerminal(String name, String... arguments) throws IOException {
+        return new PseudoTerminal(jvm(List.of(), "cases/" + name + ".java", arguments), root.resolve("screen"));
+    }
+
     /** What runs keep to start faster is the same for all of these checkouts: whoever is the first to need it makes it. */
     static void shareCaches(Path root) throws IOException {
         Path own = Files.createDirectories(root.resolve(".cache"));

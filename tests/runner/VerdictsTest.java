@@ -25,7 +25,7 @@ class VerdictsTest {
             .with("003_stops", "", "c.require(\"it.fails\", 2, is(1)); c.check(\"it.is-not-reached\", 1, is(1));")
             .with("004_spins", "//TIMEOUT 1", "c.step(\"round and round\", () -> { while (true) Thread.onSpinWait(); });")
             .with("005_exits", "", PASS + " System.out.println(\"last words\"); System.exit(0);")
-            .withFile("006_broken_header.java", "//MAIN C006\n//DEPS ../lib/Casebook.java\n//SYSTEM none\nclass C006 {}\n")
+            .withFile("006_broken_header.java", "//MAIN C006\n//SYSTEM none\nclass C006 {}\n")
             .with("007_does_not_compile", "", "int x = \"no number\";")
             .with("008_floods", "", "for (int i = 0; i < 10_000; i++) System.out.println(\"x\".repeat(1023)); " + PASS)
             .with("009_leaves_process", "", PASS + SLEEPERS.statement())
@@ -72,7 +72,7 @@ class VerdictsTest {
         assertThat(ended.reasons().get("003_stops"), containsString("stopped at 003/it.fails"));
         assertThat(ended.reasons().get("004_spins"), containsString("deadline of 1 s passed in step 'round and round'"));
         assertThat(ended.reasons().get("005_exits"), allOf(containsString("exit code 0"), containsString("last words")));
-        assertThat(ended.reasons().get("006_broken_header"), containsString("006_broken_header.java: no line //DESCRIPTION"));
+        assertThat(ended.reasons().get("006_broken_header"), containsString("006_broken_header.java: no line //DEPS"));
         assertThat(ended.reasons().get("007_does_not_compile"), allOf(containsString("007_does_not_compile.java:"), containsString("incompatible types")));
         assertThat(ended.reasons().get("009_leaves_process"), containsString("leftover.no-process"));
         assertThat(ended.reasons().get("010_gated"), containsString("give --include-s3 or RIMIO_ENABLE_S3_IT=1"));

@@ -71,7 +71,7 @@ class WatchTest {
         assertThat(lastRound(), allOf(containsString("001_first.java:11"), containsString("incompatible types")));
         repository.withFile("001_first.java", "//no header\n");
         awaitRound();
-        assertThat(lastRound(), containsString("no line //DESCRIPTION"));
+        assertThat(lastRound(), containsString("no line //MAIN"));
         repository.with("001_first", "", PASS);
         awaitRound();
         assertThat(lastRound(), containsString("[001] PASS"));

@@ -103,7 +103,8 @@ class ShellTest {
             /exit
             """, "ferrium", "--nodes", "1");
         assertThat(ended.output(), allOf(containsString("pass 000/write.acked\n"), containsString("pass 000/read.value\n"), containsString("pass 000/read.is-kept\n")));
-        assertThat("lines for another terminal", ended.output(), matchesPattern("(?s).*  curl -s --cacert \\S+ --cert \\S+ --key \\S+ -H content-type:application/json https://127\\.\\S+/write -d '\\{\"Set\".*/metrics\n.*"));
+        assertThat("a line for another terminal", ended.output(),
+            matchesPattern("(?s).*  curl -i --cacert \\S+ --cert \\S+ --key \\S+ https://127\\.\\S+/metrics\n.*"));
         assertThat("what was broken is listed with its witness", ended.output(), matchesPattern("(?s).*pause n1: .*kill n1: .*undone: .*"));
         assertThat(ended.output(), ended.exitCode(), is(0));
         assertNothingLeft();
@@ -151,7 +152,8 @@ class ShellTest {
     @Test void anUnknownSystemIsAWrongCommandLine() throws Exception {
         var ended = shell("", "no-such");
         assertThat(ended.exitCode(), is(2));
-        assertThat(ended.output(), is("shell no-such: choose from object-store, log, key-value, pipeline\n"));
+        assertThat(ended.output(),
+            startsWith("shell no-such: choose from object-store, log, key-value, pipeline, s3,"));
     }
 
     private void assertNothingLeft() throws Exception {

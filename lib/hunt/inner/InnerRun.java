@@ -31,6 +31,7 @@ import kit.Verdict;
 import kit.cleanup.SharedProcesses;
 import kit.simulated.Simulator;
 import kit.text.Json;
+import kit.verdict.CaseStack;
 import kit.verdict.Ending;
 import probe.FunctionCoverage;
 
@@ -82,7 +83,8 @@ public final class InnerRun {
             if (order.kind() == Order.Kind.DRAW) draw(order);
             else replay(order.script());
         } catch (RuntimeException e) {
-            Ending ending = Ending.by(e, c.header().id());
+            Ending ending =
+                    Ending.by(e, c.header().id(), new CaseStack(c.header().file()));
             boolean isUnfit = order.kind() == Order.Kind.SCRIPT && e instanceof UsageError;
             problems.add(new RunReport.Problem(isUnfit ? Verdict.SKIP : ending.verdict(), ending.reason()));
         }

@@ -19,6 +19,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -168,10 +169,14 @@ public final class RunFolders {
 
     /** Exempts a run from pruning. The folder is that of the run, or of one of its rounds or retries. */
     public static void keep(Path folder) {
-        Stream.iterate(folder, Objects::nonNull, Path::getParent)
+        runOf(folder).ifPresent(run -> Unchecked.run(() -> Files.writeString(run.resolve(KEEP), "")));
+    }
+
+    /** The run that this folder is, or lies in. */
+    public static Optional<Path> runOf(Path folder) {
+        return Stream.iterate(folder, Objects::nonNull, Path::getParent)
                 .filter(RunFolders::isMarked)
-                .findFirst()
-                .ifPresent(run -> Unchecked.run(() -> Files.writeString(run.resolve(KEEP), "")));
+                .findFirst();
     }
 
     private static boolean isKept(Path run) {

@@ -2,13 +2,18 @@ package kit.cli;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import kit.Header;
 import kit.Hold;
 import kit.Options;
 import kit.Result;
 import kit.Result.StepResult;
+import kit.TestedSystems;
 import kit.Verdict;
+import kit.pause.Terminal;
+import kit.program.ProgramsUnderTest;
 import org.apache.commons.lang3.StringUtils;
 
 /** What a case shows while it runs: one line per step, then every failed check with what was asked, expected and got. */
@@ -36,8 +41,13 @@ public final class CaseConsole {
 
     public void begin() {
         if (hosted) return;
-        System.out.printf("=== Running %s === %s, seed %d%n", header.name(), options.target(header), seed);
+        System.out.printf("=== Running %s === %s, seed %d%n", header.name(), tested(), seed);
         header.warning().ifPresent(System.out::println);
+    }
+
+    private String tested() {
+        return TestedSystems.of(header).map(system -> ProgramsUnderTest.names(List.of(system), options))
+            .orElseGet(options::target);
     }
 
     public void note(String text) {
@@ -64,6 +74,15 @@ public final class CaseConsole {
         System.out.printf("  %s %-58s %3d checks %6d ms%n", mark, step.title(), evaluations, step.durationMs());
     }
 
+    /** See {@link kit.pause.Pauses.TerminalLender}. */
+    public boolean lendTerminal(Consumer<Terminal> borrower) {
+        Optional<Terminal> terminal = Terminal.ofCommand();
+        status.end();
+        progress = null;
+        terminal.ifPresent(borrower);
+        return terminal.isPresent();
+    }
+
     /** The verdict, and where the servers are that stay. */
     public void holds(Result soFar, List<String> running, Hold hold) {
         end(soFar);
@@ -81,11 +100,16 @@ public final class CaseConsole {
             return;
         }
         String again = FailureText.again(CommandText.aCase(header.file(), header.isOwn()), result.seed(), options.flagsGiven());
+        new LoneRun(header.file().toAbsolutePath(), again).write(folder);
         FailureText.of(result, again, ink).forEach(System.out::println);
         if (result.verdict() != Verdict.ERROR)
             options.unusedFlagsWarning(result.conditions().usedOptions()).ifPresent(System.out::println);
         String why = result.reason() == null || result.verdict() == Verdict.PASS ? "" : " " + result.reason();
-        System.out.printf("[%s] %s%s  %s  %s%n", header.id(), ink.verdict(result.verdict()), why, result.effort(),
-            CommandText.path(folder));
+        if (why.contains("\n")) { // such as a stack trace, which would hide the verdict
+            System.out.print(why.strip().indent(4));
+            why = why.lines().findFirst().orElseThrow();
+        }
+        System.out.printf("[%s] %s%s  %s on %s  %s%n", header.id(), ink.verdict(result.verdict()), why, result.effort(),
+            tested(), CommandText.path(folder));
     }
 }

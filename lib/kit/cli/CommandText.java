@@ -2,6 +2,7 @@ package kit.cli;
 
 import java.nio.file.Path;
 import java.util.Map;
+import kit.Header;
 import kit.Repository;
 import kit.Unchecked;
 import kit.UsageError;
@@ -30,7 +31,7 @@ public final class CommandText {
     public static String script(String name) {
         if (INSTALLED != null && VERBS.containsKey(name)) return INSTALLED + VERBS.get(name);
         Repository repository = Unchecked.orElse(null, UsageError.class, Repository::find);
-        if (repository == null || !repository.isElsewhere()) return "./jbang " + name;
+        if (repository == null || !repository.isElsewhere()) return "./jbang " + quoted(name);
         return quoted(repository.jbang().toString()) + " "
                 + quoted(repository.root().resolve(name).toString());
     }
@@ -42,12 +43,10 @@ public final class CommandText {
 
     /** One case alone. */
     public static String aCase(Path file, boolean isOwn) {
-        if (isOwn)
+        if (isOwn || (file.isAbsolute() && !file.getParent().endsWith("cases")))
             return script("run_all.java") + " "
                     + quoted(Repository.find().shown(file.toAbsolutePath()).toString());
-        return INSTALLED == null
-                ? script("cases/" + file.getFileName())
-                : INSTALLED + " " + file.getFileName().toString().replaceFirst("\\.java$", "");
+        return INSTALLED == null ? script("cases/" + file.getFileName()) : INSTALLED + " " + Header.nameOf(file);
     }
 
     /** For a shell, where it needs that. */

@@ -43,7 +43,9 @@ public final class FailureText {
         StringBuilder line = new StringBuilder(start.contains("'") ? start
             : SecretWords.of(List.of(start)).withVariables(part -> part, variable, "").getFirst());
         if (seed != 0) line.append(" --seed ").append(seed);
-        for (String flag : SecretWords.of(flags).withVariables(CommandText::quoted, variable, "")) line.append(' ').append(flag);
+        List<String> anywhere = flags.stream().filter(flag -> !flag.equals("--pause-on-failure")).toList();
+        for (String flag : SecretWords.of(anywhere).withVariables(CommandText::quoted, variable, ""))
+            line.append(' ').append(flag);
         return Secrets.mask(line.toString());
     }
 

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import kit.Header;
 import kit.Options;
 import picocli.CommandLine.Model.OptionSpec;
@@ -15,8 +16,12 @@ import picocli.CommandLine.ParseResult;
 public record GivenFlags(List<Flag> flags) {
     public static final GivenFlags NONE = new GivenFlags(List.of());
 
-    /** @param system that alone knows it; empty for one of {@link Options} */
-    private record Flag(List<String> words, String system) {}
+    /** The system is the one that it alone concerns, or empty. An assumed flag was not typed. */
+    private record Flag(List<String> words, String system, boolean isAssumed) {
+        Flag(List<String> words, String system) {
+            this(words, system, false);
+        }
+    }
 
     /** @param own options of systems by their names; @param except flags that are handed on in another way */
     public static GivenFlags of(ParseResult parsed, Map<String, Object> own, List<String> except) {
@@ -35,8 +40,23 @@ public record GivenFlags(List<Flag> flags) {
         return new GivenFlags(List.copyOf(flags));
     }
 
+    /** Adds a flag for the cases of one system, which {@link #names} leaves out. */
+    public GivenFlags assuming(String system, String flag, String value) {
+        return new GivenFlags(Stream.concat(flags.stream(), Stream.of(new Flag(List.of(flag, value), system, true)))
+                .toList());
+    }
+
+    public GivenFlags without(String name) {
+        return new GivenFlags(
+                flags.stream().filter(f -> !f.words().getFirst().equals(name)).toList());
+    }
+
     public List<String> names() {
-        return flags.stream().map(f -> f.words().getFirst()).distinct().toList();
+        return flags.stream()
+                .filter(f -> !f.isAssumed())
+                .map(f -> f.words().getFirst())
+                .distinct()
+                .toList();
     }
 
     public List<String> all() {

@@ -4,7 +4,7 @@ import kit.Verdict;
 
 /** Colours for a terminal, or none (NO_COLOR, a pipe, a dumb terminal). */
 public record Ink(boolean on) {
-    /** A property that tells rows and columns of the terminal, empty for none, to a JVM that has it at second hand. */
+    /** A property that names the file of the terminal, empty for none, to a JVM that has it at second hand. */
     public static final String TERMINAL = "casebook.terminal";
 
     public static Ink forStandardOutput() {

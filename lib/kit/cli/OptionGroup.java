@@ -18,7 +18,7 @@ public enum OptionGroup {
     EXECUTION("Execution", "jobs fail-fast retries repeat until-fail timeout time-scale record-durations"),
     STRICTNESS("Strictness", "min accept require-faults require-target"),
     OUTPUT("Output", "format"),
-    DEBUGGING("Debugging", "watch keep-running keep-artifacts defect tamper"),
+    DEBUGGING("Debugging", "watch pause-on-failure keep-running keep-artifacts defect tamper"),
     TARGET("Target", "target driver binary old-binary build-if-missing nodes max-nodes"),
     DEPLOYMENT("Deployment", "at on yes network toxiproxy-bin"),
     SIMULATION("Simulation", "simulate pass-env pcap file-ops stop-at scheduler-seeds"),

@@ -19,6 +19,7 @@ public final class OptionUsage {
             "--simulate",
             "--keep-artifacts",
             "--keep-running",
+            "--pause-on-failure",
             "--run-folder");
 
     /** These name the program or release that is to run. */

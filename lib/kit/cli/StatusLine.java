@@ -10,6 +10,7 @@ public final class StatusLine {
     private final PrintStream out;
     private Supplier<String> text;
     private String shown = "";
+    private boolean hidden;
 
     public StatusLine(PrintStream out) {
         this.out = out;
@@ -26,12 +27,21 @@ public final class StatusLine {
 
     /** Prints something that stays; the line comes back below it. Returns whether it is still drawn. */
     public synchronized boolean above(Runnable print) {
+        if (hidden) return text != null;
         if (!shown.isEmpty()) out.print(CLEAR);
         print.run();
         shown = text == null ? "" : text.get();
         out.print(shown);
         out.flush();
         return text != null;
+    }
+
+    /** While it is hidden, the terminal belongs to somebody else, and nothing is printed. */
+    public synchronized void hide(boolean hide) {
+        if (!shown.isEmpty()) out.print(CLEAR);
+        out.flush();
+        shown = "";
+        hidden = hide;
     }
 
     public void end() {

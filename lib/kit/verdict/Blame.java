@@ -28,7 +28,7 @@ public record Blame(String check, String expected, String got, Symptom symptom) 
             "Resource temporarily unavailable");
 
     /** @param served whether a server under test has served before: until then a case can only say that its set-up broke */
-    public static Optional<Blame> of(Throwable e, boolean served) {
+    public static Optional<Blame> of(Throwable e, boolean served, CaseStack stack) {
         if (e instanceof NoAnswer)
             return Optional.of(new Blame(ANSWERED, "a whole HTTP answer", e.getMessage(), Symptom.NONE));
         if (!served) return Optional.empty();
@@ -37,13 +37,18 @@ public record Blame(String check, String expected, String got, Symptom symptom) 
                 return s.failedCheck()
                         .map(owed ->
                                 new Blame(owed, "a server that goes on serving", s.messageWithoutLog(), s.symptom()));
-            if (cause instanceof NoAnswer) return of(cause, true);
+            if (cause instanceof NoAnswer) return of(cause, true, stack);
             if (isOfMachineOrUser(cause)) return Optional.empty();
         }
-        return isVerdict(e)
+        return isVerdict(e) || stack.isBugOfCase(e)
                 ? Optional.empty()
                 : Optional.of(
                         new Blame(USABLE, "answers and files that the case can use", e + Ending.at(e), symptomOf(e)));
+    }
+
+    /** Whether it stands for an exception that the kit does not know, whose trace a reader needs. */
+    public boolean isUnexplained() {
+        return check.equals(USABLE);
     }
 
     /** The message of a client's exception may quote any data, so only its type counts. */

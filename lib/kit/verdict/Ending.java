@@ -23,7 +23,8 @@ public record Ending(Verdict verdict, String reason, Cause cause) {
         reason = Excerpt.of(reason);
     }
 
-    public static Ending by(Throwable e, String caseId) {
+    public static Ending by(Throwable thrown, String caseId, CaseStack stack) {
+        Throwable e = CaseStack.unwrapped(thrown);
         return switch (e) {
             case CheckFailed stopped -> new Ending(Verdict.FAIL, "stopped at " + caseId + "/" + stopped.getMessage());
             case Skipped s -> new Ending(Verdict.SKIP, s.getMessage());
@@ -32,7 +33,7 @@ public record Ending(Verdict verdict, String reason, Cause cause) {
             case SetupError s -> new Ending(Verdict.ERROR, s.getMessage());
             case UsageError u -> new Ending(Verdict.ERROR, u.getMessage());
             case NoAnswer n -> new Ending(Verdict.FAIL, "stopped: " + n.getMessage());
-            default -> new Ending(Verdict.ERROR, "error in the case itself: " + e + at(e));
+            default -> new Ending(Verdict.ERROR, "error in the case itself: " + e + at(e) + stack.folded(e));
         };
     }
 

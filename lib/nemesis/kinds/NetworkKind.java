@@ -5,6 +5,7 @@ import deploy.Network;
 import java.util.List;
 import java.util.Optional;
 import kit.NoWitness;
+import kit.SetupError;
 import kit.Skipped;
 import links.Link;
 import search.ScheduleStep;
@@ -25,7 +26,7 @@ abstract class NetworkKind extends FaultKind {
         try {
             links(deployment.network(), step);
             return Optional.empty();
-        } catch (NoWitness | Skipped e) {
+        } catch (NoWitness | Skipped | SetupError e) {
             return Optional.of(e.getMessage());
         }
     }

@@ -56,6 +56,7 @@ remove_stale_script_jar() {
 
 command_from_jbang() { # sets $java_command to what JBang prints for $script
   local output code printed word previous=
+  refuse_if_moved "$script"
   [ -z "$uses_kit" ] || supply_kit "$script"
   [ -n "$kit_starts_it" ] || remove_stale_script_jar
   output=$(run_jbang_alone "$script")

@@ -61,7 +61,7 @@ print_process_state() { # what a JVM cannot change once it runs, beside its envi
   } 2>/dev/null
 }
 
-print_request() { # TERMINAL_SIZE ARGUMENT...; each word ends with a zero byte, and the environment with an empty word
+print_request() { # TERMINAL ARGUMENT...; each word ends with a zero byte, and the environment with an empty word
   local name terminal=$1
   shift
   printf '%s\0' "$channel" "$(print_process_state)" "$terminal" "$script" $# ${1+"$@"}
@@ -105,7 +105,7 @@ create_channel() {
 # If the daemon declines, $answer is "another" for another daemon, or "fresh" for a JVM of the script's own.
 ask_daemon() { # ARGUMENT...
   local terminal= signal= out_relay err_relay
-  if [ $is_terminal = 1 ] && [ -t 0 ]; then terminal=$(stty size); fi
+  if [ $is_terminal = 1 ] && [ -t 0 ]; then terminal=$(tty); fi
   exec 3<>"$channel/in" 4<>"$channel/out" 5<>"$channel/err" 6<"$channel/out" 7<"$channel/err"
   # The relays outlive a signal to the whole group, so that they pass on the daemon's last lines.
   (trap '' INT TERM; exec cat) <&6 3>&- 4>&- 5>&- 6<&- 7<&- & out_relay=$!

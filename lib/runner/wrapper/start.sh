@@ -22,9 +22,10 @@ case $builds_dir in /*) ;; *) builds_dir=$PWD/$builds_dir ;; esac
 #   is_one_file    it has no //SOURCES
 #   kit_starts_it  it asks for nothing that only JBang can do
 #   suits_daemon   it is a case or the runner
+#   is_moved       it is a copy whose path to the kit leads nowhere, so that JBang cannot build it
 read_directives() {
-  local line library folder=.
-  jvm_options= libraries= uses_kit= is_one_file=yes kit_starts_it=yes suits_daemon=
+  local line library path folder=.
+  jvm_options= libraries= uses_kit= is_one_file=yes kit_starts_it=yes suits_daemon= is_moved=
   case $script in */*) folder=${script%/*} ;; esac
   set -f
   while IFS= read -r line || [ -n "$line" ]; do
@@ -34,12 +35,15 @@ read_directives() {
       "//RUNTIME_OPTIONS "*) jvm_options="$jvm_options ${line#* }" ;;
       "//DEPS "*)
         for library in ${line#* }; do
-          if [ "$folder/$library" -ef "$kit" ]; then uses_kit=yes; else libraries="$libraries $library"; fi
+          case $library in /*) path=$library ;; *) path=$folder/$library ;; esac
+          if [ "$path" -ef "$kit" ]; then uses_kit=yes
+          elif [[ $path == */lib/Casebook.java && ! -e $path ]]; then uses_kit=yes is_moved=yes
+          else libraries="$libraries $library"; fi
         done ;;
       //SOURCES*)
         is_one_file= kit_starts_it=
         if (set +f; cd "$folder" && grep -qs '^//DEPS .*lib/Casebook\.java' ${line#* } /dev/null) >/dev/null; then uses_kit=yes; fi ;;
-      "//SYSTEM "*) suits_daemon=yes ;;
+      "//SYSTEM "* | *"Case.run(args, "*) suits_daemon=yes ;;
       //JAVA* | //REPOS* | //FILES* | //MODULE* | //MANIFEST* | //CDS* | //PREVIEW* | //NOINTEGRATIONS* | \
         //COMPILE_OPTIONS* | //NATIVE_OPTIONS* | //JBANG_* | @Grab*) kit_starts_it= ;;
     esac
@@ -57,6 +61,12 @@ needs_kit() ( # WORD, which may be a script or an alias of this checkout
   esac
 )
 
+refuse_if_moved() { # WORD that JBang is to build
+  if (script=$1; [ -f "$1" ] && read_directives && [ -n "$is_moved" ]); then
+    fail "JBang needs the path of the kit in $1: change its line to //DEPS $kit"
+  fi
+}
+
 # JBang reuses the jar of any script with the same name and content, so the path in that jar may be stale.
 script_property() {
   printf '%s\n' "-Dcasebook.script=$(CDPATH= cd -P -- "$(dirname -- "$script")" && pwd)/${script##*/}"
@@ -72,6 +82,7 @@ supply_kit_if_needed() { # JBANG_ARGUMENT...; sets $script if they name a file t
       ,info | ,alias | ,edit | ,init) return ;; # these name a script, but build nothing
       *)
         if needs_kit "$word"; then
+          refuse_if_moved "$word"
           supply_kit "$word"
           case $word in *.java) script=$word ;; esac
           return

@@ -1,6 +1,5 @@
 package simulation.site;
 
-import cluster.Program;
 import compile.CaseBuild;
 import compile.CaseCompiler;
 import compile.Directives;
@@ -39,10 +38,9 @@ final class InnerJvm {
 
     private InnerJvm() {}
 
-    /** Compiles the case, and builds a missing binary. */
+    /** Compiles the case. */
     static SandboxSpec prepare(SimulatedCase c) throws IOException {
         Options options = c.options();
-        if (options.buildIfMissing()) options.binary().ifPresent(file -> Program.of(file, options, c.repository()));
         List<String> flags = c.flagsWithout("--timeout");
         var spec = new SandboxSpec(command(c, flags)).directory(Path.of(""));
         flags.stream().map(Path::of).filter(Files::exists).forEach(spec::show);

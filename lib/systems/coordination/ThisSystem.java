@@ -3,6 +3,9 @@ package systems.coordination;
 import driver.CoordinationServer;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import kit.ByHand;
+import kit.Case;
 import kit.NumberRange;
 import systems.own.DrivenSystem;
 import systems.own.Planted;
@@ -29,6 +32,27 @@ public final class ThisSystem extends DrivenSystem<CoordinationServer> {
     @Override
     protected List<Planted> planted() {
         return Defects.ALL;
+    }
+
+    @Override
+    public Optional<String> builder() {
+        return Optional.of("Coordination");
+    }
+
+    @Override
+    public Optional<ByHand> byHand() {
+        return Optional.of(new ByHand(ThisSystem::startByHand, """
+            import systems.coordination.*;
+            var client = cluster.lastingClient();
+            """));
+    }
+
+    private static ByHand.Built<?> startByHand(Case c, boolean withFaults) {
+        return withFaults
+                ? new ByHand.Built<>(
+                        Coordination.start(c, Coordination.Need.AVAILABLE_FAULTS),
+                        "Coordination.start(c, Coordination.Need.AVAILABLE_FAULTS)")
+                : new ByHand.Built<>(Coordination.start(c), "Coordination.start(c)");
     }
 
     @Override

@@ -38,9 +38,18 @@ public final class CustomTarget implements Target {
                 declared.startChecker(c, "invariant").map(ProgramInvariant::new));
         return setup -> {
             OwnServer<YamlCustom> driver = ThisSystem.load(c);
-            PlainCluster cluster = PlainCluster.start(c, driver, c.options().nodesOr(declared.nodes()), setup);
+            PlainCluster cluster = start(c, driver, setup.links(), setup.lossyDisks());
             return new CustomTarget(driver.server(), cluster, checkers);
         };
+    }
+
+    /** Starts the driver's nodes without a workload, as the shell does. */
+    public static PlainCluster cluster(Case c, boolean links, boolean lossyDisks) {
+        return start(c, ThisSystem.load(c), links, lossyDisks);
+    }
+
+    private static PlainCluster start(Case c, OwnServer<YamlCustom> driver, boolean links, boolean lossyDisks) {
+        return PlainCluster.start(c, driver, c.options().nodesOr(driver.server().nodes()), links, lossyDisks);
     }
 
     @Override

@@ -1,11 +1,13 @@
 package systems.custom;
 
+import cluster.LossyDisks;
 import driver.yaml.YamlCustom;
 import hunt.ActionNames;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import kit.ByHand;
 import kit.Case;
 import kit.HuntOptions;
 import kit.NumberRange;
@@ -73,6 +75,25 @@ public final class ThisSystem implements TestedSystem {
     public void tryDriver(Path driver, Repository repository) {
         requireActionNames(
                 driver, OwnServer.of(driver, YamlCustom.class, repository).server());
+    }
+
+    @Override
+    public Optional<String> builder() {
+        return Optional.of("CustomTarget");
+    }
+
+    @Override
+    public Optional<ByHand> byHand() {
+        return Optional.of(new ByHand(ThisSystem::startByHand, """
+            import systems.custom.*;
+            """));
+    }
+
+    private static ByHand.Built<?> startByHand(Case c, boolean withFaults) {
+        boolean isLossy = withFaults && LossyDisks.unavailable(c).isEmpty();
+        return new ByHand.Built<>(
+                CustomTarget.cluster(c, withFaults, isLossy),
+                "CustomTarget.cluster(c, " + withFaults + ", " + isLossy + ")");
     }
 
     @Override

@@ -1,11 +1,14 @@
 package systems.database;
 
+import cluster.LossyDisks;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import kit.ByHand;
+import kit.Case;
 import kit.HuntOptions;
 import kit.NumberRange;
 import kit.Options;
@@ -14,6 +17,7 @@ import kit.SeededDefect;
 import kit.TestedSystem;
 import kit.cli.OptionsShown;
 import kit.text.Secrets;
+import systems.Database;
 import systems.database.planted.Defect;
 
 /** Databases that keep transactions apart: PostgreSQL, MariaDB, MySQL, and whatever speaks as one of them does. */
@@ -104,6 +108,29 @@ public final class ThisSystem implements TestedSystem {
     @Override
     public List<SeededDefect> defects(Repository repository) {
         return Defect.all(name());
+    }
+
+    @Override
+    public Optional<String> builder() {
+        return Optional.of("Database");
+    }
+
+    @Override
+    public Optional<ByHand> byHand() {
+        return Optional.of(new ByHand(ThisSystem::startByHand, """
+            import systems.*;
+            import systems.database.*;
+            var database = cluster;
+            var session = cluster.session();
+            """));
+    }
+
+    /** One server, whose links are those of its clients. */
+    private static ByHand.Built<?> startByHand(Case c, boolean withFaults) {
+        return new ByHand.Built<>(Database.cluster(c), "Database.cluster(c)")
+                .with(withFaults, "links()", Database::links)
+                .with(withFaults && LossyDisks.unavailable(c).isEmpty(), "onLossyDisks()", Database::onLossyDisks)
+                .then("start()", Database::start);
     }
 
     @Override

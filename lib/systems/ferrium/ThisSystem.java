@@ -1,5 +1,6 @@
 package systems.ferrium;
 
+import cluster.LossyDisks;
 import com.google.common.collect.ImmutableMap;
 import driver.KeyValueServer;
 import java.nio.file.Path;
@@ -10,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import kit.ByHand;
+import kit.Case;
 import kit.HuntOptions;
 import kit.KvOptions;
 import kit.NumberRange;
@@ -18,8 +20,12 @@ import kit.Repository;
 import kit.SeededDefect;
 import kit.TestedSystem;
 import kit.cli.OptionsShown;
+import kit.program.ProjectProgram;
+import systems.KeyValue;
+import systems.kv.TlsMode;
 import systems.own.BundledDriver;
 import systems.own.OwnServer;
+import systems.own.Topology;
 import systems.products.ReferenceServer;
 
 /** The replicated key-value store: Ferrium or its reference server, or etcd. */
@@ -77,6 +83,7 @@ public final class ThisSystem implements TestedSystem {
                 "--time-scale",
                 "--max-nodes",
                 "--base-http-port",
+                "--build-if-missing",
                 "--toxiproxy-bin",
                 "--runs",
                 "--schedule",
@@ -126,8 +133,48 @@ public final class ThisSystem implements TestedSystem {
     }
 
     @Override
+    public Optional<String> builder() {
+        return Optional.of("KeyValue");
+    }
+
+    @Override
+    public List<ProjectProgram> projectPrograms(Options options) {
+        boolean isOpen = options.targetGiven().orElse(FERRIUM).equals(FERRIUM)
+                && options.kv().etcdBinary().isEmpty()
+                && program(options).isEmpty();
+        return isOpen ? List.of(new ProjectProgram("ferrium-server", "--ferrium-binary")) : List.of();
+    }
+
+    @Override
+    public Optional<Path> programUnderTest(Options options) {
+        return switch (target(options)) {
+            case FERRIUM -> program(options);
+            case ETCD -> options.kv().etcdBinary().or(() -> options.binary(this));
+            default -> options.binary(this);
+        };
+    }
+
+    @Override
     public Optional<ByHand> byHand() {
-        return Optional.of(new KeyValueByHand());
+        return Optional.of(new ByHand(ThisSystem::startByHand, """
+            import systems.*;
+            import systems.kv.*;
+            var client = cluster.client();
+            var faults = new Faults<KvNode>(c, cluster::node, KvNode::stop, KvNode::restart);
+            """));
+    }
+
+    /** Three nodes, or as many as {@code --nodes} says. Ferrium and its reference server get mutual TLS. */
+    private static ByHand.Built<?> startByHand(Case c, boolean withFaults) {
+        int nodes = c.options().nodesOr(3);
+        boolean hasPeers = nodes > 1 && !Topology.of(c, KeyValueServer.class).isOneNode();
+        boolean hasTls = HAVE_FILES.contains(c.options().target(c.header()));
+        return new ByHand.Built<>(KeyValue.cluster(c).nodes(nodes), "KeyValue.cluster(c).nodes(" + nodes + ")")
+                .with(c.options().driver().isPresent(), "anyTopology()", KeyValue::anyTopology)
+                .with(hasTls, "tls(TlsMode.MTLS)", wanted -> wanted.tls(TlsMode.MTLS))
+                .with(withFaults && hasPeers, "links()", KeyValue::links)
+                .with(withFaults && LossyDisks.unavailable(c).isEmpty(), "onLossyDisks()", KeyValue::onLossyDisks)
+                .then("start()", KeyValue::start);
     }
 
     @Override

@@ -114,7 +114,9 @@ final class Processes implements AutoCloseable {
     }
 
     /** Variables of the target would overlay its file, so none is inherited. */
-    static Map<String, String> environment() { return Node.without("FETCHBOX_", Map.of("RUST_LOG", "info")); }
+    static Map<String, String> environment() {
+        return Node.without("FETCHBOX_", Map.of("RUST_LOG", Node.rustLogOr("info")));
+    }
 
     String apiAddress() { return own.getFirst().node(1).address(); }
 

@@ -1,6 +1,6 @@
 package systems.fetchbox;
 
-import java.util.ArrayList;
+import cluster.LossyDisks;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,7 +16,6 @@ import kit.SeededDefect;
 import kit.TestedSystem;
 import systems.FetchBox;
 import systems.products.ReferenceServer;
-import systems.service.ServiceCluster;
 
 /** The crawl pipeline: FetchBox, or its reference server. */
 public final class ThisSystem implements TestedSystem {
@@ -88,24 +87,33 @@ public final class ThisSystem implements TestedSystem {
     }
 
     @Override
+    public Optional<String> builder() {
+        return Optional.of("FetchBox");
+    }
+
+    @Override
     public Optional<ByHand> byHand() {
-        return Optional.of(new ByHand.Of(ThisSystem::startByHand, """
+        return Optional.of(new ByHand(ThisSystem::startByHand, """
             import systems.*;
             import systems.fetchbox.*;
-            var box = c.open(Pipeline.class).getFirst();
+            var box = cluster;
             var origin = Origin.of(c);
             var faults = new Faults<Part>(c, number -> box.parts().get(number - 1), Part::stop, Part::start);
             """));
     }
 
     /** Log, store, API and a worker. */
-    private static String startByHand(Case c) {
-        Pipeline box = FetchBox.pipeline(c).start();
-        List<String> where = new ArrayList<>(box.whereabouts());
-        c.open(ServiceCluster.class).reversed().forEach(own -> where.addAll(own.whereabouts()));
-        var numbers = IntStream.range(0, box.parts().size())
-                .mapToObj(i -> (i + 1) + " " + box.parts().get(i));
-        return ByHand.greeting(where, "box, origin, faults (" + String.join(", ", numbers.toList()) + ")");
+    private static ByHand.Built<?> startByHand(Case c, boolean withFaults) {
+        ByHand.Built<Pipeline> box = new ByHand.Built<>(FetchBox.pipeline(c), "FetchBox.pipeline(c)")
+                .with(withFaults, "links()", FetchBox::links)
+                .with(withFaults && LossyDisks.unavailable(c).isEmpty(), "onLossyDisks()", FetchBox::onLossyDisks)
+                .then("start()", FetchBox::start);
+        List<Part> parts = box.value().parts();
+        c.note("the numbers of faults: "
+                + IntStream.range(0, parts.size())
+                        .mapToObj(i -> (i + 1) + " " + parts.get(i))
+                        .toList());
+        return box;
     }
 
     @Override

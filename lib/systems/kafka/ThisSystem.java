@@ -1,5 +1,6 @@
 package systems.kafka;
 
+import cluster.LossyDisks;
 import driver.LogServer;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -17,9 +18,11 @@ import kit.Repository;
 import kit.SeededDefect;
 import kit.TestedSystem;
 import kit.cli.OptionsShown;
+import kit.program.ProjectProgram;
 import systems.ReplicatedLog;
 import systems.kafka.planted.Defect;
 import systems.own.OwnServer;
+import systems.own.Topology;
 
 /** The replicated log: Apache Kafka, Chronik, or one of your own. */
 public final class ThisSystem implements TestedSystem {
@@ -61,6 +64,7 @@ public final class ThisSystem implements TestedSystem {
                 "--max-nodes",
                 "--base-http-port",
                 "--chronik-binary",
+                "--build-if-missing",
                 "--toxiproxy-bin"));
         return HuntOptions.flagsAnd(flags);
     }
@@ -91,12 +95,30 @@ public final class ThisSystem implements TestedSystem {
     }
 
     @Override
+    public Optional<String> builder() {
+        return Optional.of("ReplicatedLog");
+    }
+
+    @Override
+    public List<ProjectProgram> projectPrograms(Options options) {
+        boolean isOpen = options.targetGiven().orElse(CHRONIK).equals(CHRONIK)
+                && options.chronikBinary().isEmpty()
+                && !options.isGiven("--kafka-version");
+        return isOpen ? List.of(new ProjectProgram("chronik-server", "--chronik-binary")) : List.of();
+    }
+
+    @Override
+    public Optional<Path> programUnderTest(Options options) {
+        return options.chronikBinary()
+                .filter(_ -> target(options).equals(CHRONIK))
+                .or(() -> options.binary(this));
+    }
+
+    @Override
     public Optional<ByHand> byHand() {
-        return Optional.of(new ByHand.Of(ThisSystem::startByHand, """
+        return Optional.of(new ByHand(ThisSystem::startByHand, """
             import systems.*;
             import systems.log.*;
-            var cluster = c.open(LogCluster.class).getFirst();
-            LogNode node(int id) { return cluster.node(id); }
             var topic = cluster.createTopic();
             var producer = cluster.producer();
             var faults = new Faults<LogNode>(c, cluster::node, LogNode::stop, LogNode::restart);
@@ -104,12 +126,14 @@ public final class ThisSystem implements TestedSystem {
     }
 
     /** Three nodes, or as many as {@code --nodes} says. */
-    private static String startByHand(Case c) {
-        var cluster = ReplicatedLog.cluster(c)
-                .nodes(c.options().nodesOr(3))
-                .orOneNode()
-                .start();
-        return ByHand.greeting(cluster.whereabouts(), "cluster, node(1), topic, producer, faults");
+    private static ByHand.Built<?> startByHand(Case c, boolean withFaults) {
+        boolean isOneNode = Topology.of(c, LogServer.class).isOneNode();
+        int nodes = isOneNode ? 1 : c.options().nodesOr(3);
+        return new ByHand.Built<>(ReplicatedLog.cluster(c), "ReplicatedLog.cluster(c)")
+                .then("nodes(" + nodes + ")", wanted -> wanted.nodes(nodes))
+                .with(withFaults && nodes > 1, "links()", ReplicatedLog::links)
+                .with(withFaults && LossyDisks.unavailable(c).isEmpty(), "onLossyDisks()", ReplicatedLog::onLossyDisks)
+                .then("start()", ReplicatedLog::start);
     }
 
     @Override
@@ -122,7 +146,7 @@ public final class ThisSystem implements TestedSystem {
         var header = List.of("//TAGS replication", "//TIMEOUT 300", "//MEMORY_MIB 1250");
         var imports = List.of("systems.ReplicatedLog", "systems.log.Topic");
         return TestedSystem.newCase(header, "org.hamcrest.Matchers.*", imports, """
-            try (var cluster = ReplicatedLog.cluster(c).nodes(3).start()) {
+            try (var cluster = ReplicatedLog.cluster(c).nodes(3).links().start()) { // links() allows partitions
                 Topic topic = cluster.createTopic();
                 c.step("a record is acknowledged", () -> c.check("write.acked", cluster.producer().send(topic, c.bytes(100)).acked(), is(true)));
             }

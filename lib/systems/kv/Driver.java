@@ -16,6 +16,7 @@ import java.util.Set;
 import kit.Case;
 import kit.SetupError;
 import kit.Skipped;
+import kit.program.PinnedBuilds;
 import links.Link;
 import links.Links;
 import systems.log.NodeView;
@@ -26,7 +27,8 @@ import tls.ClientTls;
 public interface Driver extends Processes {
     /** The program of a target. Without one the case is skipped, or under {@code --require-target} an error. */
     static Path program(Case c, Optional<Path> file, String remedy) {
-        if (file.filter(Files::isExecutable).isPresent()) return Program.executable("the program", file.get());
+        if (file.filter(Files::isExecutable).isPresent())
+            return Program.executable("the program", PinnedBuilds.program(file.get(), c.options()));
         String why = file.map(Program::whyNoProgram).orElse(remedy);
         throw c.options().kv().requireTarget() ? new SetupError(why) : new Skipped(why);
     }

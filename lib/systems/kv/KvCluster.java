@@ -224,8 +224,18 @@ public final class KvCluster extends ElectingCluster<KvNode> {
     public Exchange exchange() { return new Exchange(this, waiting); }
 
     @Override public List<String> whereabouts() {
-        String scheme = " " + config.tls().scheme() + "://";
-        return super.whereabouts().stream().map(line -> line.replace(" http://", scheme)).toList();
+        if (driver instanceof HttpDriver)
+            nodes().forEach(node -> node.process().answersCurl(() -> curlArguments(node)));
+        return super.whereabouts();
+    }
+
+    private String curlArguments(KvNode node) {
+        String url = node.httpUrl("/metrics");
+        if (config.certificates().isEmpty()) return "-i " + url;
+        Path folder = c.workspace().newDataFolder(config.name() + "curl");
+        certificates().ofClient().writeTo(folder.resolve("client.crt"), folder.resolve("client.key"));
+        return "-i --cacert " + certificates().files(node.id()).authorities()
+            + " --cert " + folder.resolve("client.crt") + " --key " + folder.resolve("client.key") + " " + url;
     }
 
     /** It was shown to be broken: whether it settles is not waited for. */

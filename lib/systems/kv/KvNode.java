@@ -124,4 +124,10 @@ public final class KvNode extends Machine {
     public void retire() { process().stop(); }
 
     @Override protected void awaitAnswer() { awaitAnswer(cluster.bounds().health()); }
+
+    @Override public String httpUrl(String path) {
+        return clientTls().scheme() + "://" + address(Api.HTTP) + path;
+    }
+
+    @Override protected ClientTls clientTls() { return cluster.config().client(); }
 }

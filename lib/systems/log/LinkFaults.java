@@ -86,6 +86,7 @@ public class LinkFaults extends Network {
 
     @Override
     public void heal() {
+        links(); // a cluster without links says so at once
         release();
         waiting.within("connections-in-time", healBound, () -> {
             String missing = idle.get();

@@ -148,6 +148,9 @@ public class LogCluster extends ElectingCluster<LogNode> {
     /** As {@link #waitForConsensus(Duration, Set)}, of all nodes. */
     public int waitForConsensus(Duration bound) { return waitForConsensus(bound, ids()); }
 
+    /** As {@link #waitForLeader(Duration, Set)}, among the nodes that run. */
+    public int waitForLeader(Duration bound) { return waitForLeader(bound, living()); }
+
     private Seen<Integer> consensus(Set<Integer> among) {
         List<NodeView> seen = among.stream().map(id -> node(id).view()).toList();
         return NodeView.agreed(seen).map(Seen::done).orElse(Seen.notYet(seen.toString()));

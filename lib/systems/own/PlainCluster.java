@@ -7,7 +7,6 @@ import deploy.NodeGroup;
 import deploy.remote.RemoteSite;
 import driver.Server;
 import fault.BreakableNode;
-import hunt.Target;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -24,23 +23,23 @@ public final class PlainCluster extends JudgedCluster {
 
     private final OwnNodes own;
 
-    private PlainCluster(Case c, OwnServer<?> driver, int size, Target.Setup setup) {
+    private PlainCluster(Case c, OwnServer<?> driver, int size, boolean wantsLinks, boolean lossyDisks) {
         super(c, RemoteSite.deployment(c));
         Server server = driver.server();
         List<Integer> ids = IntStream.rangeClosed(1, size).boxed().toList();
         if (ids.isEmpty()) throw new UsageError("a cluster needs a node, and --nodes gives none");
-        boolean links = setup.links() && size > 1;
+        boolean links = wantsLinks && size > 1;
         deployment.allowPrivateNetwork();
         if (links && server.peerPorts().isEmpty()) deployment.requirePrivateNetwork("the driver names no peer ports");
-        deployment.withLinks(links).onLossyDisks(setup.lossyDisks());
+        deployment.withLinks(links).onLossyDisks(lossyDisks);
         own = new OwnNodes(c, deployment, NodeGroup.numbered("", ids), driver);
         ids.forEach(id -> deployment.manage(NodeGroup.NODE, new PlainNode(c, own, id)));
         consistsOf(new Cluster(ids.stream().map(own::process).toList()));
     }
 
     /** Starts the nodes, and waits until each answers. */
-    public static PlainCluster start(Case c, OwnServer<?> driver, int size, Target.Setup setup) {
-        PlainCluster cluster = c.closeAtEnd(new PlainCluster(c, driver, size, setup));
+    public static PlainCluster start(Case c, OwnServer<?> driver, int size, boolean wantsLinks, boolean lossyDisks) {
+        PlainCluster cluster = c.closeAtEnd(new PlainCluster(c, driver, size, wantsLinks, lossyDisks));
         c.setUp(cluster::launch);
         return cluster;
     }

@@ -13,18 +13,18 @@ import kit.SeededDefect;
 public final class ReferenceServer {
     private ReferenceServer() {}
 
-    private static Script script(Repository repository, String system) {
-        return Script.of("reference/" + system + ".java", repository, Map.of());
+    private static String path(String system) {
+        return "reference/" + system + ".java";
     }
 
     /** The words before a node's own arguments. */
     public static List<String> command(Case c, String system) {
-        return script(c.repository(), system).command(Script.A_FEW_USES);
+        return Script.pinned(path(system), c.repository(), c.options()).command(Script.A_FEW_USES);
     }
 
     /** The defects that can be planted in it. @param verb begins its command line, if it has one */
     public static List<SeededDefect> defects(Repository repository, String system, String... verb) {
-        Script script = script(repository, system);
+        Script script = Script.of(path(system), repository, Map.of());
         var line = Stream.of(script.command(), List.of(verb), List.of("--list-defects"))
                 .flatMap(List::stream)
                 .toList();

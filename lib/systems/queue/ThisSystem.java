@@ -3,6 +3,9 @@ package systems.queue;
 import driver.QueueServer;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import kit.ByHand;
+import kit.Case;
 import kit.NumberRange;
 import systems.own.DrivenSystem;
 import systems.own.Planted;
@@ -26,6 +29,29 @@ public final class ThisSystem extends DrivenSystem<QueueServer> {
     @Override
     protected List<Planted> planted() {
         return Defects.ALL;
+    }
+
+    @Override
+    public Optional<String> builder() {
+        return Optional.of("Queues");
+    }
+
+    @Override
+    public Optional<ByHand> byHand() {
+        return Optional.of(new ByHand(ThisSystem::startByHand, """
+            import driver.QueueServer.*;
+            import systems.queue.*;
+            var queues = cluster;
+            var client = cluster.client();
+            """));
+    }
+
+    private static ByHand.Built<?> startByHand(Case c, boolean withFaults) {
+        if (!withFaults) return new ByHand.Built<>(Queues.start(c), "Queues.start(c)");
+        Queues queues = Queues.start(c, Queues.Need.AVAILABLE_FAULTS);
+        if (!queues.deployment().hasLinks())
+            c.note("the nodes have no links, so only client.cut() and client.silence() break the network");
+        return new ByHand.Built<>(queues, "Queues.start(c, Queues.Need.AVAILABLE_FAULTS)");
     }
 
     @Override

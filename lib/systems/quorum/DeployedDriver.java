@@ -2,10 +2,11 @@ package systems.quorum;
 
 import cluster.Node;
 import deploy.Deployment;
+import deploy.Network;
 import java.nio.file.Path;
 import java.util.List;
 import kit.Case;
-import kit.NoWitness;
+import kit.SetupError;
 import links.Link;
 import links.Links;
 
@@ -45,7 +46,7 @@ public abstract class DeployedDriver implements Processes {
 
     public Links links() {
         if (links != null) return links;
-        throw new NoWitness("the cluster has no links that could be broken; a case asks for them by links()");
+        throw new SetupError(Network.NO_LINKS);
     }
 
     /** Closes the links. */

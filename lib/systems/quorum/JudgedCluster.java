@@ -81,6 +81,11 @@ public abstract class JudgedCluster implements Deployed, AutoCloseable, Running 
     }
 
     @Override
+    public boolean hasEnded() {
+        return closed;
+    }
+
+    @Override
     public void close() {
         boolean first = !judged && !deployment.isJudged();
         judged = true;

@@ -252,7 +252,8 @@ public final class Rimio {
      * gets one root certificate: Rimio reads those of the system for 0.2 s, and all else of its start takes 0.015 s.
      */
     private Map<String, String> environment(RimioConfig.Member member, String yaml) {
-        var all = new HashMap<>(Map.of("RUST_LOG", profile.rustLog(), "TMPDIR", member.disk().getParent().toString()));
+        var all = new HashMap<>(Map.of("RUST_LOG", Node.rustLogOr(profile.rustLog())));
+        all.put("TMPDIR", member.disk().getParent().toString());
         if (!yaml.matches("(?s).*(https|rediss)://.*"))
             all.put("SSL_CERT_FILE", c.repository().root().resolve("lib/systems/rimio/one-root.pem").toString());
         return Node.without(profile.environmentPrefix(), all);

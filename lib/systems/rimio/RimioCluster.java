@@ -25,6 +25,7 @@ import kit.SetupError;
 import kit.Together;
 import kit.Unchecked;
 import kit.text.Json;
+import redis.clients.jedis.Jedis;
 import systems.log.Breakable;
 import systems.log.LinkFaults;
 import systems.quorum.JudgedCluster;
@@ -80,6 +81,9 @@ public final class RimioCluster extends JudgedCluster implements Breakable {
     public Profile profile() { return profile; }
 
     public RedisStore redis() { return redis; }
+
+    /** A Jedis connection to the Redis that holds the registry. It is closed at the end of the case. */
+    public Jedis jedis() { return c.closeAtEnd(redis.connect()); }
 
     /** The archive of a cluster that was made with one. */
     public RedisArchive archive() { return archive.orElseThrow(() -> new SetupError("this cluster has no archive: Rimio.archive(prefix) gives it one")); }

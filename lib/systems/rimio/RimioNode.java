@@ -21,6 +21,7 @@ import java.util.stream.Stream;
 import kit.Case;
 import kit.SetupError;
 import kit.Unchecked;
+import software.amazon.awssdk.services.s3.S3Client;
 import systems.s3.S3Bucket;
 import systems.s3.S3Sdk;
 
@@ -51,6 +52,7 @@ public final class RimioNode extends BreakableNode {
         this.member = member;
         this.configFile = configFile;
         this.line = line;
+        process.answersCurl(() -> "-i " + httpUrl("/health"));
         connect();
     }
 
@@ -206,8 +208,15 @@ public final class RimioNode extends BreakableNode {
 
     /** The S3 gateway as an ordinary client sees it: an AWS SDK with its default settings. */
     public S3Sdk sdk() {
-        if (sdk == null) sdk = new S3Sdk(id(), new S3Bucket("http://" + address(), "", "us-east-1", "any", "unchecked"), c.trail());
+        if (sdk == null) sdk = newSdk();
         return sdk;
+    }
+
+    /** The AWS SDK's own client for this node. It outlasts restarts, and is closed at the end of the case. */
+    public S3Client s3Client() { return c.closeAtEnd(newSdk()).client(); }
+
+    private S3Sdk newSdk() {
+        return new S3Sdk(id(), new S3Bucket(httpUrl(""), "", "us-east-1", "any", "unchecked"), c.trail());
     }
 
     /** This replica of a slot as its heal routes tell it. */

@@ -1,5 +1,6 @@
 package systems.rimio;
 
+import cluster.LossyDisks;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -15,11 +16,15 @@ import kit.Repository;
 import kit.SeededDefect;
 import kit.TestedSystem;
 import kit.TestedSystems;
+import kit.UsageError;
+import kit.program.ProjectProgram;
 import systems.products.ReferenceServer;
 
 /** The object store: Rimio, its older name Amberio, and whoever else keeps docs/contracts/object-store.md. */
 public final class ThisSystem implements TestedSystem {
     private static final String LEDGER = ".yaml";
+    private static final String RIMIO = "rimio";
+    private static final String AMBERIO = "amberio";
 
     @Override
     public String kind() {
@@ -100,27 +105,62 @@ public final class ThisSystem implements TestedSystem {
     }
 
     @Override
+    public Optional<String> builder() {
+        return Optional.of("Rimio");
+    }
+
+    /** The target or the profile chooses between the two, if one is given. */
+    @Override
+    public List<ProjectProgram> projectPrograms(Options options) {
+        if (options.isGiven("--profile")) {
+            String name = options.profile().equals(AMBERIO) ? AMBERIO : RIMIO;
+            boolean isMeant = options.targetGiven().orElse(name).startsWith(name);
+            return isMeant ? List.of(new ProjectProgram(name, "--binary")) : List.of();
+        }
+        return Stream.of(
+                        new ProjectProgram(RIMIO, "--binary"),
+                        new ProjectProgram(AMBERIO, "--binary", Map.of("--profile", AMBERIO)))
+                .filter(program -> options.targetGiven().orElse(program.name()).equals(program.name()))
+                .toList();
+    }
+
+    /** Refuses a product's name for the reference server, and names the variables of the other profile. */
+    @Override
+    public Optional<String> announcement(Options options) {
+        String target = options.target();
+        if (options.binary(this).isEmpty() && (target.equals(RIMIO) || target.equals(AMBERIO)))
+            throw new UsageError("--target " + target + " needs its program: give --binary FILE, or run in a project"
+                    + " that has target/release/" + target);
+        List<String> ignored = options.profile().equals(AMBERIO)
+                ? List.of()
+                : System.getenv().keySet().stream()
+                        .filter(name -> name.startsWith("AMBERIO_"))
+                        .sorted()
+                        .toList();
+        return Optional.of("Ignored without --profile amberio: " + String.join(", ", ignored))
+                .filter(_ -> !ignored.isEmpty());
+    }
+
+    @Override
     public Optional<ByHand> byHand() {
-        return Optional.of(new ByHand.Of(ThisSystem::startByHand, """
+        return Optional.of(new ByHand(ThisSystem::startByHand, """
             import systems.redis.*;
             import systems.rimio.*;
-            var cluster = c.open(RimioCluster.class).getFirst();
-            RimioNode node(int number) { return cluster.node(number); }
-            var s3 = node(1).s3();
-            var blobs = node(1).blobs();
+            var s3 = cluster.node(1).s3();
+            var blobs = cluster.node(1).blobs();
             var redis = cluster.redis();
             var faults = new Faults<RimioNode>(c, cluster::node, RimioNode::stop, RimioNode::start);
             """));
     }
 
     /** Three nodes, or as many as {@code --nodes} says, that acknowledge a write when two have it. */
-    private static String startByHand(Case c) {
+    private static ByHand.Built<?> startByHand(Case c, boolean withFaults) {
         int nodes = c.options().nodesOr(3);
-        var cluster = Rimio.cluster(c)
-                .nodes(nodes)
-                .minWriteReplicas(Math.min(2, nodes))
-                .start();
-        return ByHand.greeting(cluster.whereabouts(), "cluster, node(1), s3, blobs, redis, faults");
+        return new ByHand.Built<>(Rimio.cluster(c).nodes(nodes), "Rimio.cluster(c).nodes(" + nodes + ")")
+                .with(nodes > 1, "minWriteReplicas(2)", wanted -> wanted.minWriteReplicas(2))
+                .with(withFaults && nodes > 1, "links()", Rimio::links)
+                .with(withFaults && LossyDisks.unavailable(c).isEmpty(), "onLossyDisks()", Rimio::onLossyDisks)
+                .then("start()", Rimio::start);
     }
 
     @Override

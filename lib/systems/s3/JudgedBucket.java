@@ -40,7 +40,7 @@ import software.amazon.awssdk.services.s3.model.PutObjectResponse;
  * A bucket of one case on the S3 server that is judged, and the words by which the case asks it: by the AWS SDK with its default settings, and by signed
  * requests for what an SDK would not send. Under {@code --s3-bucket} it is a corner of that bucket, so that keys are named by {@link #key}.
  */
-public final class JudgedBucket implements Deployed {
+public final class JudgedBucket implements Deployed, Running, AutoCloseable {
     /** Begins the name of whatever a case makes. */
     static final String OURS = "casebook-";
 
@@ -126,7 +126,23 @@ public final class JudgedBucket implements Deployed {
         toBeRemoved(c, server, bucket, prefix);
         if (!given) c.settingUp(() -> create(bucket));
         c.served();
-        return new JudgedBucket(c, server, bucket, prefix);
+        return c.closeAtEnd(new JudgedBucket(c, server, bucket, prefix));
+    }
+
+    /** Its server lists itself. */
+    @Override
+    public List<String> whereabouts() {
+        return List.of("bucket " + bucket.name() + " at " + bucket.endpoint());
+    }
+
+    @Override
+    public void close() {
+        // its clients and its server are closed by the case
+    }
+
+    /** The AWS SDK's own client, set up for this server. It is closed at the end of the case. */
+    public S3Client s3Client() {
+        return S3Sdk.of(c, bucket).client();
     }
 
     /** What is on a server that Casebook started goes with it. */

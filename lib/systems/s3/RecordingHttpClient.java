@@ -20,6 +20,9 @@ import software.amazon.awssdk.http.SdkHttpFullResponse;
 /** The HTTP client below an SDK. Every exchange is told to a listener, whose answer the SDK gets, and is kept for whoever judges the call. */
 record RecordingHttpClient(String name, SdkHttpClient http, Listener listener, ThreadLocal<List<Reply>> replies)
         implements SdkHttpClient {
+    /** More than the attempts of one call. Nobody takes the replies of a case that calls the SDK itself. */
+    private static final int MOST_KEPT = 1000;
+
     /** Replies are kept by thread: an SDK call sends from the thread that makes it. */
     RecordingHttpClient(String name, SdkHttpClient http, Listener listener) {
         this(name, http, listener, ThreadLocal.withInitial(ArrayList::new));
@@ -72,6 +75,7 @@ record RecordingHttpClient(String name, SdkHttpClient http, Listener listener, T
             List<Reply> said = replies.get();
             if (!said.isEmpty() && S3Bucket.isPutOff(said.getLast())) said.removeLast();
             said.add(told);
+            if (said.size() > MOST_KEPT) said.removeFirst();
             return passedOn(told, response.responseBody().isPresent());
         } catch (IOException e) {
             listener.failed(RequestOutcome.of(e), asked + " -> no answer: " + e);

@@ -122,6 +122,11 @@ public final class S3Sdk implements AutoCloseable {
         return builder.tlsTrustManagersProvider(() -> trusted).build();
     }
 
+    /** The SDK's own client. Its calls throw as usual, and are in the log of the case. */
+    public S3Client client() {
+        return client;
+    }
+
     /** Any call of the SDK, such as {@code s3 -> s3.headBucket(r -> r.bucket("b"))}. */
     public <T> SdkAnswer<T> ask(Function<S3Client, T> call) {
         exchanges.take();

@@ -115,6 +115,7 @@ record S3Start(Case c, S3Product product, Optional<Path> binary) {
     }
 
     private ServedS3 served(Node node, S3Place place, S3Bucket keys) {
+        node.answersCurl(() -> "-i http://" + node.address() + "/");
         return new ServedS3(node, place, new Strays(product.strays(place)), keys.by("http://" + node.address()));
     }
 

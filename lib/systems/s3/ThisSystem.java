@@ -1,9 +1,12 @@
 package systems.s3;
 
+import cluster.LossyDisks;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import kit.ByHand;
+import kit.Case;
 import kit.HuntOptions;
 import kit.NumberRange;
 import kit.Options;
@@ -117,6 +120,29 @@ public final class ThisSystem implements TestedSystem {
                 c.check("get.whole-body", s3.get("a").value(ResponseBytes::asByteArray), sameBytes(body));
             });
             """);
+    }
+
+    @Override
+    public Optional<String> builder() {
+        return Optional.of("JudgedBucket");
+    }
+
+    @Override
+    public Optional<ByHand> byHand() {
+        return Optional.of(new ByHand(ThisSystem::startByHand, """
+            import systems.s3.*;
+            var s3 = cluster;
+            """));
+    }
+
+    /** A bucket, whose links are those of its clients. */
+    private static ByHand.Built<?> startByHand(Case c, boolean withFaults) {
+        if (!withFaults) return new ByHand.Built<>(JudgedBucket.of(c), "JudgedBucket.of(c)");
+        boolean isLossy = LossyDisks.unavailable(c).isEmpty();
+        return new ByHand.Built<>(
+                LinkedBucket.of(c, isLossy ? JudgedBucket.onLossyDisk(c) : JudgedBucket.alone(c))
+                        .bucket(),
+                "LinkedBucket.of(c, JudgedBucket." + (isLossy ? "onLossyDisk" : "alone") + "(c)).bucket()");
     }
 
     @Override

@@ -1,11 +1,16 @@
 package systems.sql;
 
+import cluster.LossyDisks;
 import driver.SqlServer;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import kit.ByHand;
+import kit.Case;
 import kit.HuntOptions;
 import kit.NumberRange;
 import kit.Options;
@@ -78,6 +83,28 @@ public final class ThisSystem implements TestedSystem {
     @Override
     public List<SeededDefect> defects(Repository repository) {
         return SqlDefect.all(name());
+    }
+
+    @Override
+    public Optional<String> builder() {
+        return Optional.of("SqlCluster");
+    }
+
+    @Override
+    public Optional<ByHand> byHand() {
+        return Optional.of(new ByHand(ThisSystem::startByHand, """
+            import systems.sql.*;
+            """));
+    }
+
+    private static ByHand.Built<?> startByHand(Case c, boolean withFaults) {
+        List<SqlCluster.Need> needs = new ArrayList<>();
+        if (withFaults) needs.add(SqlCluster.Need.AVAILABLE_LINKS);
+        if (withFaults && LossyDisks.unavailable(c).isEmpty()) needs.add(SqlCluster.Need.LOSSY_DISKS);
+        String arguments =
+                needs.stream().map(need -> ", SqlCluster.Need." + need).collect(Collectors.joining());
+        return new ByHand.Built<>(
+                SqlCluster.start(c, needs.toArray(SqlCluster.Need[]::new)), "SqlCluster.start(c" + arguments + ")");
     }
 
     @Override

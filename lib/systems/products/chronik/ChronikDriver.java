@@ -27,6 +27,7 @@ import kit.Skipped;
 import kit.Together;
 import kit.Unchecked;
 import kit.UsageError;
+import kit.program.PinnedBuilds;
 import links.Link;
 import systems.log.Capability;
 import systems.log.ClusterConfig;
@@ -52,6 +53,7 @@ public final class ChronikDriver extends DeployedDriver implements Driver {
         addresses = c.closeAtEnd(made.addresses());
         files = made;
         binary = Program.executable("Chronik's binary", c.options().chronikBinary().or(c.options()::binary)
+            .map(file -> PinnedBuilds.program(file, c.options()))
             .orElseThrow(() -> new Skipped("no Chronik binary; give --binary FILE or CHRONIK_BIN")));
         if (!c.options().defects().isEmpty()) throw new UsageError("--defect: the target chronik has none");
         deployment.requireIsolation("Chronik listens on all interfaces");
@@ -66,7 +68,7 @@ public final class ChronikDriver extends DeployedDriver implements Driver {
         Path file = Unchecked.get(() -> Files.writeString(shown(name + ".toml"), toml));
         var line = List.of(binary.toAbsolutePath().toString(), "start", "--config", file.toString(), "--bind",
             "127.0.0.1", "--disable-hot-text");
-        var environment = Node.without("CHRONIK_", Map.of("RUST_LOG", "info", "NO_COLOR", "1"));
+        var environment = Node.without("CHRONIK_", Map.of("RUST_LOG", Node.rustLogOr("info"), "NO_COLOR", "1"));
         return Launch.of(line).onPorts(addresses.boundBy(id)).withEnvironment(environment);
     }
 

@@ -1,0 +1,2 @@
+/** Stops a running case for a person or a debugger, with its deadlines standing still. */
+package kit.pause;
