@@ -190,8 +190,8 @@ public final class RimioCluster extends JudgedCluster implements Breakable {
 
     /** Waits until every living node sees exactly the living nodes as healthy members and resolves a slot. */
     public void awaitReady() {
-        processes.requireAlive(); // a node that has ended already would else be taken for one that should not run
         List<RimioNode> living = nodes.stream().filter(RimioNode::isAlive).toList();
+        processes.requireAlive(); // a node that has ended already would else be taken for one that should not run
         c.setUp(() -> Together.each(living, node -> awaitReady(node, living)));
     }
 
