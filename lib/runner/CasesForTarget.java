@@ -61,7 +61,7 @@ record CasesForTarget(RunOptions asked, TargetValidator judged, boolean toRun, P
         return left;
     }
 
-    /** What these cases test, in words; empty if they are of no known system. */
+    /** Names the programs that these cases test. The result is empty if the cases belong to no known system. */
     static Optional<String> tested(List<CaseFile> files, Options options) {
         return Optional.of(ProgramsUnderTest.names(systems(files), options)).filter(names -> !names.isEmpty());
     }

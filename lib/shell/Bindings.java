@@ -68,7 +68,7 @@ public record Bindings(Case c, List<?> clusters, String script) {
                 || (!wildcard.equals(line) && all.contains(wildcard));
     }
 
-    /** What follows {@code c} and the clusters. */
+    /** The declarations that the shell runs after it has declared {@code c} and the clusters. */
     private List<String> declarations() {
         Stream<String> node = clusters.stream().limit(1).map(cluster -> {
             Class<?> type = Unchecked.get(() -> cluster.getClass().getMethod("node", int.class))

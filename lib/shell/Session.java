@@ -22,7 +22,7 @@ record Session(Bindings bindings, Optional<CaseSaver> saver) {
     private static final int USUAL_COLUMNS = 80;
     private static final int USUAL_ROWS = 24;
 
-    /** What the lines print goes to the terminal, too, also from a worker. */
+    /** Runs the prompt. The output of the typed lines reaches the terminal even when the case runs in a worker. */
     void run(String greeting, Terminal terminal) throws Exception {
         var tool = JavaShellToolBuilder.builder().interactiveTerminal(true);
         int columns = terminal.columns();

@@ -25,7 +25,7 @@ final class ShellConsole implements Case.Host {
 
     PrintStream out() { return out; }
 
-    /** From now on, a new start on a private network would lose the person's lines. */
+    /** Notes that the prompt is open. A restart on a private network would now lose the typed lines. */
     void promptOpens() { hasPrompt = true; }
 
     @Override public Header header() { return header; }

@@ -79,7 +79,7 @@ final class ShellInput extends InputStream {
         return text.lastIndexOf(PASTE_BEGINS) > text.lastIndexOf(PASTE_ENDS);
     }
 
-    /** What JShell is still to read of the line. */
+    /** Ends the current line, and returns the text that JShell has yet to read. */
     private String endOfLine(char enter) {
         String text = line.toString(StandardCharsets.UTF_8);
         line.reset();

@@ -20,7 +20,7 @@ public record ToxicSpec(String name, String type, String stream, Map<String, Lon
         return ToxicDirection.valueOf(stream.toUpperCase(Locale.ROOT));
     }
 
-    /** What it does to the bytes of its stream. @throws IllegalArgumentException for a type that is not built in */
+    /** The toxic's effects on its stream. @throws IllegalArgumentException for a type that is not built in */
     Effects effects() {
         return switch (type) {
             case "latency" -> Effects.delay(attributes.get("latency"), attributes.getOrDefault("jitter", 0L));

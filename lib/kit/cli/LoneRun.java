@@ -7,7 +7,7 @@ import java.util.Optional;
 import kit.TextFile;
 import kit.Unchecked;
 
-/** What {@code why} needs beside the result of a case that was started alone, and so has written no reports. */
+/** Supplies the data that {@code why} needs for a case that ran without the runner, and so wrote no reports. */
 public record LoneRun(Path caseFile, String again) {
     private static final String FILE = ".alone";
 

@@ -36,7 +36,7 @@ public final class StatusLine {
         return text != null;
     }
 
-    /** While it is hidden, the terminal belongs to somebody else, and nothing is printed. */
+    /** Hides or shows the status line. A hidden line prints nothing, so that a prompt can use the terminal. */
     public synchronized void hide(boolean hide) {
         if (!shown.isEmpty()) out.print(CLEAR);
         out.flush();

@@ -44,8 +44,9 @@ public final class PinnedBuilds implements AutoCloseable {
         Path copy = placeOf(program, folder);
         Files.createDirectories(copy.getParent());
         Files.copy(program, copy, StandardCopyOption.REPLACE_EXISTING);
-        for (Path sibling : Leftovers.entries(program.toAbsolutePath().getParent())) // such as its libraries
-        Unchecked.quietly(() -> Files.createSymbolicLink(copy.resolveSibling(sibling.getFileName()), sibling));
+        for (Path sibling : Leftovers.entries(program.toAbsolutePath().getParent())) { // such as its libraries
+            Unchecked.quietly(() -> Files.createSymbolicLink(copy.resolveSibling(sibling.getFileName()), sibling));
+        }
         return Files.isExecutable(copy); // the disk may be mounted noexec
     }
 

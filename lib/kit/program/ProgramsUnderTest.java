@@ -93,7 +93,7 @@ public final class ProgramsUnderTest {
             throw new UsageError(flag + " " + file + " is a folder");
     }
 
-    /** What the cases of these systems test, in words; the user's own programs come first. */
+    /** Names the programs under test for these systems, with the user's own programs first. */
     public static String names(List<TestedSystem> systems, Options options) {
         Stream<String> programs = systems.stream()
                 .flatMap(system -> system.programUnderTest(options).stream())

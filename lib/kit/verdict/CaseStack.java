@@ -16,7 +16,7 @@ public record CaseStack(Path caseFile) {
     private static final List<String> NETWORK_CODE =
             List.of("sun.net.www.", "jdk.internal.net.", "okhttp3.internal.", "sun.nio.ch.Socket", "java.net.Socket");
     private static final int MOST_LINES = 40;
-    /** Of an exception's first frames, so many are shown even if they are the kit's. */
+    /** The number of frames at the top of a stack trace that are shown even if they belong to the kit. */
     private static final int THROWING_FRAMES = 3;
 
     /**

@@ -20,7 +20,7 @@ import software.amazon.awssdk.http.SdkHttpFullResponse;
 /** The HTTP client below an SDK. Every exchange is told to a listener, whose answer the SDK gets, and is kept for whoever judges the call. */
 record RecordingHttpClient(String name, SdkHttpClient http, Listener listener, ThreadLocal<List<Reply>> replies)
         implements SdkHttpClient {
-    /** More than the attempts of one call. Nobody takes the replies of a case that calls the SDK itself. */
+    /** The limit on kept replies, which pile up if a case calls the SDK directly. It exceeds one call's attempts. */
     private static final int MOST_KEPT = 1000;
 
     /** Replies are kept by thread: an SDK call sends from the thread that makes it. */
