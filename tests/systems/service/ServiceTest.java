@@ -123,10 +123,11 @@ class ServiceTest {
                     .upgradable()
                     .start()
                     .node(1);
-            node.upgrade();
             Path ran = c.workspace().dataFolder().resolve("node/ran");
+            c.requireWithin(Duration.ofSeconds(30), "old.ran", () -> ran.toFile().length(), greaterThan(0L));
+            node.upgrade();
             c.checkWithin(
-                    Duration.ofSeconds(5), "both.ran", () -> lines(ran), is(List.of(releases.get(1), releases.get(0))));
+                    Duration.ofSeconds(30), "both.ran", () -> lines(ran), is(List.of(releases.get(1), releases.get(0))));
         });
         assertThat(result.reason(), result.verdict(), is(Verdict.PASS));
     }
