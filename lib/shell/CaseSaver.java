@@ -14,7 +14,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
-import jdk.jshell.Snippet;
 import kit.Case;
 import kit.TextFile;
 import kit.cli.CommandText;
@@ -74,21 +73,21 @@ final class CaseSaver {
         var lines = WorkedSnippets.of(snippets, SnippetExecution.outcomes());
         Files.createDirectories(file.getParent());
         written.add(file);
-        Optional<String> error = write(file, lines.worked(), false);
-        if (error.isPresent()) error = write(file, lines.worked(), true);
-        String leftOut = lines.leftOut().stream()
-                .map(it -> "Left out, as it threw or was replaced: "
+        Optional<String> error = write(file, lines, false);
+        if (error.isPresent()) error = write(file, lines, true);
+        String comments = lines.thrown().stream()
+                .map(it -> "Saved as a comment, since it threw: "
                         + it.source().lines().findFirst().orElse("") + "\n")
                 .collect(Collectors.joining());
         String command = CommandText.aCase(file, !file.startsWith(c.repository().cases()));
-        return leftOut + "Saved " + CommandText.path(file)
+        return comments + "Saved " + CommandText.path(file)
                 + error.map(", but it needs an edit: "::concat)
                         .orElse(". Run it: "
                                 + FailureText.again(command, 0, c.options().flagsGiven()));
     }
 
     /** Returns the compiler's errors. */
-    private Optional<String> write(Path file, List<Snippet> snippets, boolean usesFields) throws IOException {
+    private Optional<String> write(Path file, WorkedSnippets snippets, boolean usesFields) throws IOException {
         var template = new CaseTemplate(file, c.repository());
         String header =
                 template.header(DESCRIPTION, template.className(), c.header().system());

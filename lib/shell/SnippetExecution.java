@@ -27,7 +27,7 @@ public final class SnippetExecution extends LocalExecutionControlProvider {
 
     private record Snippet(Method method, Thread caller) {}
 
-    /** Whether each call of the open shell has returned, in their order. */
+    /** Whether each call of the open shell has returned or has failed a check, in their order. */
     static List<Boolean> outcomes() {
         return List.copyOf(OUTCOMES);
     }
@@ -51,12 +51,21 @@ public final class SnippetExecution extends LocalExecutionControlProvider {
             @Override
             protected String invoke(Method method) throws Exception {
                 current = new Snippet(method, Thread.currentThread());
-                OUTCOMES.add(false);
-                String value = super.invoke(SnippetExecution.class.getMethod("runOnceJoined"));
-                OUTCOMES.set(OUTCOMES.size() - 1, true);
-                return value;
+                int failedChecks = failedChecks();
+                boolean hasReturned = false;
+                try {
+                    String value = super.invoke(SnippetExecution.class.getMethod("runOnceJoined"));
+                    hasReturned = true;
+                    return value;
+                } finally {
+                    OUTCOMES.add(hasReturned || failedChecks() > failedChecks);
+                }
             }
         };
+    }
+
+    private static int failedChecks() {
+        return Bindings.open().c().unexpected().size();
     }
 
     /** The engine calls this on the snippet's thread. */

@@ -2,8 +2,10 @@ package shell;
 
 import java.util.ArrayList;
 import java.util.Iterator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import jdk.jshell.JShell;
 import jdk.jshell.Snippet;
 import jdk.jshell.SnippetEvent;
@@ -14,13 +16,13 @@ import jdk.jshell.spi.ExecutionEnv;
 import kit.os.ClassPath;
 
 /**
- * Finds the snippets of a shell that compiled, and ran without an exception. A second JShell compiles them again. It
+ * Finds the snippets of a shell that compiled, and those among them that threw. A second JShell compiles them again. It
  * runs nothing, but meets the same calls in the same order as the first one, whose outcomes it is given.
  */
 final class WorkedSnippets implements ExecutionControlProvider {
     private final Iterator<Boolean> outcomes;
-    private final List<Snippet> worked = new ArrayList<>();
-    private final List<Snippet> leftOut = new ArrayList<>();
+    private final List<Snippet> compiled = new ArrayList<>();
+    private final Set<Snippet> thrown = new LinkedHashSet<>();
     private boolean hasThrown;
 
     private WorkedSnippets(List<Boolean> outcomes) {
@@ -31,7 +33,7 @@ final class WorkedSnippets implements ExecutionControlProvider {
      * Sorts the snippets of one shell.
      *
      * @param saved the file of {@code /save -all}
-     * @param outcomes whether each call of the first shell returned
+     * @param outcomes whether each call of the first shell worked
      */
     static WorkedSnippets of(String saved, List<Boolean> outcomes) {
         var snippets = new WorkedSnippets(outcomes);
@@ -43,13 +45,13 @@ final class WorkedSnippets implements ExecutionControlProvider {
     }
 
     /** In their order. */
-    List<Snippet> worked() {
-        return worked;
+    List<Snippet> compiled() {
+        return compiled;
     }
 
-    /** Those that compiled, and then threw or were replaced by a later definition. */
-    List<Snippet> leftOut() {
-        return leftOut;
+    /** Those that ended with an exception, and failed no check. */
+    Set<Snippet> thrown() {
+        return thrown;
     }
 
     private void replay(JShell shell, String saved) {
@@ -65,10 +67,8 @@ final class WorkedSnippets implements ExecutionControlProvider {
                     : evaluate(shell, source.toString().strip()) - 1;
             source.setLength(0);
         }
-        worked.stream()
-                .filter(it -> it.kind() != Snippet.Kind.VAR && shell.status(it) != Snippet.Status.VALID)
-                .forEach(leftOut::add);
-        worked.removeAll(leftOut);
+        // these refer to a name that was never declared
+        compiled.removeIf(it -> shell.status(it).isActive() && shell.status(it) != Snippet.Status.VALID);
     }
 
     /** Returns the number of its snippets. */
@@ -78,7 +78,10 @@ final class WorkedSnippets implements ExecutionControlProvider {
                 .filter(event -> event.causeSnippet() == null)
                 .map(SnippetEvent::snippet)
                 .toList();
-        made.stream().filter(it -> shell.status(it).isActive()).forEach((hasThrown ? leftOut : worked)::add);
+        List<Snippet> active =
+                made.stream().filter(it -> shell.status(it).isActive()).toList();
+        compiled.addAll(active);
+        if (hasThrown) thrown.addAll(active);
         return made.size();
     }
 

@@ -49,7 +49,7 @@ class SavedSessionTest {
                     .enter("save " + taken)
                     .await("exists already")
                     .enter("save " + file + "x\u007f")
-                    .await("Left out, as it threw or was replaced: node(99).kill()")
+                    .await("Saved as a comment, since it threw: node(99).kill()")
                     .await("Run it: ")
                     .await("jshell> ")
                     .type("\u0004");
@@ -57,10 +57,37 @@ class SavedSessionTest {
             assertThat(terminal.screen(), containsString("PASS"));
         }
         assertThat(Files.readString(taken), is("mine"));
-        assertThat(Files.readString(file), allOf(not(containsString("node(99)")), not(containsString("misspelt"))));
+        assertThat(Files.readString(file), allOf(containsString("// This threw in the shell: node(99)"), not(containsString("misspelt"))));
         ChildProcess.Said run = ChildProcess.run(runAll(file.toString()));
         assertThat(run.text(), run.exitCode(), is(0));
         Files.writeString(file, Files.readString(file).replace("cluster.network().isolate(1);", ""));
         assertThat(ChildProcess.run(runAll(file.toString())).text(), containsString("FAIL cut_off/cut.is-refused"));
+    }
+
+    @Test
+    void aSavedCaseFailsTheChecksThatTheShellFailed() throws Exception {
+        Path file = folder.resolve("versions.java");
+        Path lines = Files.writeString(folder.resolve("lines"), """
+            int limit() { return 1; }
+            int twice() { return 2 * limit(); }
+            record Pair(int first) {}
+            Pair pair = new Pair(twice());
+            c.check("old.is-4", pair.first(), is(4));
+            int limit() { return 2; }
+            record Pair(int first, int second) {}
+            Pair pair = new Pair(twice(), limit());
+            c.check("new.is-4", pair.first(), is(4));
+            c.require("required.is-3", limit(), is(3));
+            save %s
+            """.formatted(file));
+        ChildProcess.Said shell =
+                ChildProcess.run(runAll("shell", "object-store", "--nodes", "1").redirectInput(lines.toFile()));
+        assertThat(shell.text(), containsString("Run it: "));
+        assertThat(
+                ChildProcess.run(runAll(file.toString())).text(),
+                allOf(
+                        containsString("versions/old.is-4"),
+                        not(containsString("versions/new.is-4")),
+                        containsString("stopped at versions/required.is-3")));
     }
 }
