@@ -5,13 +5,11 @@
 //MAIN ClientLibraries
 //DEPS ../lib/Casebook.java
 //SYSTEM object-store
-//TAGS quick
 
 import static org.hamcrest.Matchers.*;
 
 import eu.rekawek.toxiproxy.model.ToxicDirection;
 import kit.Case;
-import okhttp3.Request;
 import software.amazon.awssdk.core.sync.RequestBody;
 import systems.rimio.Rimio;
 
@@ -24,14 +22,16 @@ class ClientLibraries {
         var cluster = Rimio.cluster(c).nodes(3).minWriteReplicas(2).links().start();
         var toxiproxy = cluster.network().toxiproxy(); // a ToxiproxyClient
         for (String proxy : cluster.network().proxiesAround(3))
-            toxiproxy.getProxy(proxy).toxics().latency("slow", ToxicDirection.DOWNSTREAM, 100);
+            toxiproxy.getProxy(proxy).toxics().latency("slow", ToxicDirection.DOWNSTREAM, 500);
         c.step("an object is put on node 1, and read on node 3", () -> {
             var s3 = cluster.node(1).s3Client(); // an S3Client
             var put = s3.putObject(r -> r.bucket("photos").key("cat.txt"), RequestBody.fromString("meow"));
-            var get = new Request.Builder().url(cluster.node(3).httpUrl("/photos/cat.txt"));
+            var get = new okhttp3.Request.Builder().url(cluster.node(3).httpUrl("/photos/cat.txt"));
             try (var response = cluster.node(3).okHttp().newCall(get.build()).execute()) { // an OkHttpClient
                 c.check("get.has-the-body", response.body().string(), containsString("meow"));
                 c.check("get.has-the-etag", response.header("etag"), is(put.eTag()));
+                long tookMs = response.receivedResponseAtMillis() - response.sentRequestAtMillis();
+                c.check("get.waits-for-a-slow-link", tookMs, greaterThanOrEqualTo(500L));
             }
         });
         var records = cluster.jedis().keys("*:" + cluster.config().namespace() + ":nodes:*"); // a Jedis

@@ -5,9 +5,11 @@ import java.net.Proxy;
 import java.net.http.HttpHeaders;
 import java.time.Duration;
 import kit.verdict.RequestOutcome;
+import okhttp3.Headers;
 import okhttp3.Interceptor;
 import okhttp3.OkHttpClient;
 import okhttp3.Response;
+import okhttp3.ResponseBody;
 import tls.ClientTls;
 
 /** OkHttp for a case that calls it itself: with its usual behavior, but without a proxy, and with a log. */
@@ -44,11 +46,23 @@ public final class OkHttpClients {
                     : new byte[0];
             var headers = HttpHeaders.of(response.headers().toMultimap(), (_, _) -> true);
             long tookMs = response.receivedResponseAtMillis() - response.sentRequestAtMillis();
-            listener.answered(name, new Reply(asked, response.code(), headers, body, tookMs));
-            return response;
+            var reply = new Reply(asked, response.code(), headers, body, tookMs);
+            Reply told = listener.answered(name, reply);
+            return told == reply ? response : tampered(response, told, body.length > 0);
         } catch (IOException e) {
             listener.failed(RequestOutcome.of(e), asked + " -> no answer: " + e);
             throw e;
         }
+    }
+
+    /** The response as {@code --tamper} has changed it. A body that was not read ahead stays as it is. */
+    private static Response tampered(Response response, Reply told, boolean hasBody) {
+        var headers = new Headers.Builder();
+        told.headers().map().forEach((name, values) -> values.forEach(it -> headers.addUnsafeNonAscii(name, it)));
+        var changed = response.newBuilder().code(told.status()).headers(headers.build());
+        if (!hasBody) return changed.build();
+        response.close();
+        return changed.body(ResponseBody.create(told.body(), response.body().contentType()))
+                .build();
     }
 }
