@@ -24,7 +24,7 @@ public record Gate(String name, String environmentSuffix, String reason) {
     public static final String OPEN_ALL = "--include-all";
 
     /** After the name in {@code //GATE}: only the runner shuts it, and not for the reference server. */
-    public static final String UNLESS_REFERENCE = " unless-reference";
+    private static final String UNLESS_REFERENCE = " unless-reference";
 
     /** As {@code //GATE} names it. */
     public static Optional<Gate> named(String line) {

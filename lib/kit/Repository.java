@@ -146,7 +146,8 @@ public record Repository(Path root, Path folder, List<Path> own) {
         return List.copyOf(byNumber.values());
     }
 
-    private boolean isInCatalog(Path file) {
+    /** Whether jbang-catalog.json has an alias for this case. */
+    public boolean isInCatalog(Path file) {
         return Unchecked.orElse("", () -> TextFile.of(root.resolve(MARKER))).contains("/" + file.getFileName() + '"');
     }
 

@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import kit.Repository;
-import kit.TextFile;
 import kit.Unchecked;
 
 /** jbang-catalog.json: the aliases run, test, new, driver and check, and one per case number, made from the files in cases/. */
@@ -34,8 +33,7 @@ public record AliasCatalog(Repository repository) {
 
     /** Adds the alias of a new case. Other files without one may be scratch copies, and get none. */
     void add(Path newCase) {
-        String before = Unchecked.get("cannot read " + file(), () -> TextFile.of(file()));
-        write(text(f -> f.file().equals(newCase) || before.contains("/" + f.file().getFileName() + '"')));
+        write(text(f -> f.file().equals(newCase) || repository.isInCatalog(f.file())));
     }
 
     private void write(String text) { Unchecked.run("cannot write " + file(), () -> Files.writeString(file(), text)); }

@@ -65,7 +65,7 @@ final class LiveLine implements RunListener {
 
     private static int columnsOfTerminal() {
         int columns = Unchecked.orElse(0, SetupError.class,
-            () -> Terminal.ofCommand().map(Terminal::columns).orElse(0));
+            () -> Terminal.ofCommand().map(it -> it.size().columns()).orElse(0));
         return columns > 20 ? columns : USUAL_COLUMNS;
     }
 }

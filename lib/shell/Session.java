@@ -25,9 +25,9 @@ record Session(Bindings bindings, Optional<CaseSaver> saver) {
     /** Runs the prompt. The output of the typed lines reaches the terminal even when the case runs in a worker. */
     void run(String greeting, Terminal terminal) throws Exception {
         var tool = JavaShellToolBuilder.builder().interactiveTerminal(true);
-        int columns = terminal.columns();
-        int rows = terminal.rows();
-        tool.windowSize(columns > 0 ? columns : USUAL_COLUMNS, rows > 0 ? rows : USUAL_ROWS);
+        Terminal.Size size = terminal.size();
+        if (size.columns() > 0 && size.rows() > 0) tool.windowSize(size.columns(), size.rows());
+        else tool.windowSize(USUAL_COLUMNS, USUAL_ROWS);
         PrintStream out = System.out;
         PrintStream err = System.err;
         try (Terminal.Raw raw = terminal.open()) {

@@ -45,17 +45,12 @@ public record Terminal(Optional<File> device) {
         return device.map(File::toString).orElseGet(() -> output("tty", List.of()));
     }
 
-    /** Zero if it does not know. */
-    public int columns() {
-        return size(1);
-    }
+    /** The size in characters. Both numbers are zero if the terminal does not know it. */
+    public record Size(int rows, int columns) {}
 
-    public int rows() {
-        return size(0);
-    }
-
-    private int size(int index) {
-        return Integer.parseInt(output("stty", List.of("size")).split(" ")[index]);
+    public Size size() {
+        String[] numbers = output("stty", List.of("size")).split(" ");
+        return new Size(Integer.parseInt(numbers[0]), Integer.parseInt(numbers[1]));
     }
 
     private String output(String program, List<String> arguments) {
