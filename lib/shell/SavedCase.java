@@ -174,7 +174,9 @@ final class SavedCase {
     }
 
     private static boolean mentions(Snippet snippet, String name) {
-        return TOKEN.matcher(snippet.source()).results().anyMatch(token -> token.group().equals(name));
+        return TOKEN.matcher(snippet.source())
+                .results()
+                .anyMatch(token -> token.group().equals(name));
     }
 
     /** The semicolon comes before a comment at the end. */

@@ -57,7 +57,9 @@ class SavedSessionTest {
             assertThat(terminal.screen(), containsString("PASS"));
         }
         assertThat(Files.readString(taken), is("mine"));
-        assertThat(Files.readString(file), allOf(containsString("// This threw in the shell: node(99)"), not(containsString("misspelt"))));
+        assertThat(
+                Files.readString(file),
+                allOf(containsString("// This threw in the shell: node(99)"), not(containsString("misspelt"))));
         ChildProcess.Said run = ChildProcess.run(runAll(file.toString()));
         assertThat(run.text(), run.exitCode(), is(0));
         Files.writeString(file, Files.readString(file).replace("cluster.network().isolate(1);", ""));
