@@ -6,7 +6,7 @@
 //DEPS ../lib/Casebook.java
 //SYSTEM key-value
 //TAGS hunt faults random
-//CLAUSES 4 history.* 7 cluster.answers-in-time 9 replicas.agree 23 42 lease.lasts-its-time lease.renewal-extends-it 43 restored.has-the-data 46 revision.* 47 range.* 48 transaction.* 49 watch.is-ordered watch.is-unique 50 watch.is-complete watch.matches-writes 51 watch.is-atomic 52 watch.is-resumable 53 watch.progress-is-true 54 lease.keys-*
+//CLAUSES 4 history.* 7 cluster.answers-in-time 9 replicas.agree 23 k23.* 42 lease.lasts-its-time lease.renewal-extends-it 43 restored.has-the-data 46 revision.* 47 range.* 48 transaction.* 49 watch.is-ordered watch.is-unique 50 watch.is-complete watch.matches-writes 51 watch.is-atomic 52 watch.is-resumable 53 watch.progress-is-true 54 lease.keys-*
 //TIMEOUT 900
 //LONG --minutes sets the time of a hunt, and --runs that of a replay
 //MEMORY_MIB 1300

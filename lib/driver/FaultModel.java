@@ -1,6 +1,8 @@
 package driver;
 
 import java.time.Duration;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -26,6 +28,16 @@ public record FaultModel(boolean standard, Set<String> added, Set<String> remove
     /** For asynchronous replication, which may lose writes in any failover: only faults that cause none. */
     public static final FaultModel NO_FAILOVER =
             new FaultModel(false, Set.of("latency", "slow-disk", "compact"), Set.of());
+
+    /** For each fault, the simpler one that is a part of it. */
+    private static final Map<String, String> PARTS = Map.of(
+            "power-loss", "kill",
+            "power-loss-at", "power-loss",
+            "torn-write", "power-loss",
+            "upgrade", "stop",
+            "cut-between", "cut",
+            "cut-one-way", "cut",
+            "stall-disk", "slow-disk");
 
     /** The limit of {@link #atMostDown}, and the conditions of {@link #restoredAfter} and {@link #restoredWhen}. */
     public record Redundancy(int maxDown, Duration restoreTime, RestoreCheck check) {
@@ -67,6 +79,7 @@ public record FaultModel(boolean standard, Set<String> added, Set<String> remove
         return new FaultModel(standard, union(added, faults), removed, redundancy);
     }
 
+    /** Also excludes the faults that contain these, as a power loss contains a kill, unless {@link #with} adds them. */
     public FaultModel without(String... faults) {
         return new FaultModel(standard, added, union(removed, faults), redundancy);
     }
@@ -82,7 +95,10 @@ public record FaultModel(boolean standard, Set<String> added, Set<String> remove
 
     /** Whether it has this fault, given whether that is a standard one. */
     public boolean includes(String fault, boolean isStandard) {
-        return ((standard && isStandard) || added.contains(fault)) && !removed.contains(fault);
+        if (added.contains(fault)) return !removed.contains(fault);
+        return standard
+                && isStandard
+                && Stream.iterate(fault, Objects::nonNull, PARTS::get).noneMatch(removed::contains);
     }
 
     private static Set<String> union(Set<String> some, String... more) {

@@ -36,7 +36,6 @@ public class BreakableNode {
     private volatile Optional<String> missOfLastEnd = Optional.empty();
     private volatile boolean hasJustAnswered;
     private Injected pause;
-    private Optional<Duration> longestStop = Optional.empty();
     /** Command lines of the release that is judged, and of the one before; null where there is one only. */
     private List<String> newer;
 
@@ -221,21 +220,12 @@ public class BreakableNode {
 
     /** SIGTERM, and time to end in good order. @param limit after which it is killed */
     public void stopWithin(Duration limit) {
-        endBy(new Stop(process, capped(limit), this::answersAgain));
+        endBy(new Stop(process, limit, this::answersAgain));
     }
 
     /** Stops it in good order, within {@link #stopLimit}. */
     public void shutDown() {
         stopWithin(stopLimit());
-    }
-
-    /** From now on, a graceful stop that takes longer than this ends with SIGKILL. */
-    public void limitStopsTo(Duration limit) {
-        longestStop = Optional.of(limit);
-    }
-
-    private Duration capped(Duration limit) {
-        return longestStop.filter(longest -> longest.compareTo(limit) < 0).orElse(limit);
     }
 
     /** The time that it gets to stop in good order. */
@@ -269,7 +259,7 @@ public class BreakableNode {
 
     /** SIGINT, as Ctrl-C gives it, and time to end in good order. */
     public void interruptWithin(Duration limit) {
-        endBy(new Interrupt(process, capped(limit), this::answersAgain));
+        endBy(new Interrupt(process, limit, this::answersAgain));
     }
 
     /** SIGSTOP, until {@link #resume}, or the end of the block or the case. */

@@ -16,6 +16,7 @@ import kit.Leftovers;
 import kit.Repository;
 import kit.TextFile;
 import kit.Unchecked;
+import kit.verdict.Blame;
 
 /**
  * What one kind of server owes its users: a file of docs/contracts. It says itself whose cases judge it, in the marker line before its table of checks.
@@ -88,7 +89,9 @@ public record Contract(Path file, String system, Map<Integer, Clause> clauses) {
                             || patterns.stream().anyMatch(p -> ClauseScore.matches(p, check))) named.add(clause);
                     else if (patterns.isEmpty() && judged.containsKey(number)) whole.add(clause);
                 }));
-        return named.isEmpty() ? whole : named;
+        // any server can crash or report a bug, whatever clause the case is about
+        boolean isOfAnyCase = check.equals(Blame.CRASHED) || check.startsWith("server.");
+        return named.isEmpty() && !isOfAnyCase ? whole : named;
     }
 
     private static Optional<Contract> read(Path file) {

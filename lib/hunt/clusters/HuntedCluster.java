@@ -17,7 +17,6 @@ import hunt.signals.ClusterLogs;
 import hunt.signals.SignalCheck;
 import hunt.steps.DiskSetting;
 import hunt.steps.TakenStep;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -39,7 +38,6 @@ import workload.LoadShape;
 /** A running cluster of a hunt, on which rounds run and are checked. */
 public final class HuntedCluster {
     private static final int ROUNDS_AFTER_GROWTH = 2;
-    private static final Duration LONGEST_STOP = Duration.ofSeconds(1);
 
     private final Case c;
     private final Target target;
@@ -74,7 +72,6 @@ public final class HuntedCluster {
             run.requireTime();
         });
         runner = c.closeAtEnd(new StepRunner(c, target, coverage, watchdog));
-        target.deployment().nodes().forEach(node -> node.limitStopsTo(LONGEST_STOP));
         signals = new SignalCheck(c, target.deployment(), assertions, coverage::assertionSeen);
         runner.control().signals = Optional.of(signals);
         c.context().bind(Circumstances.Source.class, this::circumstances);
@@ -116,7 +113,7 @@ public final class HuntedCluster {
 
     /** Whether a further round can run on it. */
     public boolean isUsable() {
-        return usable;
+        return usable && !signals.hasExcusedAssertion();
     }
 
     /** Whether a recent round has built up data that further rounds should meet. */

@@ -195,6 +195,9 @@ record DenseEpisodes(StepWriter out, Dice dice) {
 
     /** Leases, sessions and timers all expire at once, maybe while a node is away. */
     void timeSkipped() {
+        // a node that is still starting may give up by its own timeout, as it should
+        out.add("await write");
+        out.add("await catch-up");
         if (dice.chance(60)) out.fault(dice.oneOf(StepWriter.ANY_ROLE));
         out.faultNow(Scene.SKIP_TIME, Role.ALL);
         out.add("await write");

@@ -35,6 +35,10 @@ public final class NewLines {
         readWithOffsets(file, false, action);
     }
 
+    void forget(Path file) {
+        positions.remove(file);
+    }
+
     /** If it is the last call, it also takes a line without its end. */
     public void read(Path file, boolean last, Consumer<String> action) {
         readWithOffsets(file, last, (line, _) -> action.accept(line));

@@ -18,6 +18,14 @@ import org.apache.commons.lang3.StringUtils;
 
 /** Reads what servers say of their own bugs: the reports in their logs, and failed assertions. */
 public final class ServerSignals {
+    /** The check that fails for a report in a log. */
+    public static final String REPORTS_NO_BUG = "server.reports-no-bug";
+    /** The check that fails for a failed assertion. */
+    public static final String ASSERTIONS_HOLD = "server.assertions-hold";
+
+    /** Without cgo, the SDK fails this assertion of its own, to say that Antithesis gets no coverage. */
+    private static final String NOTICE_OF_GO_SDK = "Go application under test compiled with CGO enabled";
+
     private static final int MAX_DETAIL_CHARS = 300;
     /** A line has several if threads write the object and its line end apart. */
     private static final Pattern ASSERTION = Pattern.compile("\"antithesis_assert\"\\s*:");
@@ -35,6 +43,11 @@ public final class ServerSignals {
         last = true;
     }
 
+    /** The next read of a file that was emptied begins at its start. */
+    public void forget(Path file) {
+        newLines.forget(file);
+    }
+
     /** The reports among the lines that the log has gained since the last call. */
     public List<Counterexample> newReports(String node, Path log) {
         var reports = new LogReports(node);
@@ -43,10 +56,11 @@ public final class ServerSignals {
     }
 
     /** The newly failed assertions of the Antithesis SDK. The listener learns of those that must hold only sometimes. */
-    List<Counterexample> newFailedAssertions(String node, Path file, BiConsumer<String, Boolean> reached) {
+    public List<Counterexample> newFailedAssertions(String node, Path file, BiConsumer<String, Boolean> reached) {
         List<Counterexample> failed = new ArrayList<>();
         newLines.read(file, last, line -> {
             for (JsonNode assertion : assertionsIn(line)) {
+                if (assertion.path("message").asText().equals(NOTICE_OF_GO_SDK)) continue;
                 String type = assertion.path("display_type").asText();
                 boolean hit = assertion.path("hit").asBoolean();
                 boolean holds = assertion.path("condition").asBoolean();

@@ -21,6 +21,7 @@ public final class SignalCheck {
     private final List<Signal> reports = new ArrayList<>();
     private final List<Signal> assertions = new ArrayList<>();
     private final List<Excuse> excuses = new ArrayList<>();
+    private boolean hasExcusedAssertion;
 
     /** Whether its fault has hit is known only later. */
     private record Excuse(String node, DiskExcuse kind, BooleanSupplier hit) {
@@ -30,7 +31,11 @@ public final class SignalCheck {
     }
 
     /** It has the excuses that were in effect when it was read. */
-    private record Signal(Counterexample counterexample, List<Excuse> excuses) {}
+    private record Signal(Counterexample counterexample, List<Excuse> excuses) {
+        boolean isExcused() {
+            return excuses.stream().anyMatch(it -> it.covers(counterexample));
+        }
+    }
 
     /** The listener learns of each assertion whether it was satisfied. */
     public SignalCheck(
@@ -87,10 +92,13 @@ public final class SignalCheck {
         read();
         c.trail().forget();
         c.check(
-                "server.reports-no-bug",
+                ServerSignals.REPORTS_NO_BUG,
                 take(reports),
                 Counterexamples.none("no panic, data race or sanitizer report"));
-        c.check("server.assertions-hold", take(assertions), Counterexamples.none("no failed assertion of the server"));
+        c.check(
+                ServerSignals.ASSERTIONS_HOLD,
+                take(assertions),
+                Counterexamples.none("no failed assertion of the server"));
     }
 
     public void checkAtEnd() {
@@ -98,9 +106,15 @@ public final class SignalCheck {
         check();
     }
 
+    /** An SDK reports only the first failure of an assertion, so a process with an excused one hides the next. */
+    public synchronized boolean hasExcusedAssertion() {
+        return hasExcusedAssertion;
+    }
+
     private synchronized List<Counterexample> take(List<Signal> pending) {
+        hasExcusedAssertion |= assertions.stream().anyMatch(Signal::isExcused);
         List<Counterexample> unexcused = pending.stream()
-                .filter(signal -> signal.excuses.stream().noneMatch(it -> it.covers(signal.counterexample)))
+                .filter(signal -> !signal.isExcused())
                 .map(Signal::counterexample)
                 .toList();
         pending.clear();

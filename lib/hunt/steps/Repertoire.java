@@ -65,11 +65,9 @@ public record Repertoire(List<String> names, Map<String, String> leftOut) {
     }
 
     private static boolean isModelled(FaultKind kind, FaultModel model) {
-        boolean hasPlainKind = kind.description()
-                .plainKind()
-                .filter(plain -> model.includes(plain, true))
-                .isPresent();
-        return (hasPlainKind ? model.with(kind.name()) : model).includes(kind.name(), !kind.has(Trait.ON_REQUEST));
+        Optional<String> plain = kind.description().plainKind();
+        if (plain.isEmpty()) return model.includes(kind.name(), !kind.has(Trait.ON_REQUEST));
+        return (model.includes(plain.get(), true) ? model.with(kind.name()) : model).includes(kind.name(), false);
     }
 
     /** Naming a failpoint asks for a better aim, and not for a fault that the server does not promise to survive. */

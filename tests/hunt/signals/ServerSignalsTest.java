@@ -135,6 +135,14 @@ class ServerSignalsTest {
     }
 
     @Test
+    void theNoticeOfTheGoSdkIsNoFailure() throws IOException {
+        String message = "Go application under test compiled with CGO enabled";
+        var assertion = Map.of("display_type", "Always", "hit", true, "condition", false, "message", message);
+        Path file = append(Json.line(Map.of("antithesis_assert", assertion)) + "\n");
+        assertThat(signals.newFailedAssertions("n1", file, (_, _) -> {}), hasSize(0));
+    }
+
+    @Test
     void assertionsMayShareALineWithOthersAndWithATornOne() throws IOException {
         String one = """
             {"antithesis_assert": {"display_type": "Unreachable", "hit": true, "details": NaN}}\
