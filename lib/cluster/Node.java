@@ -18,16 +18,20 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kit.Case;
 import kit.ChildProcess;
+import kit.Counterexample;
 import kit.Result.NodeState;
 import kit.Running;
 import kit.SetupError;
 import kit.Skipped;
+import kit.Symptom;
 import kit.Trail;
 import kit.Unchecked;
 import kit.cleanup.Lifeline;
+import kit.os.BootId;
 import kit.os.OperatingSystem;
 import kit.os.ProcessTable;
 import kit.os.Sockets;
+import kit.simulated.Simulator;
 import probe.NodeProbe;
 import trace.TraceListener;
 import trace.TracedProcess;
@@ -54,6 +58,10 @@ public class Node implements AutoCloseable, Running, Wait.Server {
     private final Path log;
     /** Its working directory; null for that of this process. */
     private Path folder;
+    private volatile int reboots;
+    private volatile long startedNanos;
+    /** The reason for which the {@link ResourceGuard} has killed its latest start. */
+    private volatile Optional<Counterexample> excess = Optional.empty();
     private volatile Supplier<Machine> machine = Suppliers.memoize(() -> Machine.ofCase(id()));
     private volatile Trail trail;
     private volatile ServerProcess process;
@@ -142,6 +150,15 @@ public class Node implements AutoCloseable, Running, Wait.Server {
 
     public Machine machine() { return machine.get(); }
 
+    /** Precedes the kill of a power loss. Further starts see a new boot id. */
+    public void powerOff() {
+        machine().powerOff();
+        reboots++;
+    }
+
+    /** Further starts see the boot id that follows so many power losses. */
+    public void startsAfter(int powerLosses) { reboots = powerLosses; }
+
     /** Each start runs in this folder, where whatever a server writes beside itself goes with the case. */
     public void worksIn(Path ownFolder) { folder = ownFolder; }
 
@@ -175,6 +192,9 @@ public class Node implements AutoCloseable, Running, Wait.Server {
 
     /** Each further start is traced for a new listener. */
     public void traceBy(Supplier<TraceListener> listener) { traceListeners = () -> List.of(listener.get()); }
+
+    /** As {@link #traceBy(Supplier)}, with a second listener that all starts share. */
+    public void traceBy(Supplier<TraceListener> listener, TraceListener shared) { traceListeners = () -> List.of(listener.get(), shared); }
 
     /** Undoes {@link #traceBy} for further starts. */
     public void stopTracing() { traceListeners = List::of; }
@@ -247,7 +267,13 @@ public class Node implements AutoCloseable, Running, Wait.Server {
         ports.forEach(Port::release);
         LossyDisks.startsNow(this);
         lastStart = new NodeStart(this);
+        excess = Optional.empty();
         process = spawn(command, folder, log, probe, traceListeners.get());
+        startedNanos = System.nanoTime();
+        if (!Simulator.isInside()) {
+            OperatingSystem.here().offerToOomKiller(process.launched().pid());
+            ResourceGuard.OF_MACHINE.watch(this);
+        }
         clock.nodeStarted();
         wanted = true;
         paused = false;
@@ -265,6 +291,7 @@ public class Node implements AutoCloseable, Running, Wait.Server {
             trail.note(id + " goes on in the background");
             return;
         }
+        if (byItself && excess.isEmpty() && p.exitValue() == ServerProcess.KILLED) trail.memory().nodeWasKilled();
         String how = "exit code " + p.exitValue() + (byItself ? ", by itself" : "");
         if (trail.nodeIs(id, p.pid(), NodeState.DEAD, how) && byItself) trail.note(id + " ended by itself, exit code " + p.exitValue());
     }
@@ -330,7 +357,7 @@ public class Node implements AutoCloseable, Running, Wait.Server {
             else builder.environment().put(k, v);
         });
         ignoresInterrupts = !Interruptible.prepare(builder);
-        machine().prepare(builder);
+        machine().prepare(builder, command -> BootId.after(reboots, command, this.log.resolveSibling("." + id + ".boot-id")));
         return Unchecked.get("cannot start " + id, () -> {
             Files.createDirectories(log.getParent());
             return ServerProcess.start(builder, ports, probedBy, listeners);
@@ -381,6 +408,7 @@ public class Node implements AutoCloseable, Running, Wait.Server {
             process.kill();
             Thread.currentThread().interrupt();
         }
+        ResourceGuard.OF_MACHINE.forget(this);
         String how = "exit code " + (process.launched().isAlive() ? "unknown" : process.exitCode());
         trail.note(id + " ended, " + how);
         trail.nodeIs(id, process.launched().pid(), NodeState.DEAD, how);
@@ -412,8 +440,25 @@ public class Node implements AutoCloseable, Running, Wait.Server {
     /** Throws with exit code and log tail when the process ended without being asked to. */
     @Override public synchronized void requireAlive() {
         Lifeline.get().requireReaper();
-        if (endedByItself()) throw broken("cluster.no-node-ends-by-itself", id + " exited with code " + process.exitCode())
-            .showing(ServerLog.symptomOfExit(process.exitCode(), lastStart.lines()).onNode(id));
+        if (endedByItself()) throw broken("cluster.no-node-ends-by-itself", howItEnded()).showing(
+            excess.map(Counterexample::symptom).orElseGet(() -> ServerLog.symptomOfExit(process.exitCode(), lastStart.lines())).onNode(id));
+    }
+
+    private String howItEnded() { return excess.map(Counterexample::text).orElseGet(() -> id + " exited with code " + process.exitCode()); }
+
+    /** The processes of its latest start. It does not wait for a stop that is under way. */
+    List<ProcessHandle> runningProcesses() { return process.family(); }
+
+    void noteMemoryShortage() { trail.memory().ranShort(); }
+
+    /** Kills it as the kernel would, so that this counts as an end of its own. */
+    void killForExcess(String resource, String growth) {
+        long seconds = Duration.ofNanos(System.nanoTime() - startedNanos).toSeconds();
+        excess = Optional.of(Symptom.of("out of " + resource)
+            .shownBy(id + " " + growth + " in " + seconds + " s, and was killed before the machine ran out of " + resource));
+        trail.note(excess.get().text());
+        trail.memory().causeWasFound();
+        Unchecked.quietly(() -> process.killed(id, STOP_LIMIT));
     }
 
     @Override public SetupError late(String message) { return broken("cluster.answers-in-time", message); }
@@ -431,7 +476,7 @@ public class Node implements AutoCloseable, Running, Wait.Server {
     private SetupError broken(String check, String what) { return SetupError.ofServer(judged ? check : null, what, logTail()); }
 
     @Override public synchronized List<String> lastWords(boolean all) {
-        if (endedByItself()) return List.of(id + " exited with code " + process.exitCode() + "; its last log lines:\n" + logTail());
+        if (endedByItself()) return List.of(howItEnded() + "; its last log lines:\n" + logTail());
         if (all && lastStart != null && lastStart.hasFailed()) return List.of(id + " logged last:\n" + logTail());
         return all && process != null ? List.of(id + " logged last:\n" + new ServerLog(log).tail(FEW_LINES)) : List.of();
     }
@@ -454,6 +499,7 @@ public class Node implements AutoCloseable, Running, Wait.Server {
     @Override public synchronized void close() {
         if (isAlive()) stop();
         wanted = false;
+        ResourceGuard.OF_MACHINE.forget(this);
         ports.forEach(Port::close);
         afterClose.forEach(Runnable::run);
     }

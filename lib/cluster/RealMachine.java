@@ -1,15 +1,18 @@
 package cluster;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import kit.os.Namespaces;
 
 /** This machine, or a host of a private network, which these words before a command enter. Internal. */
 public record RealMachine(List<String> enterHost) implements Machine {
     @Override
-    public void prepare(ProcessBuilder program) {
-        program.command(Stream.of(enterHost, Namespaces.withoutCapabilities(), program.command())
-                .flatMap(List::stream)
+    public void prepare(ProcessBuilder program, UnaryOperator<List<String>> withBootId) {
+        List<String> line = new ArrayList<>(program.command());
+        line.addAll(0, Namespaces.withoutCapabilities());
+        program.command(Stream.concat(enterHost.stream(), withBootId.apply(line).stream())
                 .toList());
     }
 

@@ -27,7 +27,7 @@ import trace.TracedProcess;
  */
 final class ServerProcess {
     private static final AtomicInteger STARTS = new AtomicInteger();
-    private static final int KILLED = 137;
+    static final int KILLED = 137;
     private static final int LOOK_MS = 5;
     private static final int REPLACEMENT_LOOK_MS = 50;
     private static final Duration STOP_DELIVERY = Duration.ofSeconds(1);

@@ -1,8 +1,10 @@
 package cluster;
 
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.UnaryOperator;
 import kit.simulated.Simulator;
 
 /** A node as the simulator knows it, with its own clock and random streams. Internal. */
@@ -35,7 +37,7 @@ public final class SimulatedMachine implements Machine {
     }
 
     @Override
-    public void prepare(ProcessBuilder program) {
+    public void prepare(ProcessBuilder program, UnaryOperator<List<String>> withBootId) {
         if (isOff.getAndSet(false)) Simulator.ask("net power-on " + name);
         program.environment().put(Simulator.NODE_VARIABLE, name);
     }
@@ -43,7 +45,13 @@ public final class SimulatedMachine implements Machine {
     /** A host of its own falls silent, without closing the connections of its peers. */
     @Override
     public void powerOff() {
+        Simulator.ask("machine reboot " + name);
         if (hasOwnHost && !isOff.getAndSet(true)) Simulator.ask("net power-off " + name);
+    }
+
+    @Override
+    public boolean hasShownBootId() {
+        return Boolean.parseBoolean(Simulator.ask("machine has-shown-boot-id " + name));
     }
 
     @Override

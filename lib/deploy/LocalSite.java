@@ -109,11 +109,12 @@ public final class LocalSite implements Site {
     private static void protect(Case c, Placed node, List<Path> folders) {
         if (folders.isEmpty() || Simulator.isInside()) return;
         Path data = node.context().folder();
-        WriteGuard.of(c, folders, data); // opened before the nodes start, so that it is closed after them
+        WriteGuard first = WriteGuard.of(c, folders, data); // opened before the nodes start, and so closed after them
         node.process()
                 .runsOn(new GuardedMachine(
                         node.process().machine(),
-                        program -> WriteGuard.of(c, folders, data).protect(program)));
+                        program -> WriteGuard.of(c, folders, data).protect(program),
+                        first.allowsMounts()));
     }
 
     /** A runtime that sees one CPU, such as Go's, runs no other task while a thread is preempted. */

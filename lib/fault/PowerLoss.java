@@ -36,7 +36,8 @@ public record PowerLoss(Node node, LossyDisk disk, BooleanSupplier answers) impl
                 .filter(this::isElsewhere)
                 .findFirst()
                 .map(file -> "it called no fsync on its disk, and writes to " + file)
-                .or(() -> Optional.of("it wrote nothing to its disk").filter(_ -> activity.writes() == 0));
+                .or(() -> Optional.of("it wrote nothing to its disk")
+                        .filter(_ -> activity.writes() == 0 && !node.machine().hasShownBootId()));
         return () -> missed.map(reason -> reason + ". " + DiskFile.REMEDY);
     }
 
@@ -48,7 +49,7 @@ public record PowerLoss(Node node, LossyDisk disk, BooleanSupplier answers) impl
     @Override
     public Witness inject() {
         long pid = node.pid();
-        node.machine().powerOff();
+        node.powerOff();
         if (!disk.all().seeAllProcesses()) return onTracedDisk(pid);
         if (disk.isDark()) return atItsMoment(pid);
         node.killAndRelease(disk::abortFsyncs);

@@ -40,6 +40,7 @@ import kit.verdict.Diagnosis;
 import kit.verdict.Ending;
 import kit.verdict.FailedRequests;
 import kit.verdict.JdbcDriverWatch;
+import kit.verdict.MemoryShortage;
 import kit.verdict.Starved;
 import kit.verdict.TimingAdapter;
 import org.apache.commons.lang3.exception.ExceptionUtils;
@@ -261,6 +262,7 @@ final class CaseRun {
     }
 
     private void end(Throwable e) {
+        if (e instanceof OutOfMemoryError) System.gc(); // past G1's limit on overhead, allocations fail until then
         recordEnding(e);
         if (!abandoned) pauses.pauseIfDue();
     }
@@ -357,6 +359,8 @@ final class CaseRun {
         String brokenClient = abort.ending().filter(by -> by.cause() == Ending.Cause.CLIENT_BROKEN).map(Ending::reason).orElse(null);
         if (brokenClient != null && !ownRecorder.violated.get())
             result = Result.broken(header, result.target(), Verdict.ERROR, brokenClient).judged(Verdict.ERROR, brokenClient, elapsedMs());
+        if (!result.verdict().good() && !abandoned && trail.memory().explainsFailure(ownRecorder.violated.get()))
+            result = result.starved(result.reason() + "; " + MemoryShortage.WORDS);
         Optional<String> damage = result.verdict().good() ? Optional.empty() : workspace.damage();
         if (damage.isPresent())
             result = result.judged(Verdict.ERROR, damage.get() + "; the checks are not valid", elapsedMs());

@@ -39,7 +39,7 @@ public record Result(String name, String description, String target, long seed, 
     /**
      * The conditions under which the case ran.
      *
-     * @param starved whether it is INCONCLUSIVE because other programs took the CPU time
+     * @param starved whether it is INCONCLUSIVE because other programs took the CPU time or the memory
      * @param usedOptions the given flags that the case or its target read
      * @param appliedFaults the names of the faults that hit a server, also in the trials of a search
      */
@@ -112,6 +112,12 @@ public record Result(String name, String description, String target, long seed, 
     public Result judged(Verdict other, String why, long tookMs) {
         return new Result(name, description, target, seed, other, why, startedAt, tookMs, setUpMs, steps, checks, faults, nodes, notes,
             conditions);
+    }
+
+    /** The same result as INCONCLUSIVE, so that the runner repeats its case alone. */
+    Result starved(String why) {
+        return new Result(name, description, target, seed, Verdict.INCONCLUSIVE, why, startedAt, durationMs, setUpMs, steps, checks, faults, nodes, notes,
+            new Conditions(true, conditions.usedOptions, conditions.appliedFaults));
     }
 
     /** The same result with this seed and further notes. */

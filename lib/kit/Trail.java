@@ -16,6 +16,7 @@ import kit.Result.NodeResult;
 import kit.Result.NodeState;
 import kit.text.Secrets;
 import kit.verdict.FailedRequests;
+import kit.verdict.MemoryShortage;
 import kit.verdict.RequestOutcome;
 
 /**
@@ -38,6 +39,7 @@ public final class Trail implements Listener, AutoCloseable {
     private volatile boolean tampering;
     private volatile boolean exchangesLogged = true;
     private final FailedRequests failedRequests = new FailedRequests();
+    private final MemoryShortage memory = new MemoryShortage();
     /** Whether an answer was falsified. */
     volatile boolean tampered;
 
@@ -67,6 +69,8 @@ public final class Trail implements Listener, AutoCloseable {
     }
 
     public FailedRequests failedRequests() { return failedRequests; }
+
+    public MemoryShortage memory() { return memory; }
 
     /** From now on, answers are falsified while a step judges them, not while servers are being set up. */
     void tamperWith(Tamper how) { tamper = how; }

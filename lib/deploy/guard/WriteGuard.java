@@ -57,6 +57,11 @@ public final class WriteGuard implements AutoCloseable {
         return List.of(c.workspace().caseFolder(), c.workspace().dataFolder(), cache, cacheOfTools);
     }
 
+    /** Landlock forbids them. */
+    public boolean allowsMounts() {
+        return overlay.isPresent() || folders.roots().isEmpty();
+    }
+
     /** Changes the command of this program, and returns it. */
     public ProcessBuilder protect(ProcessBuilder program) {
         if (folders.roots().isEmpty()) return program;

@@ -14,6 +14,7 @@ public final class CheckerGuard {
         } catch (Meter.Exhausted e) {
             return undecided.apply(e.getMessage());
         } catch (OutOfMemoryError e) {
+            System.gc(); // past G1's limit on overhead, each allocation fails until a collection has made room
             return undecided.apply("the checker ran out of memory; spread the operations over more objects");
         } catch (RuntimeException | StackOverflowError | AssertionError e) {
             String where = e.getStackTrace().length == 0 ? "" : " at " + e.getStackTrace()[0];

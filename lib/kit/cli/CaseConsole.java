@@ -107,7 +107,7 @@ public final class CaseConsole {
         String why = result.reason() == null || result.verdict() == Verdict.PASS ? "" : " " + result.reason();
         if (why.contains("\n")) { // such as a stack trace, which would hide the verdict
             System.out.print(why.strip().indent(4));
-            why = why.lines().findFirst().orElseThrow();
+            why = FailureText.firstLine(why);
         }
         System.out.printf("[%s] %s%s  %s on %s  %s%n", header.id(), ink.verdict(result.verdict()), why, result.effort(),
             tested(), CommandText.path(folder));

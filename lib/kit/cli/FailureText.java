@@ -77,4 +77,9 @@ public final class FailureText {
         if (f.log() != null) f.log().forEach(logged -> lines.add(word.apply("log") + "      " + text.apply(logged)));
         return lines;
     }
+
+    /** The first line of a reason, without the words that introduce the further ones. */
+    public static String firstLine(String reason) {
+        return reason.lines().findFirst().orElse("").replaceFirst("; its last log lines:$", "");
+    }
 }

@@ -156,6 +156,11 @@ final class Linux extends OperatingSystem {
     }
 
     @Override
+    public void offerToOomKiller(long pid) {
+        Unchecked.quietly(() -> Files.writeString(folder(pid).resolve("oom_score_adj"), "1000")); // it may have ended
+    }
+
+    @Override
     public long residentMib(long pid) throws IOException {
         String told = bytes(pid, "status")
                 .lines()

@@ -76,6 +76,9 @@ public abstract class OperatingSystem {
     /** MiB that new processes can have without swapping, in a container what that has left; {@link Long#MAX_VALUE} where nobody tells. */
     public abstract long availableMib();
 
+    /** Makes a process and its later children the kernel's first choice when memory runs out, where there is one. */
+    public void offerToOomKiller(long pid) {}
+
     /** Memory of a process that is in RAM. */
     public abstract long residentMib(long pid) throws IOException;
 

@@ -93,6 +93,7 @@ public final class Sandbox implements AutoCloseable {
         String answer = unshare.inputReader().readLine();
         if (!READY.equals(answer)) throw new IOException(answer == null ? "unshare failed" : answer);
         init = ProcessTable.withDescendants(unshare.toHandle()).getLast();
+        OperatingSystem.here().offerToOomKiller(init.pid());
         Path folder = OperatingSystem.here().folder(init.pid());
         mountNamespace = FileChannel.open(folder.resolve("ns/mnt"));
         root = new PinnedFolder(folder.resolve("root"));

@@ -7,7 +7,6 @@ import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import simulation.kernel.Kernel;
-import simulation.kernel.RandomStream;
 import simulation.kernel.SimProcess;
 
 /** The generated files of /proc and /etc that describe the whole machine. */
@@ -34,17 +33,12 @@ record SystemFiles(Kernel kernel, Sandbox sandbox, MachineClock clock, Function<
         files.add("/proc/sys/kernel/hostname", reader -> hostNames.apply(reader) + "\n");
         files.add("/proc/sys/kernel/osrelease", _ -> Hardware.KERNEL_RELEASE + "\n");
         files.add("/proc/sys/kernel/random/uuid", reader -> Randomness.uuid(Randomness.of(reader.node())) + "\n");
-        files.add("/proc/sys/kernel/random/boot_id", this::bootId);
+        files.add("/proc/sys/kernel/random/boot_id", BootIds.install(kernel)::read);
     }
 
     private String users() {
         return "root:x:0:0::/root:/bin/sh\n%s:x:%2$s:%2$s::%3$s:/bin/sh\n"
                 .formatted(Sandbox.USER, Sandbox.USER_ID, sandbox.environment().get("HOME"));
-    }
-
-    private String bootId(SimProcess reader) {
-        return Randomness.uuid(new RandomStream(
-                        kernel.seed(), "boot id of " + reader.node().name())) + "\n";
     }
 
     private static String forEachCpu(SimProcess reader, IntFunction<String> text) {

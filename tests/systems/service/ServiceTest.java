@@ -3,6 +3,9 @@ package systems.service;
 import static history.linear.Linearizable.linearizable;
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.*;
+import static org.hamcrest.Matchers.hasSize;
+import static org.hamcrest.Matchers.not;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import cluster.LossyDisks;
 import history.models.Lock;
@@ -18,6 +21,7 @@ import kit.Case;
 import kit.Result;
 import kit.TestCase;
 import kit.Verdict;
+import kit.os.BootId;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -108,6 +112,28 @@ class ServiceTest {
     }
 
     @Test
+    void aPowerLossChangesTheBootIdAndAKillDoesNot() {
+        assumeTrue(BootId.unavailable().isEmpty(), "needs user namespaces");
+        Result result = run(c -> {
+            var node = shell(c, "echo >data; cat " + BootId.FILE + "; exec sleep 60")
+                    .onLossyDisks()
+                    .start()
+                    .node(1);
+            for (Runnable fault : List.<Runnable>of(node::kill, node::losePower)) {
+                int starts = c.faults().size() + 1;
+                c.requireWithin(Duration.ofSeconds(30), "it.starts", () -> lines(node.log()), hasSize(starts));
+                fault.run();
+                node.start();
+            }
+            c.requireWithin(Duration.ofSeconds(30), "it.starts", () -> lines(node.log()), hasSize(3));
+            List<String> ids = lines(node.log());
+            c.check("kill.keeps-the-id", ids.get(1), is(ids.get(0)));
+            c.check("power-loss.changes-it", ids.get(2), not(ids.get(0)));
+        });
+        assertThat(result.reason(), result.verdict(), is(Verdict.PASS));
+    }
+
+    @Test
     void allNodesBeginAsTheOlderReleaseAndAreChangedOneByOne() throws Exception {
         List<String> releases = new ArrayList<>();
         for (String name : List.of("new", "old")) {
@@ -124,10 +150,14 @@ class ServiceTest {
                     .start()
                     .node(1);
             Path ran = c.workspace().dataFolder().resolve("node/ran");
-            c.requireWithin(Duration.ofSeconds(30), "old.ran", () -> ran.toFile().length(), greaterThan(0L));
+            c.requireWithin(
+                    Duration.ofSeconds(30), "old.ran", () -> ran.toFile().length(), greaterThan(0L));
             node.upgrade();
             c.checkWithin(
-                    Duration.ofSeconds(30), "both.ran", () -> lines(ran), is(List.of(releases.get(1), releases.get(0))));
+                    Duration.ofSeconds(30),
+                    "both.ran",
+                    () -> lines(ran),
+                    is(List.of(releases.get(1), releases.get(0))));
         });
         assertThat(result.reason(), result.verdict(), is(Verdict.PASS));
     }
