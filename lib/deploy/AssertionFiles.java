@@ -1,16 +1,18 @@
 package deploy;
 
+import com.google.common.collect.Maps;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import kit.Case;
 import kit.Unchecked;
 
 /**
- * In a case's context, it gives each start of a local node a new file for the assertions of the Antithesis SDK. The
- * SDK truncates its file, so a shared one would lose what came before a restart.
+ * In a case's context, it gives each start of a local node a new file for the assertions of the Antithesis SDK. Older
+ * SDKs truncate their file, so a shared one would lose what came before a restart.
  */
 public final class AssertionFiles {
     private static final String VARIABLE = "ANTITHESIS_SDK_LOCAL_OUTPUT";
@@ -38,6 +40,17 @@ public final class AssertionFiles {
                 .entrySet()
                 .removeIf(
                         it -> it.getValue().equals(node) && it.getKey().toFile().length() == 0);
+    }
+
+    /** Deletes the files of a node that has ended, and whose assertions were read. */
+    public synchronized void deleteFilesOf(String node) {
+        List<Path> files = filesOf(node);
+        files.forEach(file -> Unchecked.run(() -> Files.deleteIfExists(file)));
+        files.forEach(nodesByFile::remove);
+    }
+
+    public synchronized List<Path> filesOf(String node) {
+        return List.copyOf(Maps.filterValues(nodesByFile, node::equals).keySet());
     }
 
     /** The name of the node for each file so far. */

@@ -28,6 +28,10 @@ final class Chain<T> {
         return new Chain<>(this, element);
     }
 
+    Chain<T> withoutLast() {
+        return previous;
+    }
+
     int size() {
         return size;
     }

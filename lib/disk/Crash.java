@@ -7,6 +7,7 @@ import java.util.List;
  *
  * @param commit the {@link Disk#step} after which the journal last committed by itself, or {@link #NO_COMMIT}
  * @param names the entries that survive without a commit, under rules without a journal
+ * @param writeBacks for a kill within a write, the pages that this has filled
  */
 public record Crash(CrashKind kind, long commit, List<Name> names, List<WriteBack> writeBacks) {
     public static final long NO_COMMIT = -1;
@@ -16,6 +17,11 @@ public record Crash(CrashKind kind, long commit, List<Name> names, List<WriteBac
     public Crash {
         names = List.copyOf(names);
         writeBacks = List.copyOf(writeBacks);
+    }
+
+    /** Whether it is a kill that has ended the latest write early. */
+    public boolean isWithinWrite() {
+        return kind == CrashKind.KILL && !writeBacks.isEmpty();
     }
 
     /** Whether names survive one by one, and each file's write-back brings its own size and blocks. */

@@ -177,7 +177,9 @@ final class CrashGenerator {
 
     /** ext4 journals a size when a write-back begins, or at once for an append within the last block. */
     private boolean keepSize() {
-        if (!disk.now().flushes().overtaken().isEmpty() && choices.pickEvenly(2) == 1) return overtakeFlush();
+        Flushes flushes = disk.now().flushes();
+        if (!flushes.overtaken().isEmpty() && choices.pickEvenly(2) == 1) return overtakeFlushBySync();
+        if (!flushes.started().isEmpty() && choices.pickEvenly(2) == 1) return overtakeFlushByTimer();
         chooseCommit();
         Image cached = committed.visible();
         Image stored = (commit == Crash.NO_COMMIT ? committed : disk.at(earliestCommit)).pending();
@@ -197,11 +199,21 @@ final class CrashGenerator {
     }
 
     /** The program's own sync has committed a replacement while its data was still on the way. */
-    private boolean overtakeFlush() {
+    private boolean overtakeFlushBySync() {
         commit = disk.latestCommit(0);
         committed = disk.at(commit);
-        Treap<Long, Flushes.Flush> flushes = disk.now().flushes().overtaken();
+        return overtake(disk.now().flushes().overtaken());
+    }
+
+    /** The journal's periodic commit has done the same. */
+    private boolean overtakeFlushByTimer() {
+        chooseCommit();
+        return overtake(disk.now().flushes().started());
+    }
+
+    private boolean overtake(Treap<Long, Flushes.Flush> flushes) {
         List<Long> inodes = survivors(flushes);
+        inodes.removeIf(inode -> flushes.get(inode).step() > commit);
         if (inodes.isEmpty()) return false;
         long inode = inodes.get(choices.pickEvenly(inodes.size()));
         Flushes.Flush flush = flushes.get(inode);

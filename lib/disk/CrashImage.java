@@ -66,7 +66,7 @@ final class CrashImage {
 
     private Content beforeCommit(Content content, WriteBack writeBack, State committed) {
         long inode = writeBack.inode();
-        Flushes.Flush flush = committed.flushes().overtaken().get(inode);
+        Flushes.Flush flush = committed.flushes().underWay(inode);
         if (flush != null && flush.step() == writeBack.step()) return flush.undo(content, writeBack.pages());
         DirtyFile file = committed.dirtyFile(inode);
         if (file.pages().isEmpty()) return content;

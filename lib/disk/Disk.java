@@ -1,11 +1,15 @@
 package disk;
 
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeSet;
+import java.util.function.LongFunction;
 import java.util.random.RandomGenerator;
+import java.util.stream.LongStream;
 
 /** An immutable folder with its page cache and journal. It shares all unchanged parts with its predecessors. */
 public final class Disk {
@@ -36,6 +40,17 @@ public final class Disk {
         return new Disk(rules, leavesZeroTails, history, new Transition(now, rules, true, leavesZeroTails).apply(op));
     }
 
+    /** Gives the inodes that the latest operation has changed the stamps of their real files. */
+    public Disk stamped(LongFunction<Optional<Inode.Stamp>> stamps) {
+        List<Long> changed = visible().changedInodes(at(step() - 1).visible());
+        if (changed.isEmpty()) return this;
+        return new Disk(
+                rules,
+                leavesZeroTails,
+                history.withoutLast(),
+                now.withVisible(visible().withStamps(changed, stamps)));
+    }
+
     public Rules rules() {
         return rules;
     }
@@ -56,8 +71,38 @@ public final class Disk {
 
     /** The disk that the next process finds. After a kill, unsynced data is still unsynced. */
     public Disk after(Crash crash) {
+        if (crash.isWithinWrite())
+            return withWriteUpTo(crash.writeBacks().getFirst().pages().end() * Page.SIZE);
         if (crash.kind() == CrashKind.KILL) return this;
-        return of(new CrashImage(this, crash).build(), rules);
+        Image left = new CrashImage(this, crash).build();
+        // times are metadata, which only a commit makes durable
+        Image committed = at(lastCommit(crash)).visible();
+        LongFunction<Optional<Inode.Stamp>> stamps =
+                inode -> committed.stampOf(inode).or(() -> visible().stampOf(inode));
+        return of(left.withStamps(left.changedInodes(committed), stamps), rules);
+    }
+
+    private Disk withWriteUpTo(long end) {
+        var write = (FileOp.Write) now.op();
+        var before = new Disk(rules, leavesZeroTails, history.withoutLast().withoutLast(), at(step() - 1));
+        byte[] written = Arrays.copyOf(write.bytes(), (int) (end - write.offset()));
+        return before.apply(new FileOp.Write(write.inode(), write.offset(), written))
+                .stamped(visible()::stampOf);
+    }
+
+    /**
+     * The kills that end the latest operation early, if that is a write. Linux looks for a fatal signal before each
+     * page. These come after the first page, in the middle, and before the last page.
+     */
+    public List<Crash> killsWithinWrite() {
+        if (!(now.op() instanceof FileOp.Write write)) return List.of();
+        Extents pages = Extents.covering(write.offset(), write.bytes().length);
+        return LongStream.of(1, pages.count() / 2, pages.count() - 1)
+                .filter(count -> count > 0 && count < pages.count())
+                .distinct()
+                .mapToObj(count -> new WriteBack(write.inode(), step(), pages.first(count)))
+                .map(part -> new Crash(CrashKind.KILL, Crash.NO_COMMIT, List.of(), List.of(part)))
+                .toList();
     }
 
     /**

@@ -62,6 +62,12 @@ record Flushes(
         return new Flushes(atClose, reserved, remaining, started.without(inode), overtaken.without(inode));
     }
 
+    /** The flush of a file that the last commit, or a further one, can overtake; or null. */
+    Flush underWay(long inode) {
+        Flush flush = started.get(inode);
+        return flush != null ? flush : overtaken.get(inode);
+    }
+
     Flushes allSynced() {
         return new Flushes(atClose, reserved, NONE.unsynced, NONE.started, NONE.overtaken);
     }

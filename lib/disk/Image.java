@@ -13,6 +13,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.LongFunction;
 
 /**
  * An immutable folder as a program sees it. Paths are relative and separated by slashes, and never follow symbolic
@@ -229,6 +230,21 @@ public final class Image {
         }
         long step = Math.max(lastStep, inode.content().lastStep());
         return new Image(inodes.with(number, inode), next, Math.max(nextInode, number + 1), step);
+    }
+
+    /** Gives these inodes the stamps that the function knows. */
+    Image withStamps(List<Long> numbers, LongFunction<Optional<Inode.Stamp>> stamps) {
+        Treap<Long, Inode> next = inodes;
+        for (long number : numbers) {
+            Optional<Inode.Stamp> stamp = has(number) ? stamps.apply(number) : Optional.empty();
+            if (stamp.isPresent()) next = next.with(number, inode(number).withStamp(stamp.get()));
+        }
+        return new Image(next, hash, nextInode, lastStep);
+    }
+
+    /** Empty also for an unknown inode. */
+    public Optional<Inode.Stamp> stampOf(long number) {
+        return has(number) ? inode(number).stamp() : Optional.empty();
     }
 
     /** Removes an inode without names. */

@@ -32,7 +32,7 @@ final class ImageWriter {
     private final Set<Long> changedInPlace = new HashSet<>();
     private final ByteBuffer wanted = BUFFERS.get().slice(0, BUFFER_SIZE);
     private final ByteBuffer found = BUFFERS.get().slice(BUFFER_SIZE, BUFFER_SIZE);
-    /** All changed files get one time, so that the order of writing them means nothing. */
+    /** All files without a recorded time get this one, so that the order of writing them means nothing. */
     private final FileTime now = FileTime.from(Instant.now());
 
     private record Stat(int mode, int links, Object modified) {

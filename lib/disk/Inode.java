@@ -1,5 +1,6 @@
 package disk;
 
+import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -9,6 +10,9 @@ import java.util.SortedMap;
 public final class Inode {
     /** The attribute with the modification time, a {@code FileTime}. A change of the content or entries removes it. */
     public static final String MODIFIED = "lastModifiedTime";
+
+    /** The attribute with the inode number that programs have seen, a {@code Long}. */
+    public static final String NUMBER = "ino";
 
     private static final int PERMISSION_BITS = 07777;
 
@@ -32,6 +36,9 @@ public final class Inode {
             return Optional.empty();
         }
     }
+
+    /** The modification time and the inode number of the real file. */
+    public record Stamp(FileTime modified, long number) {}
 
     /** The properties that rarely change. */
     record Metadata(Type type, int permissions, String target, Treap<String, Object> attributes) {}
@@ -129,6 +136,17 @@ public final class Inode {
 
     Inode withPermissions(int mode) {
         return withMetadata(new Metadata(type(), mode & PERMISSION_BITS, target(), metadata.attributes));
+    }
+
+    /** The time and the number, if both are known. */
+    public Optional<Stamp> stamp() {
+        return attribute(MODIFIED) instanceof FileTime modified && attribute(NUMBER) instanceof Long number
+                ? Optional.of(new Stamp(modified, number))
+                : Optional.empty();
+    }
+
+    Inode withStamp(Stamp stamp) {
+        return withAttribute(MODIFIED, stamp.modified).withAttribute(NUMBER, stamp.number);
     }
 
     Inode withAttribute(String name, Object value) {

@@ -51,7 +51,7 @@ final class Restoration {
 
     private void restoreData(Effect effect, long inode) {
         boolean torn = crash.kind().isTorn();
-        Flushes.Flush flush = disk.now().flushes().overtaken().get(inode);
+        Flushes.Flush flush = disk.at(disk.lastCommit(crash)).flushes().underWay(inode);
         if (flush != null)
             writeBacks.removeIf(unfinished -> unfinished.inode() == inode && unfinished.step() == flush.step());
         if (torn) writeBacks.add(new WriteBack(inode, effect.step(), effect.pages()));

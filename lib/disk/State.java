@@ -40,6 +40,10 @@ record State(
                 HiddenTails.NONE);
     }
 
+    State withVisible(Image image) {
+        return new State(step, op, image, pending, durable, dirty, unlinked, flushes, transaction, earlyCommits, tails);
+    }
+
     DirtyFile dirtyFile(long inode) {
         DirtyFile file = dirty.get(inode);
         return file != null ? file : Objects.requireNonNullElse(unlinked.get(inode), DirtyFile.CLEAN);

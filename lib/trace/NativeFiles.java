@@ -74,8 +74,14 @@ public final class NativeFiles {
                 Instant.ofEpochSecond(fields.getLong(MODIFIED_SECONDS), fields.getInt(MODIFIED_NANOS))));
     }
 
-    static long device(long major, long minor) {
+    /** The device as a {@link FileStatus.Id} has it. */
+    public static long device(long major, long minor) {
         return major << Integer.SIZE | minor;
+    }
+
+    /** The same for {@code st_dev}, which has twelve bits of the major number amid those of the minor one. */
+    public static long deviceOfStat(long encoded) {
+        return device((encoded >> 8) & 0xfff, (encoded & 0xff) | ((encoded >> 12) & 0xfff00));
     }
 
     /** Empty if it is no symbolic link. */

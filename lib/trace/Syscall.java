@@ -67,6 +67,11 @@ public final class Syscall {
         thread.afterReturn.add(action);
     }
 
+    /** Whether a listener has asked for {@link #onReturn}. */
+    public boolean isFollowed() {
+        return !thread.afterReturn.isEmpty();
+    }
+
     /** Fails the call without running it. */
     public void refuse(int errno) {
         thread.set(Register.ORIG_RAX, NO_CALL);

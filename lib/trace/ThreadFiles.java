@@ -28,6 +28,7 @@ public final class ThreadFiles {
     private static final int OCTAL = 8;
     private static final int HEX = 16;
     private static final int MAPS_COLUMNS = 6;
+    private static final int OWNER_WRITE = 0200;
 
     private final String folder;
     private final String root;
@@ -132,6 +133,14 @@ public final class ThreadFiles {
         } catch (IOException _) {
             return List.of();
         }
+    }
+
+    /** Whether the descriptor from which a mapping was made did not allow writes. */
+    public boolean isOfReadOnlyFile(SharedMapping mapping) {
+        return !mapping.writable()
+                && NativeFiles.linkStatus("%s/map_files/%x-%x".formatted(folder, mapping.start(), mapping.end()))
+                        .filter(link -> (link.permissions() & OWNER_WRITE) == 0)
+                        .isPresent();
     }
 
     private SharedMapping sharedMapping(String[] columns) {

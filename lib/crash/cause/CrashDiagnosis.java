@@ -63,7 +63,18 @@ record CrashDiagnosis<P>(Trials<P> trials, List<KnownCause<P>> known) {
         for (KnownCause<P> cause : known)
             if (cause.hasShown(failure, depth) && cause.hasWindowAround(failure.state()))
                 return repeat(cause, failure, depth);
+        if (failure.state().crash().isWithinWrite()) return ofKillWithinWrite(failure, depth);
         return ofOrigin(failure).orElseGet(() -> conclude(new KillDiagnosis<>(trials, failure, depth).finding()));
+    }
+
+    /** The write is to blame only if a kill just before it and one just after it do no harm. */
+    private Outcome<P> ofKillWithinWrite(Failure<P> failure, Depth depth) {
+        CrashState<P> state = failure.state();
+        for (int position : List.of(state.position() - 1, state.position())) {
+            Optional<Failure<P>> whole = trials.anyFailure(CrashVariants.kill(state.run(), position), depth, failure);
+            if (whole.isPresent()) return ofKill(whole.get(), depth);
+        }
+        return ofOrigin(failure).orElseGet(() -> conclude(new KillDiagnosis<>(trials, failure, depth).withinWrite()));
     }
 
     private Outcome<P> ofPowerLoss(Failure<P> seen, Depth depth) {

@@ -1,6 +1,7 @@
 package crash.cause;
 
 import crash.cause.Cause.Mechanism;
+import crash.record.Event;
 import crash.state.Failure;
 import crash.state.Worker.Depth;
 import java.util.List;
@@ -32,6 +33,16 @@ record KillDiagnosis<P>(Trials<P> trials, Failure<P> failure, Depth depth) {
         String repair = opening.isWrite() ? "" : closing.map(Step::pattern).orElse("");
         var cause = new Cause(Mechanism.INTERRUPTED, patternOf(opening, timeline), repair);
         return new CrashFinding<>(cause, killAt(points.get(first)).orElse(failure), depth, explanation, 1);
+    }
+
+    /** It has the cause of a power loss that tears the same write. */
+    CrashFinding<P> withinWrite() {
+        Timeline timeline = Timeline.of(failure.state().run());
+        Step write = timeline.at(failure.state().position());
+        var lost = new LostCall(write, ((Event.Call) write.event()).op(), true);
+        var explanation =
+                new Explanation(Sentences.endedEarly(write), List.of(write), Optional.empty(), Optional.empty());
+        return new CrashFinding<>(LossDiagnosis.cause(timeline, lost, write), failure, depth, explanation, 1);
     }
 
     /** Creation, recovery and normal work write to the same files, but by different code. */

@@ -18,6 +18,10 @@ final class Sentences {
                 .orElse(kill + "after " + noun(opening));
     }
 
+    static String endedEarly(Step write) {
+        return "a kill ended " + noun(write) + " after some of its pages";
+    }
+
     static String torn(LostCall lost) {
         return "only a part of " + noun(lost.step()) + " reached the disk";
     }

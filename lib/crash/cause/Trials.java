@@ -27,12 +27,13 @@ final class Trials<P> {
     private static final Duration GRACE = Duration.ofSeconds(3);
 
     /** Promises change only at marks and outputs. */
-    private record Key(long image, int lastMark, Depth depth) {
-        static Key of(CrashState<?> state, Depth depth) {
+    private record Key(long image, int reboots, int lastMark, Depth depth) {
+        static Key of(CrashState<?> state, Depth depth, Subject<?> subject) {
             Timeline timeline = Timeline.of(state.run());
             int mark = state.position();
             while (timeline.at(mark).isCall()) mark--;
-            return new Key(state.image().hash(), timeline.at(mark).number(), depth);
+            int reboots = subject.readsBootId() ? state.reboots() : 0;
+            return new Key(state.image().hash(), reboots, timeline.at(mark).number(), depth);
         }
     }
 
@@ -75,7 +76,7 @@ final class Trials<P> {
     }
 
     void remember(Failure<P> failure, Depth depth) {
-        results.put(Key.of(failure.state(), depth), List.of(failure.violation()));
+        results.put(Key.of(failure.state(), depth, subject), List.of(failure.violation()));
     }
 
     /** Any failure of a state, preferably one like the given failure. */
@@ -95,7 +96,7 @@ final class Trials<P> {
 
     private List<Violation> violations(CrashState<P> state, Depth depth) {
         if (!subject.kinds(state.run().plan()).contains(state.crash().kind())) return List.of();
-        Key key = Key.of(state, depth);
+        Key key = Key.of(state, depth, subject);
         if (results.containsKey(key)) return results.get(key);
         if (!overtime.isRunning() && isOver.getAsBoolean()) overtime.start();
         cutShort = checksLeft <= 0 || slowFailuresLeft <= 0 || exceeds(overtime, GRACE);

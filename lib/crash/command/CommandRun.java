@@ -54,7 +54,8 @@ public record CommandRun(Case c, Settings settings) {
         Supplier<Image> state =
                 () -> Unchecked.get("cannot read " + finding, () -> Image.readForcibly(FindingFolder.state(finding)));
         inSandboxes(state, sandboxes -> {
-            var violation = new Checker(settings, sandboxes).check(sandboxes.initialImage(), Printed.read(printed));
+            Checker checker = new Checker(settings, sandboxes).afterReboots(FindingFolder.reboots(finding));
+            var violation = checker.check(sandboxes.initialImage(), Printed.read(printed));
             String check = violation.map(Violation::check).orElse(Checker.CHECK_HOLDS);
             c.check(check, violation.map(Violation::counterexample).stream().toList(), empty());
         });
@@ -112,7 +113,7 @@ public record CommandRun(Case c, Settings settings) {
         Duration limit = Collections.max(List.of(MIN_COMMAND_TIMEOUT, settings.timeLimit));
         var blindSpots = new BlindSpots(c, settings, sandboxes.surroundings());
         Sandbox.Recorded recorded = sandboxes.use(sandbox -> {
-            sandbox.load(disk.visible(), Printed.NOTHING);
+            sandbox.load(disk.visible(), Printed.NOTHING, 0);
             return blindSpots.watchFolder(() -> sandbox.record(Sandbox.Role.COMMAND, command, disk, limit));
         });
         if (!recorded.exit().succeeded())

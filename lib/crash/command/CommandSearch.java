@@ -10,7 +10,10 @@ import crash.state.Run;
 import disk.CrashKind;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import kit.Case;
+import kit.Inconclusive;
+import kit.os.BootId;
 
 /** Searches the crash states of a recorded command, and gives the case its verdict. */
 final class CommandSearch {
@@ -35,11 +38,20 @@ final class CommandSearch {
         settings = uncalibrated.settings();
         controls = new Controls(run);
         checker = uncalibrated.calibrated(controls.requireHoldsWithoutCrash(uncalibrated));
+        requireNewBootId();
         search = new CrashSearch<>(new CommandSubject(run, checker), c.seed());
         report = new CrashReport(c);
         reproducers = new Reproducers(c, settings, command);
         startNanos = System.nanoTime();
         shownNanos = startNanos;
+    }
+
+    private void requireNewBootId() {
+        if (!checker.sandboxes().readsBootId() || settings.kinds().equals(Set.of(CrashKind.KILL))) return;
+        BootId.unavailable().ifPresent(reason -> {
+            throw new Inconclusive("the program reads the boot id, and a power loss cannot change that here (" + reason
+                    + "); allow user namespaces, or pass --faults kill");
+        });
     }
 
     void run() {
@@ -50,7 +62,12 @@ final class CommandSearch {
                 .run();
         report.undecided(search.undecided());
         Statistics total = search.statistics();
-        c.announce(summary(total) + (total.sampled() ? "; the power losses are a sample" : ""));
+        c.announce(summary(total)
+                + switch (total.listing()) {
+                    case ALL -> "";
+                    case SOME_TEARS -> "; the torn writes are a sample";
+                    case SOME -> "; the power losses are a sample";
+                });
         if (stopsAtFinding() && total.checked() < total.states()) c.announce("--keep-going looks for further causes");
         if (timedOut || total.checked() == 0)
             c.untested("the time was over after " + total.checked() + " of " + total.states() + " crash states;"

@@ -22,14 +22,14 @@ final class CommandSubject implements Subject<Printed> {
     /** An image is checked with at most so many different outputs, including its shortest and its longest. */
     private static final int MAX_OUTPUTS = 16;
 
-    private record Input(long imageHash, int printedBytes) {}
+    private record Input(long imageHash, int reboots, int printedBytes) {}
 
     private final Run<Printed> run;
     private final Checker checker;
     private final Map<Input, Optional<Violation>> outcomes = new ConcurrentHashMap<>();
     private final Set<String> repeatableAnomalies = ConcurrentHashMap.newKeySet();
-    /** The hashes of the images that pass with any output. */
-    private final Set<Long> passedImages = ConcurrentHashMap.newKeySet();
+    /** The inputs that pass with any output, each with an empty one. */
+    private final Set<Input> passedImages = ConcurrentHashMap.newKeySet();
 
     private volatile boolean mayIgnoreOutput;
 
@@ -61,6 +61,15 @@ final class CommandSubject implements Subject<Printed> {
     }
 
     @Override
+    public boolean readsBootId() {
+        return checker.sandboxes().readsBootId();
+    }
+
+    private Checker checkerOf(CrashState<Printed> state) {
+        return readsBootId() ? checker.afterReboots(state.reboots()) : checker;
+    }
+
+    @Override
     public Worker<Printed> newWorker() {
         return new CommandWorker();
     }
@@ -69,7 +78,8 @@ final class CommandSubject implements Subject<Printed> {
         List<String> command = Sandbox.shell(checker.settings().recovery.orElseThrow());
         Disk disk = origin.disk();
         Sandbox.Recorded recorded = checker.sandboxes().use(sandbox -> {
-            sandbox.load(disk.visible(), Printed.before(origin));
+            sandbox.load(
+                    disk.visible(), Printed.before(origin), checkerOf(origin).reboots());
             return sandbox.record(Sandbox.Role.RECOVERY, command, disk, checker.timeout());
         });
         Optional<Violation> violation = recorded.exit().violation(Checker.RECOVERY_SUCCEEDS, "recovery");
@@ -81,24 +91,27 @@ final class CommandSubject implements Subject<Printed> {
                 violation.stream().toList());
     }
 
-    private Optional<Violation> checkAnew(Image image, Printed printed) {
-        Optional<Violation> outcome = checker.check(image, printed);
+    private Optional<Violation> checkAnew(Checker booted, Image image, Printed printed) {
+        Optional<Violation> outcome = booted.check(image, printed);
         outcome.ifPresent(violation -> {
             String anomaly = violation.counterexample().symptom().anomaly();
             if (repeatableAnomalies.contains(anomaly)) return;
-            new Controls(run).requireRepeatable(checker, image, printed, violation);
+            new Controls(run).requireRepeatable(booted, image, printed, violation);
             repeatableAnomalies.add(anomaly);
         });
         return outcome;
     }
 
     /** Most checks ignore the output, and one run then stands for all its versions. */
-    private boolean passesWithAnyOutput(Image image, int versions) {
-        if (versions > 1 && mayIgnoreOutput && !passedImages.contains(image.hash())) {
-            if (checker.holdsWithAnyOutput(image)) passedImages.add(image.hash());
+    private boolean passesWithAnyOutput(CrashState<Printed> state, int versions) {
+        Checker booted = checkerOf(state);
+        Image image = state.image();
+        var input = new Input(image.hash(), booted.reboots(), 0);
+        if (versions > 1 && mayIgnoreOutput && !passedImages.contains(input)) {
+            if (booted.holdsWithAnyOutput(image)) passedImages.add(input);
             else mayIgnoreOutput = false;
         }
-        return passedImages.contains(image.hash());
+        return passedImages.contains(input);
     }
 
     private static List<Integer> lengthsToCheck(List<Printed> outputs) {
@@ -121,23 +134,25 @@ final class CommandSubject implements Subject<Printed> {
 
         @Override
         public List<Failure<Printed>> check(List<CrashState<Printed>> states, Depth depth) {
-            Image image = states.getFirst().image();
             List<Printed> outputs = states.stream().map(Printed::before).toList();
             List<Integer> lengths = lengthsToCheck(outputs);
-            if (!fresh && passesWithAnyOutput(image, lengths.size())) return List.of();
+            if (!fresh && passesWithAnyOutput(states.getFirst(), lengths.size())) return List.of();
             for (int i = 0; i < states.size(); i++) {
                 if (!lengths.contains(outputs.get(i).length())) continue;
-                Optional<Violation> violation = outcome(image, outputs.get(i));
+                Optional<Violation> violation = outcome(states.get(i), outputs.get(i));
                 if (violation.isPresent()) return List.of(new Failure<>(states.get(i), violation.get()));
             }
             return List.of();
         }
 
-        private Optional<Violation> outcome(Image image, Printed printed) {
-            var input = new Input(image.hash(), printed.length());
+        /** States with the same files may differ in their times, so each has its own image. */
+        private Optional<Violation> outcome(CrashState<Printed> state, Printed printed) {
+            Checker booted = checkerOf(state);
+            Image image = state.image();
+            var input = new Input(image.hash(), booted.reboots(), printed.length());
             if (!fresh && outcomes.containsKey(input)) return outcomes.get(input);
             fresh = false;
-            Optional<Violation> outcome = checkAnew(image, printed);
+            Optional<Violation> outcome = checkAnew(booted, image, printed);
             outcomes.put(input, outcome);
             return outcome;
         }

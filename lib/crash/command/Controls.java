@@ -2,6 +2,7 @@ package crash.command;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import crash.record.Event;
 import crash.state.Run;
 import crash.state.Violation;
 import disk.Disk;
@@ -10,6 +11,7 @@ import disk.Image;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import kit.Inconclusive;
 import kit.UsageError;
@@ -48,8 +50,9 @@ record Controls(Run<Printed> run) {
     /** Ends the search unless the check keeps failing on this state, and keeps holding without a crash. */
     void requireRepeatable(Checker checker, Image failing, Printed printed, Violation seen) {
         for (int i = 0; i < REPEATS; i++) {
-            boolean controlFails =
-                    checker.check(last().visible(), run.promises()).isPresent();
+            boolean controlFails = checker.afterReboots(0)
+                    .check(last().visible(), run.promises())
+                    .isPresent();
             if (controlFails || checker.check(failing, printed).isEmpty())
                 throw new Inconclusive("the check is flaky: it both held and failed on the same files. It may depend on"
                         + " time, a port or a file outside the folder. Once, " + seen.counterexample());
@@ -64,8 +67,18 @@ record Controls(Run<Printed> run) {
         List<String> changed = last().visible().differences(first());
         return Stream.concat(damaged(last(), changed), Stream.of(first()))
                         .anyMatch(image -> fails(checker, image, run.promises()))
-                || damaged(run.recording().diskAt(0), changed)
-                        .anyMatch(image -> fails(checker, image, Printed.NOTHING));
+                || damaged(run.recording().diskAt(0), changed).anyMatch(image -> fails(checker, image, Printed.NOTHING))
+                || noticesDamageOfTransientFiles(checker);
+    }
+
+    /** A check may look only at a file that the command deletes again. Each is damaged just before its deletion. */
+    private boolean noticesDamageOfTransientFiles(Checker checker) {
+        List<Event> events = run.recording().events();
+        return IntStream.range(1, events.size())
+                .filter(at -> events.get(at) instanceof Event.Call call && call.op() instanceof FileOp.Unlink)
+                .limit(MAX_SINGLE_FILES)
+                .anyMatch(at -> damaged(run.recording().diskAt(at - 1), List.of(((Event.Call) events.get(at)).path()))
+                        .anyMatch(image -> fails(checker, image, Printed.upTo(run, at - 1))));
     }
 
     private static boolean fails(Checker checker, Image image, Printed printed) {

@@ -2,6 +2,7 @@ package crash.command;
 
 import crash.record.ConfinedStart;
 import crash.record.FileWatch;
+import crash.record.InodeNumbers;
 import crash.record.Recorder;
 import crash.record.Recording;
 import disk.Disk;
@@ -26,6 +27,7 @@ import kit.TextFile;
 import kit.Unchecked;
 import kit.UsageError;
 import kit.os.BindMount;
+import kit.os.BootId;
 import kit.text.Secrets;
 import kit.verdict.KitFailure;
 import trace.PseudoTerminal;
@@ -41,6 +43,8 @@ final class Sandbox {
     private static final int MAX_COPY_GIB = 2;
     private static final int TAIL_BYTES = 16_384;
     private static final int SHOWN_LINES = 6;
+    /** That of a fast disk. */
+    private static final Duration SYNC_TIME = Duration.ofMillis(1);
     /** The marker file distinguishes a failed mount from a failed program. */
     private static final String MARK_AND_RUN = ": >\"$1\" && shift && exec \"$@\" </dev/null";
 
@@ -63,13 +67,18 @@ final class Sandbox {
     private final SourceFolder folder;
     private final boolean mounts;
     private final Surroundings surroundings;
+    private final FileWatch bootIdWatch;
     private final Path copy;
     private final Path printedFile;
     private final Path stdout;
     private final Path stderr;
     private final Path marker;
+    private final Path bootId;
+    private InodeNumbers numbers;
+    private int reboots;
 
-    Sandbox(SourceFolder folder, Path scratch, boolean mounts, Surroundings surroundings) {
+    Sandbox(SourceFolder folder, Path scratch, boolean mounts, Surroundings surroundings, FileWatch bootIdWatch) {
+        this.bootIdWatch = bootIdWatch;
         this.folder = folder;
         this.mounts = mounts;
         this.surroundings = surroundings;
@@ -78,6 +87,7 @@ final class Sandbox {
         stdout = scratch.resolve("stdout");
         stderr = scratch.resolve("stderr");
         marker = scratch.resolve("started");
+        bootId = scratch.resolve("boot-id");
     }
 
     /** Whether the path is one of the files by which a sandbox in this folder talks to its programs. */
@@ -97,34 +107,46 @@ final class Sandbox {
         return copy;
     }
 
-    /** Prepares the copy and {@code $PRINTED} for the next programs. */
-    void load(Image image, Printed printed) {
+    /** Prepares the copy, {@code $PRINTED} and the boot id for the next programs. */
+    void load(Image image, Printed printed, int powerLosses) {
+        reboots = powerLosses;
         Unchecked.run("cannot copy " + folder.path(), () -> {
             if (Files.isSymbolicLink(copy)) Files.delete(copy);
             image.storeOver(copy);
             printed.write(printedFile);
         });
+        numbers = new InodeNumbers(image, copy);
     }
 
     Exit run(Role role, List<String> command, Duration limit, boolean guardsReads, TraceListener... observers) {
         try (Recorder recorder = newRecorder()) {
             var confined = new ConfinedStart(folder.path(), copy, surroundings, guardsReads);
             var start = new Start(role, recorder.guardReads(guardsReads), confined, this::requireShortOutput);
-            return exit(start.run(builder(command), limit, observers));
+            return exit(start.run(builder(command), limit, listeners(guardsReads, observers)));
         }
     }
 
     /** The disk's visible image must be loaded. */
     Recorded record(Role role, List<String> command, Disk disk, Duration limit) {
         try (Recorder recorder = newRecorder()) {
+            recorder.shownNumbers(numbers::shown).syncTime(SYNC_TIME);
             recorder.output(stdout).callers(true).begin(copy, disk, role.noun());
             var confined = new ConfinedStart(folder.path(), copy, surroundings, true);
             var start = new Start(role, recorder, confined, this::requireShortOutput);
             Exit exit = exit(
-                    role == Role.COMMAND ? runOnTerminal(start, command, limit) : start.run(builder(command), limit));
+                    role == Role.COMMAND
+                            ? runOnTerminal(start, command, limit)
+                            : start.run(builder(command), limit, listeners(true)));
             requireSmallCopy();
             return new Recorded(exit, recorder.end(), Printed.read(stdout), recorder.syncedOutside());
         }
+    }
+
+    private List<TraceListener> listeners(boolean watchesReads, TraceListener... observers) {
+        List<TraceListener> all = new ArrayList<>(List.of(observers));
+        all.add(numbers);
+        if (watchesReads) all.add(bootIdWatch);
+        return all;
     }
 
     /** Most programs delay their output unless it goes to a terminal, and so would seem to acknowledge late. */
@@ -134,7 +156,7 @@ final class Sandbox {
             ProcessBuilder builder = builder(command)
                     .redirectOutput(Redirect.appendTo(terminal.device().toFile()));
             builder.environment().putAll(PLAIN_TERMINAL);
-            return start.run(builder, limit);
+            return start.run(builder, limit, listeners(true));
         } catch (IOException e) {
             throw new SetupError("cannot give the command a terminal: " + e.getMessage());
         }
@@ -172,7 +194,8 @@ final class Sandbox {
     private ProcessBuilder builder(List<String> command) {
         List<String> line = new ArrayList<>(List.of("sh", "-c", MARK_AND_RUN, "sh", marker.toString()));
         command.forEach(word -> line.add(mounts ? word : folder.redirect(word, copy)));
-        ProcessBuilder builder = ChildProcess.of(mounts ? new BindMount(copy, folder.path()).around(line) : line);
+        List<String> booted = BootId.after(reboots, line, bootId);
+        ProcessBuilder builder = ChildProcess.of(mounts ? new BindMount(copy, folder.path()).around(booted) : booted);
         if (!mounts) builder.environment().replaceAll((_, value) -> folder.redirect(value, copy));
         builder.environment().put(Printed.VARIABLE, printedFile.toString());
         builder.environment()

@@ -1,5 +1,6 @@
 package crash.command;
 
+import crash.record.FileWatch;
 import disk.Image;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,6 +21,7 @@ final class Sandboxes implements AutoCloseable {
 
     private final Path scratch = Lifeline.get().newFolder("casebook-crash-");
     private final BlockingQueue<Sandbox> idle = new LinkedBlockingQueue<>();
+    private final FileWatch bootIdWatch = FileWatch.ofBootId();
     private final Links links;
     private final Surroundings surroundings;
     private final boolean mounts;
@@ -40,11 +42,16 @@ final class Sandboxes implements AutoCloseable {
         mounts = noMount.isEmpty();
         count = mounts ? settings.jobs : 1;
         for (int i = 0; i < count; i++)
-            idle.add(new Sandbox(folder, scratch.resolve("job-" + i), mounts, surroundings));
+            idle.add(new Sandbox(folder, scratch.resolve("job-" + i), mounts, surroundings, bootIdWatch));
     }
 
     boolean mounts() {
         return mounts;
+    }
+
+    /** Whether the command, a recorded recovery or one of the first checks has asked for it. */
+    boolean readsBootId() {
+        return bootIdWatch.wasUsed();
     }
 
     int count() {

@@ -30,6 +30,8 @@ import org.apache.commons.lang3.function.FailableSupplier;
 public final class SourceFolder {
     private static final int MAX_FILES = 20_000;
     private static final int MAX_MIB = 256;
+    /** The heap holds the folder twice while a recording is compared with it. */
+    private static final long MAX_MIB_IN_HEAP = (Runtime.getRuntime().maxMemory() / 3) >> 20;
 
     private static final String NAME_CHARACTER = "[\\p{L}\\w.+@~-]";
 
@@ -116,6 +118,8 @@ public final class SourceFolder {
                     if (Files.isRegularFile(file, NOFOLLOW_LINKS)) bytes += Files.size(file);
                     if (count > MAX_FILES) return Optional.of(MAX_FILES + " files");
                     if (bytes > (long) MAX_MIB << 20) return Optional.of(MAX_MIB + " MiB");
+                    if (bytes > MAX_MIB_IN_HEAP << 20)
+                        return Optional.of(MAX_MIB_IN_HEAP + " MiB, a third of the JVM's heap (-Xmx)");
                 }
             }
         }

@@ -26,10 +26,10 @@ record Start(Role role, Recorder recorder, ConfinedStart confined, Consumer<Role
     private static final Duration BACKGROUND_LIMIT = Duration.ofSeconds(10);
 
     /** Returns the exit code, or none after the time limit. */
-    OptionalInt run(ProcessBuilder builder, Duration limit, TraceListener... observers) {
+    OptionalInt run(ProcessBuilder builder, Duration limit, List<TraceListener> observers) {
         var background = new BackgroundWork();
         List<TraceListener> listeners = new ArrayList<>(List.of(confined, recorder.newListener(), background));
-        listeners.addAll(List.of(observers));
+        listeners.addAll(observers);
         try {
             Process process =
                     Unchecked.get("cannot start the " + role.noun(), () -> TracedProcess.start(builder, listeners));

@@ -9,6 +9,9 @@ public sealed interface Event {
     /** The name of the calls that stand for stores to a mapped file. */
     String STORE = "store";
 
+    /** The name of a write with {@code O_DIRECT}, which no kill ends early. */
+    String DIRECT_WRITE = "direct write";
+
     /** The disk after this step. */
     Disk disk();
 

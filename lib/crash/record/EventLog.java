@@ -4,10 +4,14 @@ import disk.Content;
 import disk.Disk;
 import disk.FileOp;
 import disk.Image;
+import disk.Inode;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.function.Consumer;
+import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
@@ -24,16 +28,49 @@ final class EventLog implements OperationLog {
     private boolean continues;
     private Supplier<List<String>> callers = List::of;
     private Optional<Zeros> zeros = Optional.empty();
+    private final SequencedMap<Integer, RunningSync> syncsByThread = new LinkedHashMap<>();
+    private LongFunction<Optional<Inode.Stamp>> stamps = _ -> Optional.empty();
 
     record Limits(int events, long writtenBytes) {}
 
     /** Appends of zeros that directly follow a recorded one. They become one event. */
     private record Zeros(long inode, long start, long end) {}
 
+    /** A sync call that has not returned, with its operations. */
+    record RunningSync(String name, List<FileOp> ops, List<String> callers) {}
+
     EventLog(Disk initial, Limits limits, Consumer<Event.Call> observer) {
         disk = initial;
         this.limits = limits;
         this.observer = observer;
+    }
+
+    /** The function gives the stamp of an inode's real file. */
+    void stampBy(LongFunction<Optional<Inode.Stamp>> given) {
+        stamps = given;
+    }
+
+    /**
+     * A sync covers only earlier changes, and promises nothing before it returns. So its event comes at its return, or
+     * before another thread's next change, but after any output or mark in between.
+     */
+    void beginSync(int thread, RunningSync sync) {
+        flushZeros();
+        syncsByThread.put(thread, sync);
+    }
+
+    void endSync(int thread, boolean hasSucceeded) {
+        RunningSync sync = syncsByThread.remove(thread);
+        if (sync == null || !hasSucceeded) return;
+        boolean joined = false;
+        for (FileOp op : sync.ops) {
+            apply(sync.name, op instanceof FileOp.OnInode it ? pathOf(it.inode()) : "", op, joined, sync.callers);
+            joined = true;
+        }
+    }
+
+    private void endRunningSyncs() {
+        while (!syncsByThread.isEmpty()) endSync(syncsByThread.firstEntry().getKey(), true);
     }
 
     @Override
@@ -62,6 +99,7 @@ final class EventLog implements OperationLog {
     @Override
     public void add(String name, String path, FileOp op) {
         flushZeros();
+        endRunningSyncs();
         List<String> known = callers.get();
         callers = () -> known;
         apply(name, path, op, continues, known);
@@ -77,6 +115,7 @@ final class EventLog implements OperationLog {
         requireRoom(bytes);
         writtenBytes += bytes;
         disk = disk.apply(op);
+        disk = disk.stamped(stamps); // the function needs the new names
         var call = new Event.Call(name, path, op, joined, known, disk);
         append(call);
         observer.accept(call);
@@ -84,6 +123,7 @@ final class EventLog implements OperationLog {
 
     @Override
     public void appendZeros(FileOp.Write write) {
+        endRunningSyncs();
         long end = write.offset() + write.bytes().length;
         Optional<Zeros> run = zeros.filter(it ->
                 it.inode() == write.inode() && it.end() == write.offset() && end - it.start() <= MAX_MERGED_BYTES);

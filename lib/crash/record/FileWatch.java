@@ -1,6 +1,7 @@
 package crash.record;
 
 import java.util.List;
+import kit.os.BootId;
 import trace.Syscall;
 import trace.SyscallRule;
 import trace.TraceListener;
@@ -12,6 +13,11 @@ public final class FileWatch implements TraceListener {
 
     public FileWatch(String name) {
         this.name = name;
+    }
+
+    /** Notices whether a program asks for the boot id. */
+    public static FileWatch ofBootId() {
+        return new FileWatch(BootId.FILE.getFileName().toString());
     }
 
     public boolean wasUsed() {

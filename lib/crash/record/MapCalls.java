@@ -38,8 +38,13 @@ record MapCalls(Session session, FileCall call) {
                 .describe(call.descriptor())
                 .filter(it -> (it.flags() & O_RDWR) != 0)
                 .isPresent();
-        if (mayWrite && call.syscall().run().orElse(0) >= 0)
-            session.mapped.add(inode.get(), call.hasFlag(2, PROT_WRITE));
+        if (!mayWrite) return;
+        long address = call.syscall().run().orElse(0);
+        if (address < 0) return;
+        session.mapped.add(inode.get(), call.hasFlag(2, PROT_WRITE));
+        if (session.folder.knowsMappedDevice()) return;
+        for (SharedMapping mapping : call.files().sharedMappings())
+            if (mapping.start() == address) session.folder.noteOwnMapping(mapping);
     }
 
     private void protect() {
@@ -54,15 +59,16 @@ record MapCalls(Session session, FileCall call) {
 
     private void sync() throws IOException {
         if (!call.hasFlag(2, MS_SYNC)) return;
-        List<FileOp.Sync> syncs = new ArrayList<>();
+        List<FileOp> syncs = new ArrayList<>();
         for (SharedMapping mapping : mappingsInRange()) {
+            if (call.files().isOfReadOnlyFile(mapping)) continue; // Linux skips it, and reports success
             long from = Math.max(start(), mapping.start());
             long length = Math.min(end(), mapping.end()) - from;
             long offset = mapping.offset() + from - mapping.start();
             NativeFiles.status(mapping.path()).ifPresent(session.outside::noteSync);
             session.folder.inodeOf(mapping).ifPresent(inode -> syncs.add(new FileOp.Sync(inode, offset, length, true)));
         }
-        if (!syncs.isEmpty() && session.succeeds(call)) syncs.forEach(sync -> session.log.add("msync", sync));
+        if (!syncs.isEmpty()) session.sync(call, "msync", syncs);
     }
 
     List<SharedMapping> mappingsInRange() {

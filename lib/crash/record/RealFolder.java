@@ -6,6 +6,7 @@ import disk.Image;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +31,9 @@ final class RealFolder implements AutoCloseable {
     private final Path root;
     private final OperationLog log;
     private final long device;
+    /** The devices that mappings of its files show. On btrfs and overlays, statx gives another one. */
+    private final Set<Long> mappedDevices = new HashSet<>();
+
     private final Map<FileStatus.Id, Long> inodes = new HashMap<>();
     private final Map<Long, FileStatus.Id> ids = new HashMap<>();
     private final SequencedMap<Long, NativeReader> readers = new LinkedHashMap<>();
@@ -55,6 +59,18 @@ final class RealFolder implements AutoCloseable {
 
     Optional<FileStatus> status(String path) {
         return NativeFiles.linkStatus(absolute(path));
+    }
+
+    long device() {
+        return device;
+    }
+
+    boolean knowsMappedDevice() {
+        return !mappedDevices.isEmpty();
+    }
+
+    void noteOwnMapping(SharedMapping mapping) {
+        mappedDevices.add(mapping.device());
     }
 
     boolean sharesFileSystemWith(FileStatus file) {
@@ -85,7 +101,8 @@ final class RealFolder implements AutoCloseable {
     Optional<Long> inodeOf(SharedMapping mapping) {
         Optional<FileStatus> named =
                 NativeFiles.status(mapping.path()).filter(it -> it.id().inode() == mapping.inode());
-        if (named.isPresent() || mapping.device() != device) return named.flatMap(this::inodeOf);
+        boolean isOnSameDevice = mapping.device() == device || mappedDevices.contains(mapping.device());
+        if (named.isPresent() || !isOnSameDevice) return named.flatMap(this::inodeOf);
         return inodes.entrySet().stream() // the name by which it was opened is gone
                 .filter(entry -> entry.getKey().inode() == mapping.inode())
                 .map(Map.Entry::getValue)

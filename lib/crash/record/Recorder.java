@@ -3,11 +3,13 @@ package crash.record;
 import disk.Disk;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.LongUnaryOperator;
 import java.util.function.Predicate;
 import kit.Unchecked;
 import trace.FileStatus;
@@ -35,6 +37,8 @@ public final class Recorder implements AutoCloseable {
     private volatile EventLog.Limits limits = new EventLog.Limits(MAX_EVENTS, MAX_WRITTEN_BYTES);
     private volatile Optional<FolderCopy> standIn = Optional.empty();
     private volatile Optional<FileStatus.Id> output = Optional.empty();
+    private volatile LongUnaryOperator shownNumbers = LongUnaryOperator.identity();
+    private volatile Duration syncTime = Duration.ZERO;
     private volatile boolean wantsCallers;
     volatile boolean guardsReads = true;
     private volatile CompletableFuture<RecordingFailure> failure = new CompletableFuture<>();
@@ -80,6 +84,18 @@ public final class Recorder implements AutoCloseable {
      */
     public Recorder standIn(Path original, Path copy, boolean isMounted) {
         standIn = Optional.of(new FolderCopy(original, copy, isMounted));
+        return this;
+    }
+
+    /** The function gives the inode number that programs see for that of a real file. */
+    public Recorder shownNumbers(LongUnaryOperator function) {
+        shownNumbers = function;
+        return this;
+    }
+
+    /** Each sync takes at least this time, so that other threads overlap it also where the real disk is fast. */
+    public Recorder syncTime(Duration least) {
+        syncTime = least;
         return this;
     }
 
@@ -205,6 +221,18 @@ public final class Recorder implements AutoCloseable {
 
     List<String> callersOf(Tracee thread) {
         return wantsCallers ? callers.of(thread) : List.of();
+    }
+
+    long shownNumber(long real) {
+        return shownNumbers.applyAsLong(real);
+    }
+
+    Duration syncTime() {
+        return syncTime;
+    }
+
+    Optional<Long> originalDevice() {
+        return standIn.map(FolderCopy::originalDevice);
     }
 
     boolean isOutput(FileStatus.Id file) {

@@ -70,6 +70,11 @@ final class RecorderListener implements TraceListener {
     @Override
     public void syscallEntered(Syscall syscall) {
         FileSyscall.of(syscall.number()).ifPresent(type -> handle(new FileCall(type, syscall)));
+        holdIfStopped(syscall);
+        if (syscall.isFollowed()) syscall.onReturn(_ -> holdIfStopped(syscall));
+    }
+
+    private void holdIfStopped(Syscall syscall) {
         if (isStopped()) syscall.thread().holdUntil(() -> false);
     }
 

@@ -1,9 +1,13 @@
 package crash.record;
 
+import disk.FileOp;
+import disk.Inode;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import trace.FileStatus;
 import trace.Syscall;
@@ -17,6 +21,35 @@ final class RecordingSession extends Session {
         super(root, events, outside, recorder.processes::files);
         this.recorder = recorder;
         this.events = events;
+        events.stampBy(this::stampOf);
+    }
+
+    private Optional<Inode.Stamp> stampOf(long inode) {
+        return log.names()
+                .pathOf(inode)
+                .flatMap(folder::status)
+                .map(file -> new Inode.Stamp(
+                        FileTime.from(file.modified()),
+                        recorder.shownNumber(file.id().inode())));
+    }
+
+    /** Other threads go on, as they do during a real sync. */
+    @Override
+    void sync(FileCall call, String name, List<FileOp> ops) throws IOException {
+        catchUp();
+        int thread = call.thread().id();
+        events.beginSync(thread, new EventLog.RunningSync(name, ops, callersOf(call)));
+        long dueNanos = System.nanoTime() + recorder.syncTime().toNanos();
+        call.thread().holdUntil(() -> System.nanoTime() - dueNanos >= 0);
+        call.syscall()
+                .onReturn(result -> recorder.ifRecording(current -> {
+                    if (current == this) events.endSync(thread, result.orElse(-1) >= 0);
+                }));
+    }
+
+    @Override
+    long apparentDevice() {
+        return recorder.originalDevice().orElseGet(folder::device);
     }
 
     @Override

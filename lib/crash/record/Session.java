@@ -72,6 +72,17 @@ abstract class Session {
         return run(call).orElse(-1) >= 0;
     }
 
+    /** Runs a sync call, and records its operations if it succeeds. */
+    void sync(FileCall call, String name, List<FileOp> ops) throws IOException {
+        if (!succeeds(call)) return;
+        for (FileOp op : ops) log.add(name, op instanceof FileOp.OnInode it ? log.pathOf(it.inode()) : "", op);
+    }
+
+    /** The device on which the program believes the folder to be. */
+    long apparentDevice() {
+        return folder.device();
+    }
+
     /** Follows a call that may block. */
     abstract void onReturn(FileCall call, Syscall.Return action) throws IOException;
 

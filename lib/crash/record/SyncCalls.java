@@ -2,6 +2,7 @@ package crash.record;
 
 import disk.FileOp;
 import java.io.IOException;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import trace.FileStatus;
@@ -16,21 +17,26 @@ record SyncCalls(Session session, FileCall call) {
         Optional<FileStatus> file = call.status(call.target());
         if (file.isEmpty()) return;
         if (call.type() != FileSyscall.SYNCFS) syncFile(file.get());
-        else if (session.folder.sharesFileSystemWith(file.get())) syncAll();
+        else if (isOnSameFileSystem(file.get())) syncAll();
+    }
+
+    /** A copy may lie on another file system than the folder for which it stands in. */
+    private boolean isOnSameFileSystem(FileStatus file) {
+        return file.id().device() == session.apparentDevice()
+                || session.folder.inodeOf(file).isPresent();
     }
 
     void syncFile(FileStatus file) throws IOException {
         Optional<Long> inode = session.folder.inodeOf(file);
-        if (inode.isPresent() && session.succeeds(call))
-            session.log.add(name(), new FileOp.Sync(inode.get(), call.type() == FileSyscall.FDATASYNC));
-        else if (inode.isEmpty() && file.isRegular() && !session.isOutput(file))
+        if (inode.isPresent())
+            session.sync(call, name(), List.of(new FileOp.Sync(inode.get(), call.type() == FileSyscall.FDATASYNC)));
+        else if (file.isRegular() && !session.isOutput(file))
             session.outside.noteSync(file, call.resolve(call.target()));
     }
 
     private void syncAll() throws IOException {
-        if (!session.succeeds(call)) return;
         session.outside.noteSyncOfAll();
-        session.log.add(name(), "", new FileOp.SyncAll());
+        session.sync(call, name(), List.of(new FileOp.SyncAll()));
     }
 
     private String name() {

@@ -15,6 +15,7 @@ import trace.ThreadFiles.Description;
 record WriteCalls(Session session, FileCall call) {
     private static final int O_ACCMODE = 03;
     private static final int O_DSYNC = 010000;
+    private static final int O_DIRECT = 040000;
     /** O_SYNC is this bit together with O_DSYNC. */
     private static final int O_FULL_SYNC = 04000000;
 
@@ -109,7 +110,7 @@ record WriteCalls(Session session, FileCall call) {
         if (bytes.length == 0) return;
         var write = new FileOp.Write(inode, offset, bytes);
         if (offset == before.size() && !syncs(open) && isFilling(bytes)) session.log.appendZeros(write);
-        else session.log.add("write", write);
+        else session.log.add((open.flags() & O_DIRECT) == 0 ? "write" : Event.DIRECT_WRITE, write);
         if (syncs(open)) {
             boolean dataOnly = (open.flags() & O_FULL_SYNC) == 0 && !hasRwf(call, RWF_SYNC);
             session.log.add("write", new FileOp.Sync(inode, offset, bytes.length, dataOnly));

@@ -11,9 +11,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import kit.Case;
 import kit.Circumstances;
+import kit.Counterexample;
 import kit.Pictured;
 import kit.Result;
 import kit.Symptom;
@@ -100,6 +102,14 @@ public final class CrashReport {
         if (c.knownFailures().rowsOf(check).isEmpty()) return false;
         var failure = new Result.Failure("", List.of(), EXPECTED, FindingText.of(finding));
         return c.knownFailures().excuses(check, symptom(finding), failure, circumstances(finding));
+    }
+
+    /** As {@link #isKnown(CrashFinding)}, by the rows that name no fault and no calls. */
+    public boolean isKnown(Violation violation) {
+        String check = c.header().id() + "/" + violation.check();
+        Counterexample shown = violation.counterexample();
+        var failure = new Result.Failure("", List.of(), EXPECTED, shown.text());
+        return c.knownFailures().excuses(check, shown.symptom(), failure, new Circumstances(Set.of(), Map.of()));
     }
 
     /** Reports failures that did not recur, and saves the first few. The case then cannot pass. */

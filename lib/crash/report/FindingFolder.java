@@ -2,7 +2,9 @@ package crash.report;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import crash.cause.CrashFinding;
+import disk.CrashKind;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import kit.Leftovers;
@@ -14,6 +16,7 @@ import kit.text.Json;
  * {@code data/}, which CI does not upload.
  */
 public final class FindingFolder {
+    private static final String DATA = "crash.json";
     private static final String PAGE_HEAD = """
         <!doctype html>
         <html lang="en"><meta charset="utf-8"><meta name="color-scheme" content="light dark">
@@ -30,8 +33,17 @@ public final class FindingFolder {
             Files.write(folder.resolve("finding.txt"), (FindingText.of(finding) + "\n").getBytes(UTF_8));
             Files.write(folder.resolve("calls.txt"), FindingText.calls(finding).getBytes(UTF_8));
             Files.write(folder.resolve("calls.html"), (PAGE_HEAD + CallDrawing.of(finding)).getBytes(UTF_8));
-            Files.write(folder.resolve("crash.json"), Json.indented(FindingJson.of(finding)));
+            Files.write(folder.resolve(DATA), Json.indented(FindingJson.of(finding)));
         });
+    }
+
+    /** The number of power losses that led to a saved state. */
+    public static int reboots(Path folder) {
+        Path file = folder.resolve(DATA);
+        JsonNode finding = Unchecked.get("cannot read " + file, () -> Json.MAPPER.readTree(file.toFile()));
+        return (int) Json.values(finding.path("runs"))
+                .filter(run -> Json.MAPPER.convertValue(run.path("crash"), CrashKind.class) != CrashKind.KILL)
+                .count();
     }
 
     /** The crashed files within a saved folder. */

@@ -3,6 +3,7 @@ package crash.search;
 import crash.cause.FilePattern;
 import crash.record.Event;
 import crash.record.Recording;
+import disk.Crash;
 import disk.CrashKind;
 import disk.FileOp;
 import disk.Image;
@@ -78,7 +79,14 @@ final class CrashPoints {
         return position < 0 || position == size() ? "-" : points.get(position).shape;
     }
 
-    /** A kill cannot split a system call. */
+    /** The kills that leave only a part of the write at this position. */
+    List<Crash> killsWithin(int position) {
+        return events.get(position) instanceof Event.Call call && call.name().equals("write") && !call.continues()
+                ? call.disk().killsWithinWrite()
+                : List.of();
+    }
+
+    /** A kill comes after all events of a system call, unless it is {@linkplain #killsWithin within a write}. */
     boolean allows(CrashKind kind, int position) {
         return kind != CrashKind.KILL
                 || next(position).filter(Event.Call::continues).isEmpty();

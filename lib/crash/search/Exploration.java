@@ -117,11 +117,11 @@ final class Exploration<P> {
         private Frontier<P> list(Run<P> run) {
             var points = new CrashPoints(run.recording());
             var frontier = new Frontier<>(run, points, rarity, random);
-            var listing = new StateListing<>(run, points, subject.kinds(run.plan()));
+            var listing = new StateListing<>(run, points, subject);
             listing.addPartialLosses(listingBudget(frontier.depth), rarity, random, isOver);
             List<List<CrashState<P>>> images = listing.images();
             images.forEach(frontier::addImage);
-            checker.tally().listed(images.size(), listing.isSampled());
+            checker.tally().listed(images.size(), listing.extent());
             return frontier;
         }
 

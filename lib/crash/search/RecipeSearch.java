@@ -6,6 +6,7 @@ import crash.state.Worker;
 import disk.Crash;
 import disk.CrashKind;
 import disk.Disk;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -48,7 +49,7 @@ final class RecipeSearch<P> {
         List<Recipe.Stage> later = stages.subList(1, stages.size());
         int limit = Math.ceilDiv(later.isEmpty() ? effort.states : effort.origins, divisor);
         List<CrashState<P>> states = similarStates(run.get(), stage, limit);
-        if (later.isEmpty()) checker.tally().listed(states.size(), true);
+        if (later.isEmpty()) checker.tally().listed(states.size(), Statistics.Listing.SOME);
         for (int i = 0; i < states.size() && !isOver.getAsBoolean(); i++) {
             if (later.isEmpty()) checker.passes(List.of(states.get(i)), effort.depth);
             else run(later, Optional.of(states.get(i)), divisor * (i + 1));
@@ -64,10 +65,13 @@ final class RecipeSearch<P> {
                 List.copyOf(EnumSet.range(CrashKind.KILL, stage.kind())).reversed())
             for (int rank = 0; rank < positions.size() && states.size() < limit; rank++) {
                 int position = positions.get(rank);
-                if (!points.allows(kind, position)) continue;
                 int count =
                         Math.max(MIN_CRASHES_AT_A_POSITION, Math.min(limit / 2, CRASHES_AT_BEST_POSITION) / (rank + 1));
-                for (Crash crash : run.recording().diskAt(position).crashes(kind, random, count)) {
+                List<Crash> crashes = new ArrayList<>();
+                if (points.allows(kind, position))
+                    crashes.addAll(run.recording().diskAt(position).crashes(kind, random, count));
+                if (kind == CrashKind.KILL) crashes.addAll(points.killsWithin(position));
+                for (Crash crash : crashes) {
                     var state = new CrashState<>(run, position, crash);
                     Disk disk = state.disk();
                     states.putIfAbsent(

@@ -2,6 +2,7 @@ package crash.search;
 
 import crash.state.CrashState;
 import crash.state.Run;
+import crash.state.Subject;
 import disk.Crash;
 import disk.CrashKind;
 import disk.Disk;
@@ -11,7 +12,6 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BinaryOperator;
@@ -31,23 +31,33 @@ final class StateListing<P> {
 
     private final Run<P> run;
     private final CrashPoints points;
-    private final Comparator<CrashState<P>> mildestFirst =
-            Comparator.comparing((CrashState<P> state) -> state.crash().kind()).thenComparingInt(CrashState::position);
-    private final Map<Long, Map<Integer, CrashState<P>>> byImageAndEpoch = new LinkedHashMap<>();
+    private final Comparator<CrashState<P>> mildestFirst = Comparator.comparing(
+                    (CrashState<P> state) -> state.crash().kind())
+            .thenComparing(state -> state.crash().isWithinWrite())
+            .thenComparingInt(CrashState::position);
+    private final boolean separatesReboots;
+    private final Map<Appearance, Map<Integer, CrashState<P>>> byImageAndEpoch = new LinkedHashMap<>();
     private final List<Site> sites = new ArrayList<>();
-    private boolean sampled;
+    private Statistics.Listing extent = Statistics.Listing.ALL;
 
     /** A position at which a kind of crash can leave many states. */
     private record Site(int position, CrashKind kind) {}
 
+    /** All that a program can see of a crash. */
+    private record Appearance(long imageHash, boolean hasNewBootId) {}
+
     /** Lists the states of all kills and plain power losses, which cost almost nothing. */
-    StateListing(Run<P> run, CrashPoints points, Set<CrashKind> kinds) {
+    StateListing(Run<P> run, CrashPoints points, Subject<P> subject) {
         this.run = run;
         this.points = points;
-        for (CrashKind kind : new TreeSet<>(kinds))
+        separatesReboots = subject.readsBootId();
+        for (CrashKind kind : new TreeSet<>(subject.kinds(run.plan())))
             for (int position = 0; position < points.size(); position++) {
-                if (!points.allows(kind, position)) continue;
                 Disk disk = run.recording().diskAt(position);
+                if (kind == CrashKind.KILL)
+                    for (Crash crash : points.killsWithin(position))
+                        add(position, crash, disk.after(crash).visible());
+                if (!points.allows(kind, position)) continue;
                 if (kind == CrashKind.KILL) add(position, Crash.KILL, disk.visible());
                 else if (kind == CrashKind.POWER_LOSS) add(position, Crash.POWER_LOSS, disk.durable());
                 else if (!points.precedesWrite(position)) sites.add(new Site(position, kind));
@@ -68,14 +78,14 @@ final class StateListing<P> {
             int limit = Math.clamp(left / sitesLeft, MIN_CRASHES_PER_SITE, MAX_CRASHES_PER_SITE);
             List<Crash> crashes = disk.crashes(site.kind, random, limit);
             if (crashes.size() == limit) {
-                sampled = true;
+                extent = extent.and(site.kind.isTorn() ? Statistics.Listing.SOME_TEARS : Statistics.Listing.SOME);
                 crashes = crashes.subList(0, Math.min(limit, MAX_SAMPLE_PER_SITE));
             }
             for (Crash crash : crashes)
                 add(site.position, crash, disk.after(crash).visible());
             left -= Math.max(1, crashes.size());
         }
-        sampled |= !queue.isEmpty();
+        if (!queue.isEmpty()) extent = Statistics.Listing.SOME;
     }
 
     /** The kinds of torn write together get the share of one other kind. */
@@ -85,15 +95,17 @@ final class StateListing<P> {
 
     private void add(int position, Crash crash, Image image) {
         byImageAndEpoch
-                .computeIfAbsent(image.hash(), _ -> new TreeMap<>())
+                .computeIfAbsent(
+                        new Appearance(image.hash(), separatesReboots && crash.kind() != CrashKind.KILL),
+                        _ -> new TreeMap<>())
                 .merge(
                         points.epoch(position),
                         new CrashState<>(run, position, crash),
                         BinaryOperator.minBy(mildestFirst));
     }
 
-    boolean isSampled() {
-        return sampled;
+    Statistics.Listing extent() {
+        return extent;
     }
 
     /** For each image, its mildest state under each set of promises. */

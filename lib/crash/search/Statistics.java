@@ -1,5 +1,6 @@
 package crash.search;
 
+import com.google.common.collect.Comparators;
 import disk.CrashKind;
 import java.util.Map;
 
@@ -8,7 +9,6 @@ import java.util.Map;
  *
  * @param recordings with those of recoveries
  * @param states those listed
- * @param sampled whether the model allows more states than were listed
  * @param checkedByKind each state counts for the mildest crash that leaves it
  */
 public record Statistics(
@@ -17,10 +17,22 @@ public record Statistics(
         long states,
         long checked,
         long failed,
-        boolean sampled,
+        Listing listing,
         Map<CrashKind, Long> checkedByKind) {
-    /** Whether each state of each recording was checked. */
+    /** The part of the model's states that was listed. */
+    public enum Listing {
+        ALL,
+        /** All but some torn writes: each place has some of each kind, but the subsets of its pages are too many. */
+        SOME_TEARS,
+        SOME;
+
+        Listing and(Listing other) {
+            return Comparators.max(this, other);
+        }
+    }
+
+    /** Whether each listed state was checked, and only torn writes were left out of the list. */
     public boolean exhaustive() {
-        return !sampled && checked > 0 && checked == states;
+        return listing != Listing.SOME && checked > 0 && checked == states;
     }
 }

@@ -13,16 +13,16 @@ final class Tally {
     private long states;
     private long checked;
     private long failed;
-    private boolean sampled;
+    private Statistics.Listing listing = Statistics.Listing.ALL;
 
     synchronized void recorded(Run<?> run) {
         recordings++;
         if (run.origin().isPresent()) recoveries++;
     }
 
-    synchronized void listed(int count, boolean isSample) {
+    synchronized void listed(int count, Statistics.Listing extent) {
         states += count;
-        sampled |= isSample;
+        listing = listing.and(extent);
     }
 
     synchronized void checked(CrashKind kind, boolean hasFailed) {
@@ -32,6 +32,6 @@ final class Tally {
     }
 
     synchronized Statistics snapshot() {
-        return new Statistics(recordings, recoveries, states, checked, failed, sampled, new EnumMap<>(checkedByKind));
+        return new Statistics(recordings, recoveries, states, checked, failed, listing, new EnumMap<>(checkedByKind));
     }
 }

@@ -1,6 +1,7 @@
 package crash.state;
 
 import disk.Crash;
+import disk.CrashKind;
 import disk.Disk;
 import disk.Image;
 import java.util.ArrayList;
@@ -15,6 +16,11 @@ public record CrashState<P>(Run<P> run, int position, Crash crash) {
 
     public Image image() {
         return disk().visible();
+    }
+
+    /** The number of power losses that led here. */
+    public int reboots() {
+        return run.reboots() + (crash.kind() == CrashKind.KILL ? 0 : 1);
     }
 
     /** The crashes that led here, ending with this one. */

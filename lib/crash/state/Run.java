@@ -13,4 +13,9 @@ import java.util.Optional;
  * @param violations those of the run itself, which then ended early
  */
 public record Run<P>(
-        Plan plan, Optional<CrashState<P>> origin, Recording recording, P promises, List<Violation> violations) {}
+        Plan plan, Optional<CrashState<P>> origin, Recording recording, P promises, List<Violation> violations) {
+    /** The number of power losses before it. */
+    public int reboots() {
+        return origin.map(CrashState::reboots).orElse(0);
+    }
+}

@@ -17,6 +17,11 @@ public interface Subject<P> {
         return Optional.empty();
     }
 
+    /** Whether it reads the boot id, so that a kill and a power loss differ even where they leave the same files. */
+    default boolean readsBootId() {
+        return false;
+    }
+
     /** Each thread of a search has one. */
     Worker<P> newWorker();
 }

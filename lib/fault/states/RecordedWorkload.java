@@ -24,7 +24,8 @@ record RecordedWorkload(Recording whole, int start) {
         Disk disk = Disk.of(whole.diskAt(0).visible(), rules);
         List<Event> events = new ArrayList<>();
         for (Event event : whole.events()) {
-            if (event instanceof Event.Call call) disk = disk.apply(call.op());
+            if (event instanceof Event.Call call)
+                disk = disk.apply(call.op()).stamped(call.disk().visible()::stampOf);
             events.add(onDisk(event, disk));
         }
         return events;

@@ -70,7 +70,11 @@ final class StateSearch {
         if (rules != Rules.EXT4) return restarts.count() + " restarts on crash states that need a strict disk";
         Statistics done = search.statistics();
         return "checked %d of %s%d crash states, from one run and %d of its recoveries"
-                .formatted(done.checked(), done.sampled() ? "more than " : "", done.states(), done.recoveries());
+                .formatted(
+                        done.checked(),
+                        done.listing() != Statistics.Listing.ALL ? "more than " : "",
+                        done.states(),
+                        done.recoveries());
     }
 
     Optional<CrashFinding<?>> finding() {

@@ -18,6 +18,11 @@ public final class FindingFile {
 
     /** A folder stands for its first finding. */
     public static SavedFinding read(Path path) {
+        if (Files.isRegularFile(path.resolve("printed")))
+            throw new UsageError(CommandText.path(path) + " is a finding of the command crash. Check it by "
+                    + CommandText.command("crash --replay "
+                            + CommandText.quoted(CommandText.path(path).toString()))
+                    + ", with the same --folder and --check");
         return find(path)
                 .orElseThrow(() -> new UsageError(CommandText.path(path)
                         + " has no finding.json. A failing replay writes one into its folder below runs/latest"));

@@ -2,6 +2,7 @@ package hunt.states;
 
 import crash.record.Recorder;
 import crash.record.RecordingFailure;
+import deploy.AssertionFiles;
 import hunt.Target;
 import hunt.clusters.ClusterFiles;
 import hunt.clusters.Findings;
@@ -77,6 +78,7 @@ public final class StateTargets {
     private StateSearch<?> start(StateTarget.Factory recorded, StateTarget.Setup setup) {
         Choices first = Choices.drawn(setup.pinned(), c.seed(), 0);
         c.context().bind(Choices.class, first);
+        c.context().bind(AssertionFiles.class, new AssertionFiles(c));
         StateTarget<?> target = recorded.startRecording(setup);
         Set<String> known = new TreeSet<>(first.offered().keySet());
         known.addAll(List.of(DiskSetting.NAME, DiskSetting.FSYNC_MS));

@@ -47,6 +47,11 @@ final class WarmWorkers<P> implements Subject<P>, AutoCloseable {
     }
 
     @Override
+    public boolean readsBootId() {
+        return subject.readsBootId();
+    }
+
+    @Override
     public Worker<P> newWorker() {
         return new Lease(Objects.requireNonNullElseGet(idle.poll(), subject::newWorker));
     }

@@ -16,6 +16,7 @@ import static org.hamcrest.Matchers.not;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import crash.CrashTest;
+import crash.record.FileWatch;
 import crash.record.Recorder;
 import disk.Image;
 import java.io.IOException;
@@ -194,8 +195,8 @@ class CommandRunTest {
     void aHangingCheckIsEnded() {
         var folder = new SourceFolder(trial.folder);
         var surroundings = new Surroundings(new Settings(folder), trial.root, new Links(folder, Image.EMPTY));
-        var sandbox = new Sandbox(folder, trial.root.resolve("job"), false, surroundings);
-        sandbox.load(Image.EMPTY, Printed.NOTHING);
+        var sandbox = new Sandbox(folder, trial.root.resolve("job"), false, surroundings, FileWatch.ofBootId());
+        sandbox.load(Image.EMPTY, Printed.NOTHING, 0);
         Exit exit = sandbox.run(Sandbox.Role.CHECK, Sandbox.shell("sleep 600"), Duration.ZERO, false);
         assertThat(exit.describe("check"), is("the check did not end in time"));
     }

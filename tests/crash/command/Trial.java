@@ -4,6 +4,7 @@ import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.is;
 
 import crash.CrashTest;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -15,6 +16,9 @@ import kit.Result;
 import kit.TestCase;
 import kit.Unchecked;
 import kit.Verdict;
+import org.junit.jupiter.api.extension.AnnotatedElementContext;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.io.TempDirFactory;
 
 /** A user's folder with the file {@code f}, and the crash tests that run on it. */
 final class Trial {
@@ -34,6 +38,18 @@ final class Trial {
 
     void write(String name, String text) {
         Unchecked.run(() -> Files.writeString(folder.resolve(name), text));
+    }
+
+    long inodeOf(String name) {
+        return (long) Unchecked.get(() -> Files.getAttribute(folder.resolve(name), "unix:ino"));
+    }
+
+    /** It is not the file system of the copies, which lie in the temporary folder. */
+    static final class InMemory implements TempDirFactory {
+        @Override
+        public Path createTempDirectory(AnnotatedElementContext element, ExtensionContext context) throws IOException {
+            return Files.createTempDirectory(Path.of("/dev/shm"), "casebook-test-");
+        }
     }
 
     /** A file that the latest run left. */

@@ -9,6 +9,7 @@ import static org.hamcrest.Matchers.startsWith;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -48,6 +49,9 @@ class CallersTest {
 
     static final class Dropper {
         public static void main(String[] arguments) throws IOException {
+            try (var file = FileChannel.open(Path.of("a"))) {
+                file.force(true); // its frames arrive while the call is under way
+            }
             Files.delete(Path.of("a"));
         }
     }

@@ -3,13 +3,17 @@ package systems.engine.states;
 import cluster.Node;
 import com.google.common.collect.Comparators;
 import crash.record.Recorder;
+import crash.state.Violation;
 import deploy.Deployment;
+import hunt.signals.ServerSignals;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import kit.Counterexample;
 import kit.SetupError;
 import kit.Unchecked;
@@ -27,7 +31,10 @@ final class Host implements AutoCloseable {
     /** Some libraries leak a little memory with each store. */
     private static final int MAX_STORES = 5000;
 
-    private final Library library;
+    private static final int MAX_STARTS = 3;
+    private static final Pattern PORT_TAKEN = Pattern.compile("(?i)address (already )?in use|AddrInUse");
+
+    final Library library;
     private final String name;
     private final Optional<Recorder> recorder;
     private Deployment deployment;
@@ -38,6 +45,8 @@ final class Host implements AutoCloseable {
     private List<String> pids;
     private int stores;
     private int failures;
+    private int reboots;
+    private ServerSignals signals;
 
     Host(Library library, String name, Optional<Recorder> recorder) {
         this.library = library;
@@ -45,10 +54,29 @@ final class Host implements AutoCloseable {
         this.recorder = recorder;
     }
 
+    /** Further sessions see the boot id that follows so many power losses. */
+    void startsAfter(int powerLosses) {
+        if (powerLosses == reboots) return;
+        close();
+        reboots = powerLosses;
+    }
+
+    /** The panics, sanitizer reports and failed assertions since the last call. */
+    List<Violation> takeSignals() {
+        if (!isRunning()) return List.of();
+        List<Violation> found = new ArrayList<>();
+        for (Counterexample report : signals.newReports(Session.NODE, node.log()))
+            found.add(new Violation(ServerSignals.REPORTS_NO_BUG, report));
+        for (Path file : library.assertions.filesOf(node.id()))
+            for (Counterexample failed : signals.newFailedAssertions(Session.NODE, file, (_, _) -> {}))
+                found.add(new Violation(ServerSignals.ASSERTIONS_HOLD, failed));
+        return found;
+    }
+
     /** Makes the process ready for a store. A start may write the driver's files into the folder. */
     Session newSession(Store store, Location location, HangDetector.Limit wanted) {
         if (isRunning() && !(store.launch.equals(launch) && stores < MAX_STORES && node.isAlive())) close();
-        if (!isRunning()) start(store, location.folder);
+        if (!isRunning()) startOnFreePort(store, location.folder);
         limit = stores++ == 0 ? Comparators.max(wanted, HangDetector.Limit.CONFIRMING) : wanted;
         clearLog();
         return new Session(
@@ -68,6 +96,19 @@ final class Host implements AutoCloseable {
         return library.hangs.await(operation, limit, () -> CpuTime.of(processes()));
     }
 
+    /** Another process can take the port between its release and the host's start. Each start has a new one. */
+    private void startOnFreePort(Store store, Path folder) {
+        for (int attempt = 1; ; attempt++) {
+            try {
+                start(store, folder);
+                return;
+            } catch (SetupError e) {
+                if (attempt == MAX_STARTS || !PORT_TAKEN.matcher(e.getMessage()).find()) throw e;
+                close();
+            }
+        }
+    }
+
     private void start(Store store, Path folder) {
         EngineDriver driver = library.driver;
         Unchecked.run(() -> Files.createDirectories(folder));
@@ -81,7 +122,9 @@ final class Host implements AutoCloseable {
         launch = store.launch;
         stores = 0;
         failures = 0;
-        recorder.ifPresent(it -> node.traceBy(it::newListener));
+        signals = new ServerSignals();
+        node.startsAfter(reboots);
+        recorder.ifPresent(it -> node.traceBy(it::newListener, library.bootIdWatch));
         clearLog();
         node.start();
         process.awaitConnection();
@@ -96,7 +139,9 @@ final class Host implements AutoCloseable {
 
     /** The log has only the lines about the present store. */
     private void clearLog() {
-        if (node.log().toFile().length() > 0) Unchecked.run(() -> Files.writeString(node.log(), ""));
+        if (node.log().toFile().length() == 0) return;
+        Unchecked.run(() -> Files.writeString(node.log(), ""));
+        signals.forget(node.log());
     }
 
     /** Describes the exit that has broken the connection. */
@@ -127,6 +172,7 @@ final class Host implements AutoCloseable {
         if (node.isAlive()) processes().forEach(library.setup.coverage()::addCpuTimeOf);
         process.close();
         node.discard();
+        library.assertions.deleteFilesOf(node.id());
         synchronized (library) {
             deployment.close();
         }

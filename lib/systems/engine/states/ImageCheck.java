@@ -38,6 +38,7 @@ final class ImageCheck {
     private final List<Promise> promises;
     private final Depth depth;
     private final Set<List<String>> anomalies = new HashSet<>();
+    private boolean hasOnlySignals;
 
     ImageCheck(Host host, Store store, List<Promise> promises, Depth depth) {
         this.host = host;
@@ -53,6 +54,11 @@ final class ImageCheck {
                 location.fill(image);
                 List<Violation> ending = session.violationsOf(() -> recover(session));
                 if (violations.isEmpty()) add(ending, 0);
+                hasOnlySignals = violations.isEmpty();
+                List<Violation> signals = host.takeSignals();
+                if (ending.isEmpty()) add(signals, 0);
+                // an SDK reports only the first failure of an assertion in each process
+                if (!signals.stream().allMatch(host.library::isAlwaysKnown)) host.close();
                 if (!ending.isEmpty() && host.isRunning()) cleanHost(location);
                 return this;
             } finally {
@@ -63,6 +69,11 @@ final class ImageCheck {
 
     boolean passed() {
         return violations.isEmpty();
+    }
+
+    /** Whether it passed, apart from what the library reports of itself. */
+    boolean hasOnlySignals() {
+        return hasOnlySignals;
     }
 
     private void recover(Session session) throws IOException {

@@ -1,9 +1,13 @@
 package systems.engine.states;
 
+import crash.record.FileWatch;
+import crash.report.CrashReport;
+import crash.report.FindingFolder;
 import crash.state.CrashState;
 import crash.state.Plan;
 import crash.state.Violation;
 import crash.state.Worker;
+import deploy.AssertionFiles;
 import deploy.Deployment;
 import disk.CrashKind;
 import disk.Image;
@@ -50,6 +54,8 @@ public final class Library implements StateTarget<Promises> {
     final HangDetector hangs;
     final PidFiles pidFiles = new PidFiles();
     final ColdStarts coldStarts = new ColdStarts();
+    final FileWatch bootIdWatch = FileWatch.ofBootId();
+    final AssertionFiles assertions;
 
     private final Place template;
     private final AtomicInteger workers = new AtomicInteger();
@@ -66,6 +72,7 @@ public final class Library implements StateTarget<Promises> {
         if (driver.server().refusesRoot() && "root".equals(System.getProperty("user.name")))
             throw new Skipped("the driver refuses root: run Casebook as another user");
         Case c = driver.c();
+        assertions = c.context().find(AssertionFiles.class).orElseGet(() -> new AssertionFiles(c));
         claims = driver.server().guarantees();
         locations = c.closeAtEnd(new Locations(c.workspace().dataFolder()));
         hangs = new HangDetector(driver.timeout(), c.options().timeScale());
@@ -126,6 +133,16 @@ public final class Library implements StateTarget<Promises> {
         return new SplittableRandom(driver.c().seed()).nextLong() + number;
     }
 
+    @Override
+    public boolean readsBootId() {
+        return bootIdWatch.wasUsed();
+    }
+
+    /** Whether the ledger excuses this violation, whatever crash preceded it. */
+    boolean isAlwaysKnown(Violation violation) {
+        return new CrashReport(driver.c()).isKnown(violation);
+    }
+
     boolean claims(Clause clause) {
         return clause != Clause.SUFFIX || claims.contains(Guarantee.ORDERED_RECOVERY);
     }
@@ -141,7 +158,10 @@ public final class Library implements StateTarget<Promises> {
                 .filter(clause -> clause.check().equals(check))
                 .map(Clause::promise)
                 .findFirst()
-                .orElse("the library answers each request");
+                .orElse(
+                        check.startsWith("server.")
+                                ? "no panic, data race, sanitizer report or failed assertion"
+                                : "the library answers each request");
     }
 
     @Override
@@ -165,6 +185,7 @@ public final class Library implements StateTarget<Promises> {
         Store store = newStore(new Plan(setup.pinned(), List.of()), location);
         store.useKey(WriteStep.MAX_KEYS - 1);
         try (var host = new Host(this, "checking", Optional.empty())) {
+            host.startsAfter(FindingFolder.reboots(promises.getParent()));
             var check = new ImageCheck(host, store, List.of(saved.promise), Worker.Depth.WRITE);
             check.run(image, location, HangDetector.Limit.FULL);
             setup.coverage()

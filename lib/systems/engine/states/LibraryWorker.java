@@ -11,6 +11,7 @@ import crash.state.Worker;
 import disk.Disk;
 import disk.Image;
 import hunt.states.StateCoverage;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -61,6 +62,8 @@ final class LibraryWorker implements Worker<Promises> {
 
     private Run<Promises> recordAt(Location location, Store store, Plan plan, Optional<CrashState<Promises>> origin) {
         List<String> earlierPids = recording.pids();
+        if (library.readsBootId())
+            recording.startsAfter(origin.map(CrashState::reboots).orElse(0));
         Session session = recording.newSession(store, location, origin.isEmpty() ? Limit.FULL : limitOfRecovery);
         Disk disk = origin.map(CrashState::disk).orElseGet(() -> Disk.of(store.initialImage, library.setup.rules()));
         SerialHistory before =
@@ -68,8 +71,13 @@ final class LibraryWorker implements Worker<Promises> {
         location.fill(disk.visible());
         recorder.begin(location.folder, disk, firstActivity(origin));
         var workload = new RecordedWorkload(session, recorder, coverage, before);
-        List<Violation> violations =
-                session.violationsOf(() -> workload.run(() -> library.operations(plan, store, session.tasks())));
+        List<Violation> violations = new ArrayList<>(
+                session.violationsOf(() -> workload.run(() -> library.operations(plan, store, session.tasks()))));
+        // a run with a violation gets no crash states, which a known signal must not cause
+        if (violations.isEmpty())
+            recording.takeSignals().stream()
+                    .filter(signal -> !library.isAlwaysKnown(signal))
+                    .forEach(violations::add);
         Recording recorded = recorder.end();
         requireOneFolder(location);
         location.inspect(recorded);
@@ -117,7 +125,8 @@ final class LibraryWorker implements Worker<Promises> {
         Image closed = recorded.diskAt(recorded.lastPosition()).visible();
         var check = new ImageCheck(
                 checking, run.store(), List.of(run.byPosition().lastEntry().getValue()), Depth.READ);
-        if (!check.run(closed, library.locations.next(), Limit.FULL).passed())
+        if (library.readsBootId()) checking.startsAfter(0);
+        if (!check.run(closed, library.locations.next(), Limit.FULL).hasOnlySignals())
             run.location().pin();
     }
 
@@ -158,6 +167,7 @@ final class LibraryWorker implements Worker<Promises> {
         Promises run = states.getFirst().run().promises();
         Location location = host == confirming || run.location().isPinned() ? run.location() : library.locations.next();
         List<Promise> promises = states.stream().map(Promises::of).toList();
+        if (library.readsBootId()) host.startsAfter(states.getFirst().reboots());
         try (confirming) {
             return new ImageCheck(host, run.store(), promises, depth)
                     .run(states.getFirst().image(), location, Limit.SHORT);

@@ -22,7 +22,7 @@ import systems.engine.model.SerialHistory;
 final class Session {
     private static final KeyRange ALL_KEYS = new KeyRange(0, WriteStep.MAX_KEYS);
     /** The name of a library's node in live rounds, to which ledger rows may be tied. */
-    private static final String NODE = "n1";
+    static final String NODE = "n1";
 
     private static final String TIME_HINT = "\n  --time-scale gives a slow library more time";
 

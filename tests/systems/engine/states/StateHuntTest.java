@@ -1,6 +1,7 @@
 package systems.engine.states;
 
 import static org.hamcrest.MatcherAssert.assertThat;
+import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.greaterThan;
 import static org.hamcrest.Matchers.is;
@@ -18,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import kit.Case;
 import kit.ChildProcess;
 import kit.Repository;
@@ -119,6 +121,9 @@ class StateHuntTest {
     @ParameterizedTest
     @CsvSource({
         "recovery-drops-index, crash-state kill, reads.are-current",
+        "recovery-fails-assertion, crash-state kill, server.assertions-hold",
+        "recovery-logs-panic, crash-state kill, server.reports-no-bug",
+        "expects-its-boot, crash-state power-loss, recovery.opens",
         "recovers-read-only, crash-state kill, recovery.opens",
         "close-drops-buffer, write unsynced 3=1; crash-state kill, reopen.keeps-writes",
         "recovery-is-not-atomic, crash-state kill write: @4; round; crash-state kill, recovery.keeps-synced-writes"
@@ -126,6 +131,25 @@ class StateHuntTest {
     void aDefectFailsItsClause(String trait, String steps, String check) throws IOException {
         writeDriver(trait, "");
         assertThat(replay(WRITES + steps, Verdict.FAIL).reason(), containsString(check));
+    }
+
+    @Test
+    void aLibraryGetsTheSameVariablesInBothPhases() throws IOException {
+        Path shared = Files.createTempFile("casebook-variables-", "");
+        try {
+            writeDriver("lists-its-variables", "env: {VARIABLES: '" + shared + "'}");
+            run(STATES + NO_TIME, Verdict.PASS);
+            run("--faults live-crashes,kill --no-probes --shrink-minutes 0" + NO_TIME, Verdict.PASS);
+            assertThat(Set.copyOf(Files.readAllLines(shared)), contains(containsString("ANTITHESIS_SDK_LOCAL_OUTPUT")));
+        } finally {
+            Files.delete(shared);
+        }
+    }
+
+    @Test
+    void aKillKeepsTheBootId() throws IOException {
+        writeDriver("expects-its-boot", "");
+        replay(WRITES + "crash-state kill", Verdict.PASS);
     }
 
     @ParameterizedTest

@@ -24,6 +24,11 @@ class Engine:
         if self.trait == "syncs-beside-its-folder":
             with open(self.folder + ".hot", "w") as file:
                 os.fsync(file)
+        if self.trait == "lists-its-variables":
+            # the recorder must turn off a leak sanitizer, which cannot run under ptrace
+            print(*sorted(os.environ.keys() - {"LSAN_OPTIONS"}), file=open(os.environ["VARIABLES"], "a"), flush=True)
+        if self.trait == "expects-its-boot":
+            self.require_same_boot()
         if self.crashed:
             self.recover()
         self.entries = self.load() if os.path.exists(self.file) else {}
@@ -38,7 +43,19 @@ class Engine:
             os.unlink(lock)
         os.symlink(f"/proc/{os.getpid()}", lock)
 
+    def require_same_boot(self):
+        with open("/proc/sys/kernel/random/boot_id") as file:
+            boot = file.read().strip()
+        if any(name.startswith("boot-") and name != "boot-" + boot for name in os.listdir(self.folder)):
+            raise RuntimeError("the machine has restarted")
+        os.makedirs(self.folder + "/boot-" + boot, exist_ok=True)
+
     def recover(self):
+        if self.trait == "recovery-fails-assertion":
+            with open(os.environ["ANTITHESIS_SDK_LOCAL_OUTPUT"], "a") as file:
+                print(json.dumps({"antithesis_assert": {"display_type": "Unreachable", "hit": True}}), file=file)
+        if self.trait == "recovery-logs-panic":
+            print("panic: a background task has failed", flush=True)
         if self.trait == "recovers-only-when-warm" and not OPENED:
             raise RuntimeError("the codec is not registered")
         if self.trait == "recovery-throws":
