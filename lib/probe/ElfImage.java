@@ -28,6 +28,9 @@ import org.apache.commons.lang3.StringUtils;
 /** The function entries of a program or shared library for x86-64, by their offsets in the file. */
 final class ElfImage implements FunctionTable {
     static final byte TRAP = (byte) 0xcc;
+    /** A single step over pushf would save the flag that makes a thread step. */
+    private static final byte PUSH_FLAGS = (byte) 0x9c;
+
     private static final String UNNAMED = "+0x";
 
     final Path path;
@@ -141,7 +144,8 @@ final class ElfImage implements FunctionTable {
 
     private void add(ByteBuffer file, String name, int offset, Optional<String> ownPackage) {
         var entry = Entry.read(file, name, offset);
-        if (entry.original() == TRAP || entries.putIfAbsent(offset, entry) != null) return;
+        if (entry.original() == TRAP || entry.original() == PUSH_FLAGS || entries.putIfAbsent(offset, entry) != null)
+            return;
         byName.computeIfAbsent(name, _ -> new ArrayList<>()).add(entry);
         ownPackage.ifPresent(it -> packages.put(name, it));
         if (ownPackage.isPresent()) ownEntries.add(entry);

@@ -64,11 +64,15 @@ record FindingReport(CaseOutcome outcome, SavedFinding finding, String buildVers
     private String simulation() {
         if (!new ReplayFlags(finding.origin().flags()).simulates()) return "";
         Path run = SavedRun.fileIn(outcome.folder(), finding.sighting().cluster());
-        String exact = " `%s` is the saved run, which `casebook replay` repeats exactly where the hunt ran."
-                .formatted(run.getFileName());
+        String saved = "";
+        if (Files.exists(run))
+            saved = " `" + run.getFileName() + "` is the saved run"
+                    + (SavedRun.read(run).repeated()
+                            ? ", which `casebook replay` repeats exactly where the hunt ran."
+                            : ". No second run has had the same trace, so its replay may differ.");
         return "\nThe unmodified server ran in a deterministic simulation, and all times are virtual. That command"
                 + " tries the steps many times, with other delays and orders of threads."
-                + (Files.exists(run) ? exact : "") + "\n";
+                + saved + "\n";
     }
 
     private String savedState() {

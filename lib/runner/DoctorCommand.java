@@ -3,6 +3,7 @@ package runner;
 import cluster.LossyDisks;
 import cluster.NodeClock;
 import cluster.Port;
+import crash.record.Recorder;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -10,14 +11,18 @@ import java.util.List;
 import java.util.Optional;
 import kit.SetupError;
 import kit.Skipped;
+import kit.os.BootId;
 import kit.os.Namespaces;
 import kit.os.OperatingSystem;
 import picocli.CommandLine.Command;
+import simulation.Simulation;
+import simulation.machine.OlderKernel;
+import trace.Tracer;
 
 /** {@code casebook doctor}: what this machine can do, and the remedy for what it cannot. It changes nothing. */
 @Command(
         name = "doctor",
-        description = "Shows which faults and servers this machine has, and how to get the others.",
+        description = "Shows which faults, searches and servers this machine has, and how to get the others.",
         footer = {"  ${ROOT-COMMAND-NAME} doctor"})
 public final class DoctorCommand extends OptionlessCommand {
     private static final List<Installable> SERVERS = List.of(
@@ -56,6 +61,17 @@ public final class DoctorCommand extends OptionlessCommand {
                 problemOf(() -> Port.freeOn("127.1.1.2").close()));
         row(out, "lossy disks", "power loss, full and slow disks", LossyDisks.unavailableOnMachine());
         row(out, "clocks", "clock skew", problemOf(NodeClock::tryOut));
+        out.println("\nSearches");
+        row(out, "crash states", "casebook crash, and hunts of storage libraries", Recorder.unavailable());
+        row(
+                out,
+                "new boot id",
+                "a power loss changes the boot id",
+                BootId.unavailable().map(DoctorCommand::withRemedy));
+        row(out, "simulation", "--simulate", Simulation.unavailable());
+        String release = System.getProperty("os.version");
+        if (Tracer.supportsPlatform())
+            row(out, "simulated disks", "O_DIRECT and extended attributes", OlderKernel.gaps(release));
         out.println("\n"
                 + "Servers (Kafka, PostgreSQL, Redis, ZooKeeper, Artemis and S3Proxy are downloaded when a case"
                 + " needs them)");
@@ -68,6 +84,10 @@ public final class DoctorCommand extends OptionlessCommand {
                     Optional.of("for " + server.neededBy + ": " + server.remedy).filter(_ -> found.isEmpty()));
         }
         return 0;
+    }
+
+    private static String withRemedy(String problem) {
+        return problem + "; " + Namespaces.remedy(OperatingSystem.here().kernelSettings(), "mount namespaces");
     }
 
     private static void row(PrintStream out, String name, String detail, Optional<String> problem) {

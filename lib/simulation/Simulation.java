@@ -114,6 +114,12 @@ public final class Simulation {
         return this;
     }
 
+    /** Simulates a shell. Returns why this machine cannot, with the remedy. */
+    public static Optional<String> unavailable() {
+        Outcome trial = of(List.of("/bin/sh", "-c", ":")).run();
+        return Optional.of(trial).filter(it -> it.ending() != Ending.EXITED).map(Outcome::reason);
+    }
+
     /** Ends the run soon, from any thread. So does an interrupt of the thread in {@link #run}. */
     public void cancel() {
         isCancelled = true;

@@ -23,6 +23,8 @@ public final class ScheduledThread {
         END
     }
 
+    private static final int SIGSEGV = 11;
+
     private final Tracer tracer;
     private final Ptrace ptrace;
     private Tracee tracee;
@@ -96,6 +98,7 @@ public final class ScheduledThread {
     /** Lets it run until its next stop. It takes the signal, unless that is 0. */
     public Stop resume(int signal) {
         int undelivered = signal;
+        if (isAtFault()) tracee.endStep();
         while (true) {
             if (hasEnded()) return Stop.END; // a listener may have killed it
             if (isHeld()) return Stop.HELD;
@@ -119,7 +122,7 @@ public final class ScheduledThread {
     /** Returns null for a stop that concerns only the other listeners. */
     Stop await(boolean mayEndOthers) {
         status = mayEndOthers ? ptrace.nextAmongAll(tracee.id()) : ptrace.nextOf(tracee.id());
-        tracee.endStep();
+        if (!isAtFault()) tracee.endStep();
         try {
             return classify();
         } catch (IOException e) {
@@ -127,6 +130,11 @@ public final class ScheduledThread {
             awaitEnd();
             return Stop.END;
         }
+    }
+
+    /** The end of a step puts a breakpoint back, which would hide an instruction that the scheduler must emulate. */
+    private boolean isAtFault() {
+        return status != null && !status.hasEnded() && status.event() == 0 && status.signal() == SIGSEGV;
     }
 
     private Stop classify() throws IOException {

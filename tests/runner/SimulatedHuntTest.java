@@ -2,6 +2,7 @@ package runner;
 
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.*;
+import static org.hamcrest.Matchers.containsString;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import hunt.finding.SavedFinding;
@@ -63,6 +64,8 @@ class SimulatedHuntTest {
             String trace = "trace "
                     + SavedRun.read(SavedRun.fileOf(saved).orElseThrow()).trace();
             assertThat(first.output(), stringContainsInOrder("server.is-fixed", trace, "had the same trace"));
+
+            assertThat(Files.readString(saved.resolve("finding.md")), containsString("repeats exactly"));
 
             Files.writeString(repository.root.resolve("notes.txt"), "no node reads this");
             var again = repository.run(SimulatedCaseTest.replayArguments(saved.toString(), "--pcap"));

@@ -10,9 +10,17 @@ import kit.Verdict;
  * A run that has ended. Its times are virtual.
  *
  * @param name begins the names of its files, and is the cluster of its occurrences
+ * @param absentFeatures the calls and options of its nodes that the simulator lacks
  */
 public record Run(
-        String name, Order order, String trace, long beganNanos, long endedNanos, RunReport report, RunLog log) {
+        String name,
+        Order order,
+        String trace,
+        long beganNanos,
+        long endedNanos,
+        RunReport report,
+        RunLog log,
+        List<String> absentFeatures) {
     /** Includes those that the ledger excuses. */
     public List<Finding> findings() {
         return report.tally().findings();

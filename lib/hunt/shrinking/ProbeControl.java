@@ -5,6 +5,8 @@ import hunt.clusters.Clusters;
 import hunt.clusters.Findings;
 import hunt.coverage.Pace;
 import hunt.finding.WithoutProbes;
+import hunt.signals.ServerSignals;
+import hunt.steps.FaultTraits;
 import hunt.steps.Script;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -17,9 +19,10 @@ import java.util.function.Predicate;
 import kit.Case;
 import kit.Finding;
 import kit.verdict.Blame;
+import kit.verdict.TimingAdapter;
 import org.apache.commons.lang3.StringUtils;
 
-/** Replays crashes and errors without probes, which change a process and may have caused them. */
+/** Replays crashes, errors and hangs without probes, which change a process and may have caused them. */
 public final class ProbeControl {
     /** For all findings of a hunt. */
     public static final Duration BUDGET = Duration.ofMinutes(2);
@@ -27,7 +30,11 @@ public final class ProbeControl {
     private static final int ATTEMPTS = 3;
     private static final int SEEDS = 10;
     private static final Set<String> CRASHES_AND_ERRORS = Set.of(
-            Blame.CRASHED, "server.reports-no-bug", "server.assertions-hold", "recovery.opens", "requests.succeed");
+            Blame.CRASHED,
+            ServerSignals.REPORTS_NO_BUG,
+            ServerSignals.ASSERTIONS_HOLD,
+            "recovery.opens",
+            "requests.succeed");
 
     private final Case c;
     private final Clusters clusters;
@@ -49,7 +56,8 @@ public final class ProbeControl {
     }
 
     private static boolean isCrashOrError(String check) {
-        return CRASHES_AND_ERRORS.contains(StringUtils.substringAfter(check, "/"));
+        String id = StringUtils.substringAfter(check, "/");
+        return CRASHES_AND_ERRORS.contains(id) || TimingAdapter.isTimingId(id);
     }
 
     /** Makes the case INCONCLUSIVE if the probes may have caused each of its findings. */
@@ -61,14 +69,27 @@ public final class ProbeControl {
                         check, "unconfirmed, since Casebook's probes may have caused it: hunt with --no-probes");
     }
 
-    /** The control of a simulated finding. */
-    public static WithoutProbes underSeeds(Script script, SeededTrials trials, Duration budget) {
+    /** Whether the script holds threads or skips time. */
+    public static boolean hasDelays(Script script) {
+        return script.steps().stream().anyMatch(FaultTraits::delaysThreads);
+    }
+
+    /** The control of a simulated finding: first without any probe or delay, and then with the delays alone. */
+    public static WithoutProbes underSeeds(Script script, boolean hadProbes, SeededTrials trials, Duration budget) {
         long endMs = trials.host().elapsedMs() + budget.toMillis();
         trials.endAt(endMs, endMs);
-        List<Script> plain = List.of(Simplification.withoutFailpoints(script));
-        SeededTrials.Outcome outcome = trials.search(trials.seeded(plain, SEEDS));
+        Script unprobed = Simplification.withoutFailpoints(script);
+        SeededTrials.Outcome plain = trySeeds(Simplification.withoutDelays(unprobed), trials);
+        if (plain.failed().isPresent()) return WithoutProbes.RECURRED;
+        if (!hadProbes) return plain.passes() > 0 ? WithoutProbes.NEEDS_DELAYS : WithoutProbes.NOT_NEEDED;
+        if (hasDelays(unprobed) && trySeeds(unprobed, trials).failed().isPresent()) return WithoutProbes.NEEDS_DELAYS;
+        return conclusion(script, false, plain.passes() > 0);
+    }
+
+    private static SeededTrials.Outcome trySeeds(Script script, SeededTrials trials) {
+        SeededTrials.Outcome outcome = trials.search(trials.seeded(List.of(script), SEEDS));
         outcome.failed().ifPresent(trials::discard);
-        return conclusion(script, outcome.failed().isPresent(), outcome.passes() > 0);
+        return outcome;
     }
 
     public WithoutProbes resultOf(Findings.Group group) {

@@ -14,11 +14,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import nemesis.kinds.FaultKind;
 import nemesis.kinds.FaultKinds;
+import nemesis.kinds.PreemptKind;
 import nemesis.kinds.Trait;
 import org.apache.commons.lang3.StringUtils;
 import org.apache.commons.lang3.math.NumberUtils;
@@ -155,18 +157,30 @@ public record Simplification(
         return new ScheduleStep(simpler, step.arguments().subList(0, nodes));
     }
 
-    /** Each failpoint becomes a wait, followed by its kill or power loss unless it is optional and so has missed. */
+    /**
+     * The script needs no probe afterwards. Each failpoint becomes a wait, followed by its kill or power loss unless it
+     * is optional and so has missed.
+     */
     static Script withoutFailpoints(Script script) {
+        return replaceSteps(script, Simplification::withoutFailpoint);
+    }
+
+    static Script withoutDelays(Script script) {
+        return replaceSteps(script, step -> Stream.of(step).filter(it -> !FaultTraits.delaysThreads(it)));
+    }
+
+    private static Script replaceSteps(Script script, Function<ScheduleStep, Stream<ScheduleStep>> replacement) {
         return script.withRounds(script.rounds().stream()
-                .map(round -> round.with(round.steps().stream()
-                        .flatMap(Simplification::withoutFailpoint)
-                        .toList()))
+                .map(round ->
+                        round.with(round.steps().stream().flatMap(replacement).toList()))
                 .toList());
     }
 
     private static Stream<ScheduleStep> withoutFailpoint(ScheduleStep step) {
         if (step.equals(ScheduleStep.parse("await failpoint"))) return Stream.empty();
-        if (!FaultKinds.needsProbe(OptionalSteps.unwrap(step).name())) return Stream.of(step);
+        String name = OptionalSteps.unwrap(step).name();
+        if (name.equals(PreemptKind.NAME)) return Stream.empty();
+        if (!FaultKinds.needsProbe(name)) return Stream.of(step);
         ScheduleStep wait = ScheduleStep.waiting(WAIT_FOR_FAILPOINT_MS);
         return SIMPLER_FAULTS.containsKey(step.name()) ? Stream.of(wait, simplerFault(step)) : Stream.of(wait);
     }

@@ -5,6 +5,7 @@ import nemesis.kinds.FaultKind;
 import nemesis.kinds.FaultKinds;
 import nemesis.kinds.FaultSyntax;
 import nemesis.kinds.Trait;
+import search.ScheduleStep;
 
 /** The classes of fault that situations ask for. */
 public final class FaultTraits {
@@ -21,6 +22,15 @@ public final class FaultTraits {
 
     public static boolean isInBackground(String name) {
         return named(Trait.IN_BACKGROUND).test(name);
+    }
+
+    /** Whether the step holds threads or skips time, which only the simulator can. */
+    public static boolean delaysThreads(ScheduleStep step) {
+        return FaultKinds.find(OptionalSteps.unwrap(step).name())
+                .filter(Trait.NEEDS_SIMULATOR)
+                .flatMap(kind -> kind.description().plainKind())
+                .filter("pause"::equals)
+                .isPresent();
     }
 
     public static boolean damages(String name) {

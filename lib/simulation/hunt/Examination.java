@@ -39,23 +39,28 @@ final class Examination implements SeededTrials.Host {
         var first = new FailedRun(run, reproduction.occurrence());
         if (budget.isPositive())
             new RunShrinker(first, trials, c.options().hunt().choices().keySet(), budget, this::save).run();
-        if (suspectsProbes) retryWithoutProbes(trials);
+        boolean suspectsDelays =
+                ProbeControl.isCrashOrError(group.first()) && ProbeControl.hasDelays(reproduction.script());
+        if (suspectsProbes || suspectsDelays) retryWithoutProbes(trials, suspectsDelays);
     }
 
-    private void retryWithoutProbes(SeededTrials trials) {
+    private void retryWithoutProbes(SeededTrials trials, boolean suspectsDelays) {
         Duration budget = new HuntTimes(c)
                 .withinLimit(
                         ProbeControl.BUDGET.dividedBy(findings.all.replayable().size()));
-        if (withoutProbes.isUnconfirmed())
-            withoutProbes = ProbeControl.underSeeds(reproduction.script(), trials, budget);
-        save(run, reproduction);
-        c.announce(withoutProbes.announcement(group.title()));
+        if (withoutProbes.isUnconfirmed() || suspectsDelays)
+            withoutProbes =
+                    ProbeControl.underSeeds(reproduction.script(), run.report().probed(), trials, budget);
+        findings.save(group, run, reproduction, withoutProbes);
+        if (withoutProbes != WithoutProbes.NOT_NEEDED) c.announce(withoutProbes.announcement(group.title()));
     }
 
     private void save(Run better, Reproduction described) {
         run = better;
         reproduction = described;
-        if (suspectsProbes && !run.report().probed()) withoutProbes = WithoutProbes.RECURRED;
+        if (suspectsProbes && !run.report().probed())
+            withoutProbes =
+                    ProbeControl.hasDelays(described.script()) ? WithoutProbes.NOT_NEEDED : WithoutProbes.RECURRED;
         findings.save(group, run, reproduction, withoutProbes);
     }
 

@@ -11,6 +11,7 @@ import hunt.shrinking.FoundCase;
 import hunt.shrinking.ProbeControl;
 import hunt.shrinking.Reproduction;
 import hunt.steps.DiskSetting;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -124,6 +125,8 @@ final class RunFindings {
     /** The run has repeated a saved one, and needs no further replay. */
     void markExact(Run run) {
         confirmedRuns.add(run.name());
+        Path file = SavedRun.fileIn(c.workspace().caseFolder(), run.name());
+        if (Files.exists(file)) SavedRun.markRepeated(file);
     }
 
     /** Replays each saved run after a new warm-up. A finding stays one if it differs, since the server did fail. */
@@ -139,6 +142,7 @@ final class RunFindings {
             boolean goesOn = run.order().kind() != Order.Kind.WARM_UP
                     && warmUp.report().problem().isEmpty();
             Run second = goesOn ? RunPool.await(pool.submit(run.order(), keepsFiles)) : warmUp;
+            if (second.trace().equals(run.trace())) markExact(run);
             c.announce(run.name() + ", trace " + run.trace() + ", is " + exactness(run, second));
         }
     }

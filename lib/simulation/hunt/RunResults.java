@@ -13,6 +13,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
 import kit.Case;
 import kit.SetupError;
@@ -30,6 +31,7 @@ final class RunResults {
     private final RunPool pool;
     private final List<String> unfinished = new ArrayList<>();
     private final Set<String> reachedFunctions = new HashSet<>();
+    private final Set<String> absentFeatures = new TreeSet<>();
     private final AtomicInteger gaps = new AtomicInteger();
     private FunctionCoverage functions = RunReport.NO_FUNCTIONS;
     private int runs;
@@ -72,6 +74,7 @@ final class RunResults {
         c.trail()
                 .note(run.name() + ": trace " + run.trace() + ", "
                         + Coverage.counts(run.report().coverage().faults()));
+        absentFeatures.addAll(run.absentFeatures());
         boolean isNews = findings.add(run);
         if (isNews && run.log().endedWithSlowedLink())
             c.announce(run.name() + ": two nodes kept answering each other, so their link was slowed. If that was no"
@@ -116,5 +119,7 @@ final class RunResults {
         String line = Coverage.counted(runs, "run") + " on " + Coverage.counted(pool.size(), "core") + ", "
                 + virtual.toSeconds() + " virtual s in " + json.path("cpuMs").asLong() / 1000 + " s of CPU time";
         ((ObjectNode) json.get("summary")).put("simulated", line);
+        if (!absentFeatures.isEmpty())
+            ((ObjectNode) json.get("summary")).put("not simulated", String.join(", ", absentFeatures));
     }
 }

@@ -49,7 +49,7 @@ final class LockCalls {
             case F_SETLK, F_OFD_SETLK -> call.afterwards(waiters::wakeAll);
             case F_SETLKW -> acquire(call, F_SETLK);
             case F_OFD_SETLKW -> acquire(call, F_OFD_SETLK);
-            case F_SETLEASE, F_NOTIFY -> call.refuse("file leases and F_NOTIFY");
+            case F_SETLEASE, F_NOTIFY -> call.lack("file leases and F_NOTIFY", Errno.EINVAL);
             default -> {}
         }
     }

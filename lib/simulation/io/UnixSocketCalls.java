@@ -112,7 +112,8 @@ final class UnixSocketCalls {
     private static void setOption(Call call, KernelFile socket) {
         if (call.intArgument(1) != Flags.SOL_SOCKET) return;
         int option = call.intArgument(2);
-        if (option == SO_TIMESTAMP || option == SO_TIMESTAMPNS) call.refuse("timestamps on a Unix socket");
+        if (option == SO_TIMESTAMP || option == SO_TIMESTAMPNS)
+            call.lack("timestamps on a Unix socket", Errno.ENOPROTOOPT);
         if ((option == SO_RCVTIMEO || option == SO_SNDTIMEO) && call.run() == 0)
             socket.setTimeout(option == SO_SNDTIMEO, Timeouts.ofTimeval(call.memory(), call.argument(3)));
     }

@@ -109,6 +109,16 @@ public final class Call {
         enter(State.PASSED);
     }
 
+    /** Fails as on a kernel without the named feature. The run's summary lists that. */
+    public void lack(String feature, int errno) {
+        fail(errno);
+        noteAbsent(feature);
+    }
+
+    public void noteAbsent(String feature) {
+        kernel.noteAbsent(thread, feature);
+    }
+
     /** Ends the run, because the named feature is not simulated. */
     public void refuse(String feature) {
         fail(Errno.ENOSYS);

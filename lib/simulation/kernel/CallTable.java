@@ -55,7 +55,8 @@ final class CallTable {
     void complete() {
         for (Sys call : Sys.values()) {
             if (handlersOf(call).length > 0) continue;
-            if (call.treatment() == Treatment.ABSENT) add(call, it -> it.fail(Errno.ENOSYS));
+            if (call == Sys.RSEQ) add(call, it -> it.fail(Errno.ENOSYS)); // glibc asks in each thread
+            else if (call.treatment() == Treatment.ABSENT) add(call, it -> it.lack(call.toString(), Errno.ENOSYS));
             if (call.treatment() == Treatment.REFUSED) add(call, it -> it.refuse("this system call"));
         }
     }

@@ -8,6 +8,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import trace.SyscallExemption;
@@ -28,6 +30,7 @@ public final class Kernel {
     private final SimNode defaultNode = node("");
     private final List<Runnable> checkpointActions = new ArrayList<>();
     private final Map<Class<?>, Object> carried = new HashMap<>();
+    private final Set<String> absentFeatures = new TreeSet<>();
     private long streamSeed;
     private NodeClocks clocks;
     private SignalPolicy signals;
@@ -229,6 +232,16 @@ public final class Kernel {
      */
     public void retireLeader(SimProcess process) {
         tree.retireLeader(process);
+    }
+
+    /** Notes that a program has asked for a feature that is not simulated, and goes on without it. */
+    void noteAbsent(SimThread thread, String feature) {
+        if (thread.node() != defaultNode) absentFeatures.add(feature);
+    }
+
+    /** The features of {@link #noteAbsent} that nodes have asked for. */
+    public List<String> absentFeatures() {
+        return List.copyOf(absentFeatures);
     }
 
     /** Ends the run as {@link Ending#UNSUPPORTED}, before any thread runs again. */

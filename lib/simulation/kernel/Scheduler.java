@@ -158,12 +158,14 @@ final class Scheduler {
     private void enterCall(SimThread thread) {
         StoppedCall stopped = thread.control.call();
         Sys sys = Sys.of(stopped.number());
-        if (sys == null) {
-            refuse(thread, "the unknown system call " + stopped.number());
-            return;
-        }
         clock.advance(STOP_NANOS);
         thread.calls++;
+        if (sys == null) {
+            kernel.trace().event(thread, "makes the unknown call", stopped.number());
+            kernel.noteAbsent(thread, "the system call " + stopped.number());
+            stopped.answer(-Errno.ENOSYS);
+            return;
+        }
         thread.call = new Call(kernel, thread, sys, stopped.arguments(), kernel.table.handlersOf(sys));
         kernel.trace().call(thread.call);
         output.noteCall(thread.call);

@@ -1,12 +1,16 @@
 package simulation.machine;
 
+import com.google.common.collect.Comparators;
+import com.google.common.util.concurrent.Uninterruptibles;
 import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import simulation.kernel.Call;
@@ -22,7 +26,8 @@ import trace.ThreadFiles;
  * Keeps the times of files virtual. Linux gives a changed file the real time, which this replaces in the inode: at once
  * after a write, and otherwise when a program first asks for it. Outer files keep their times, by which Python and
  * build tools find stale caches. Jars and classes do not, so that an equal new build gives an equal run: the JVM hashes
- * the time of a jar.
+ * the time of a jar. Once a program watches files, only writes replace times, since inotify merges that event with the
+ * write's own. The other times are then remembered here.
  */
 final class FileTimes {
     private static final long UTIME_NOW = (1L << 30) - 1;
@@ -31,6 +36,7 @@ final class FileTimes {
     /** Linux takes file times from a clock that lags by up to a tick. */
     private static final Duration CLOCK_LAG = Duration.ofSeconds(1);
 
+    private static final Duration LONGEST_TICK = Duration.ofMillis(12);
     private static final Duration LONGEST_RUN = Duration.ofDays(7);
 
     private final MachineClock clock;
@@ -41,8 +47,14 @@ final class FileTimes {
     /** The virtual times that happen to fall into the real period of this run. */
     private final Set<Time> lookingReal = new HashSet<>();
 
+    private final Map<Version, Time> remembered = new HashMap<>();
+    private boolean isWatched;
+
     private final ByteBuffer buffer = Native.buffer(StatBuffer.STAT.length());
     private final long bufferAddress = Native.address(buffer);
+
+    /** A file with the real time of its latest change. */
+    private record Version(long device, long inode, Time modified) {}
 
     FileTimes(MachineClock clock, Sandbox sandbox, FileNumbers numbers) {
         this.clock = clock;
@@ -54,28 +66,48 @@ final class FileTimes {
 
     void install(Kernel kernel) {
         kernel.handle(this::write, Sys.WRITE, Sys.WRITEV, Sys.PWRITE64, Sys.PWRITEV, Sys.PWRITEV2, Sys.FTRUNCATE);
+        kernel.handle(Sys.INOTIFY_ADD_WATCH, _ -> isWatched = true);
         kernel.handle(this::setTimes, Sys.UTIME, Sys.UTIMES, Sys.FUTIMESAT, Sys.UTIMENSAT);
     }
 
     private void write(Call call) {
         long now = clock.timeOfDay();
-        call.afterwards(() -> stamp(call.process(), call.intArgument(0), now));
+        call.afterwards(() -> stamp(call.process(), call.intArgument(0), now, true));
     }
 
     /** The open file may just have been created or truncated. */
     void opened(SimProcess process, int descriptor) {
-        stamp(process, descriptor, clock.timeOfDay());
+        stamp(process, descriptor, clock.timeOfDay(), false);
     }
 
-    private void stamp(SimProcess process, int descriptor, long nanos) {
+    private void stamp(SimProcess process, int descriptor, long nanos, boolean followsWrite) {
         int borrowed = process.borrow(descriptor);
         if (borrowed < 0) return;
         var status = new StatBuffer(StatBuffer.STAT, buffer);
         if (Native.call(Sys.FSTAT, borrowed, bufferAddress) == 0 && status.isRegular() && needsStamp(status)) {
-            buffer.put(0, change(status, Time.ofNanos(nanos)));
-            Native.call(Sys.UTIMENSAT, borrowed, 0, bufferAddress);
+            if (isWatched && !followsWrite) {
+                remember(status, Time.ofNanos(nanos));
+            } else if (!remembered.containsKey(versionOf(status))) {
+                buffer.put(0, change(status, Time.ofNanos(nanos)));
+                Native.call(Sys.UTIMENSAT, borrowed, 0, bufferAddress);
+            }
         }
         Native.call(Sys.CLOSE, borrowed);
+    }
+
+    private static Version versionOf(StatBuffer status) {
+        return new Version(status.device(), status.inode(), status.modified());
+    }
+
+    /** It waits for the next tick of the real clock, so that a further change gives another version. */
+    private Time remember(StatBuffer status, Time now) {
+        return remembered.computeIfAbsent(versionOf(status), version -> {
+            Time real = version.modified();
+            Instant due = Instant.ofEpochSecond(real.seconds(), real.nanos()).plus(LONGEST_TICK);
+            Duration rest = Comparators.min(LONGEST_TICK, Duration.between(Instant.now(), due));
+            Uninterruptibles.sleepUninterruptibly(rest);
+            return now;
+        });
     }
 
     private void setTimes(Call call) {
@@ -110,6 +142,7 @@ final class FileTimes {
         if (!hasTime(call, file, status)) return Time.ofNanos(clock.bootTime());
         if (!needsStamp(status)) return status.modified();
         Time now = Time.ofNanos(clock.timeOfDay());
+        if (isWatched) return remember(status, now);
         boolean isWritable = file.inject(call, Sys.UTIMENSAT, call.thread().push(change(status, now))) == 0;
         return isWritable ? now : Time.ofNanos(clock.bootTime());
     }
@@ -129,7 +162,7 @@ final class FileTimes {
     /** The argument of utimensat. Only a new file has a real time of access, since reading does not change it. */
     private byte[] change(StatBuffer status, Time now) {
         markVirtual(now);
-        long accessNanos = isReal(status.accessed()) ? now.nanos() : UTIME_OMIT;
+        long accessNanos = isReal(status.accessed()) && !isWatched ? now.nanos() : UTIME_OMIT;
         return Structs.ofLongs(now.seconds(), accessNanos, now.seconds(), now.nanos());
     }
 

@@ -28,10 +28,11 @@ public final class MachineCalls {
         times.install(kernel);
         new OpenCalls(files, times, outerFiles).install(kernel);
         new StatCalls(files, numbers, times, outerFiles).install(kernel);
-        new NameCalls(numbers).install(kernel);
+        new NameCalls(numbers, sandbox.spec().unlisted).install(kernel);
         new HardwareCalls(kernel, clock, this::hostName).install();
         new SchedulingCalls(kernel).install();
         Randomness.install(kernel);
+        OlderKernel.install(kernel);
         new CppRandomDevice().install(kernel);
     }
 

@@ -2,11 +2,14 @@ package simulation.machine;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.apache.commons.lang3.StringUtils;
 import simulation.kernel.Call;
 import simulation.kernel.Kernel;
@@ -24,11 +27,13 @@ final class NameCalls {
     private static final int NAME = 19;
 
     private final FileNumbers numbers;
+    private final Set<Path> unlisted;
 
     private record Entry(int offset, int length, String name) {}
 
-    NameCalls(FileNumbers numbers) {
+    NameCalls(FileNumbers numbers, Set<Path> unlisted) {
         this.numbers = numbers;
+        this.unlisted = unlisted;
     }
 
     void install(Kernel kernel) {
@@ -47,17 +52,37 @@ final class NameCalls {
         ByteBuffer real = call.memory().read(call.argument(1), length);
         List<Entry> entries = entries(real, nameOffset);
         List<Entry> ordered = new ArrayList<>(entries);
-        if (!numbers.isStore(device) && !numbers.isProc(device)) ordered.sort(Comparator.comparing(Entry::name));
-        ByteBuffer shown = Memory.struct(length);
+        if (!numbers.isStore(device) && !numbers.isProc(device)) {
+            ordered.sort(Comparator.comparing(Entry::name));
+            unlistedIn(folder).forEach(name -> ordered.removeIf(it -> it.name().startsWith(name + "\0")));
+        }
+        if (ordered.isEmpty()) { // an empty answer would end the listing
+            list(call, nameOffset);
+            return;
+        }
+        ByteBuffer shown =
+                Memory.struct(ordered.stream().mapToInt(Entry::length).sum());
+        int hidden = entries.size() - ordered.size();
         int offset = 0;
         for (int i = 0; i < ordered.size(); i++) {
             Entry entry = ordered.get(i);
             shown.put(offset, real, entry.offset(), entry.length());
             shown.putLong(offset, numbers.inode(device, real.getLong(entry.offset())));
-            shown.putLong(offset + NEXT_POSITION, real.getLong(entries.get(i).offset() + NEXT_POSITION));
+            shown.putLong(
+                    offset + NEXT_POSITION, real.getLong(entries.get(i + hidden).offset() + NEXT_POSITION));
             offset += entry.length();
         }
         call.memory().write(call.argument(1), shown);
+        call.answer(offset);
+    }
+
+    /** The names as an {@link Entry} has them, one character for each byte. */
+    private Stream<String> unlistedIn(String descriptorPath) {
+        String folder = NativeFiles.linkTarget(descriptorPath).orElse("");
+        return unlisted.stream()
+                .filter(path -> path.getParent().toString().equals(folder))
+                .map(path -> path.getFileName().toString().getBytes(StandardCharsets.UTF_8))
+                .map(name -> new String(name, StandardCharsets.ISO_8859_1));
     }
 
     private static List<Entry> entries(ByteBuffer bytes, int nameOffset) {

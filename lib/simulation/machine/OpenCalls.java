@@ -15,6 +15,7 @@ final class OpenCalls {
     private static final int O_WRONLY = 1;
     private static final int O_CREAT = 0100;
     private static final int O_TRUNC = 01000;
+    private static final int O_DIRECT = 040000;
     private static final int O_PATH = 010000000;
     private static final int PR_SET_DUMPABLE = 4;
 
@@ -51,6 +52,7 @@ final class OpenCalls {
         call.onResult(result -> {
             if (result >= 0) inspect(call, (int) result, flags);
             else if (result == -Errno.ENOENT) outerFiles.missing(name);
+            else if (result == -Errno.EINVAL && (flags & O_DIRECT) != 0) OlderKernel.refuse(call, "O_DIRECT");
         });
     }
 

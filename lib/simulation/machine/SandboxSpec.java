@@ -23,6 +23,7 @@ public final class SandboxSpec {
     final NavigableSet<Path> shown = new TreeSet<>();
     final NavigableSet<Path> writable = new TreeSet<>();
     final NavigableSet<Path> empty = new TreeSet<>();
+    final NavigableSet<Path> unlisted = new TreeSet<>();
     Path directory = Sandbox.WORK;
 
     /** Only HOME is inherited from the outer environment. */
@@ -75,6 +76,14 @@ public final class SandboxSpec {
     public SandboxSpec empty(Path folder) {
         empty.add(real(folder));
         return show(folder);
+    }
+
+    /** Leaves an outer file or folder out of its parent's listing, so that its creation does not change a run. */
+    public SandboxSpec unlisted(Path path) {
+        Path absolute = path.toAbsolutePath().normalize();
+        if (absolute.getParent() != null)
+            unlisted.add(real(absolute.getParent()).resolve(absolute.getFileName()));
+        return this;
     }
 
     Path home() {

@@ -32,7 +32,7 @@ final class Attempts implements AutoCloseable {
     private final SandboxSpec spec;
     private final OuterWork outerWork;
     private final RunFiles files;
-    private MachineCalls machine;
+    private Kernel latest;
     private boolean hunts;
 
     Attempts(SimulatedCase c, RealTimeLimit limit) throws IOException {
@@ -80,7 +80,7 @@ final class Attempts implements AutoCloseable {
         simulation.output(events).install(outerWork::install).install(kernel -> {
             events.install(kernel);
             kernel.serve(InnerRun.SERVICE, (_, _, _) -> stopAtHunt(kernel));
-            machine = kernel.get(MachineCalls.class);
+            latest = kernel;
         });
         limit.watch(simulation::cancel);
         try {
@@ -88,6 +88,11 @@ final class Attempts implements AutoCloseable {
         } finally {
             limit.suspend();
         }
+    }
+
+    /** The calls and options of the latest run's nodes that the simulator lacks. */
+    List<String> absentFeatures() {
+        return latest == null ? List.of() : latest.absentFeatures();
     }
 
     private String stopAtHunt(Kernel kernel) {
@@ -111,6 +116,7 @@ final class Attempts implements AutoCloseable {
         if (!events.hasEnded(outcome) || !Files.exists(file))
             return new Attempt(withoutVerdict(outcome, events), Optional.empty());
         Result result = Result.read(file);
+        MachineCalls machine = latest.get(MachineCalls.class);
         if (!result.verdict().good()) c.nameHiddenPaths(machine);
         List<String> failed = result.telling(Verdict.FAIL).stream()
                 .map(Result.CheckResult::id)
@@ -122,7 +128,8 @@ final class Attempts implements AutoCloseable {
                 failed,
                 SavedRun.startOf(box),
                 machine.inputs(),
-                List.of());
+                List.of(),
+                false);
         return new Attempt(result, Optional.of(saved));
     }
 

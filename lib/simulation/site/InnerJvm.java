@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import kit.ChildProcess;
+import kit.HuntOptions;
 import kit.Options;
 import kit.Repository;
 import kit.SqliteLibrary;
@@ -44,10 +45,14 @@ final class InnerJvm {
         List<String> flags = c.flagsWithout("--timeout");
         var spec = new SandboxSpec(command(c, flags)).directory(Path.of(""));
         flags.stream().map(Path::of).filter(Files::exists).forEach(spec::show);
+        Path folder = c.repository().folder();
+        spec.unlisted(c.repository().runs())
+                .unlisted(folder.resolve(HuntOptions.CORPUS))
+                .unlisted(options.hunt().corpus(c.repository()));
         String sources = InnerEnvironment.sourcesOf(c);
         InnerEnvironment.select(System.getenv(), sources, options).forEach(spec::variable);
         return spec.variable("CASEBOOK_HOME", c.repository().root().toString())
-                .variable("CASEBOOK_FOLDER", c.repository().folder().toString())
+                .variable("CASEBOOK_FOLDER", folder.toString())
                 .showPathsIn(sources);
     }
 

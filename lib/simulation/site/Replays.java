@@ -40,6 +40,8 @@ public final class Replays {
         last.saved().ifPresent(saved -> saved.write(c.folder().resolve(SavedRun.FILE)));
         if (last.saved().isPresent() && c.options().simulation().stopAt().isPresent())
             note("the run ended before the time of --stop-at");
+        if (!attempts.absentFeatures().isEmpty())
+            note("not simulated: " + String.join(", ", attempts.absentFeatures()));
         if (last.result().verdict().good() && !c.options().keepArtifacts()) deleteCallLog();
         return last.result().with(c.seed(), notes);
     }

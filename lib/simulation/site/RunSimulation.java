@@ -178,7 +178,15 @@ final class RunSimulation {
 
     private Run conclude(RunReport report) {
         Order order = request.order().with(editor.edits());
-        var run = new Run(request.name(), order, kernel.trace().hash(), beganNanos, kernel.now(), report, editor.log());
+        var run = new Run(
+                request.name(),
+                order,
+                kernel.trace().hash(),
+                beganNanos,
+                kernel.now(),
+                report,
+                editor.log(),
+                kernel.absentFeatures());
         if (!isKept && !request.limit().isInterrupted() && request.keepsFiles().test(run)) keep(run);
         return run;
     }
@@ -193,7 +201,15 @@ final class RunSimulation {
         var ofHunt = List.of(
                 new SavedRun.HuntRun(run.name(), run.order(), run.report().steps()));
         RunInputs inputs = kernel.get(MachineCalls.class).inputs();
-        new SavedRun(SavedRun.argumentsOf(c), c.seed(), run.trace(), failed, SavedRun.startOf(box), inputs, ofHunt)
+        new SavedRun(
+                        SavedRun.argumentsOf(c),
+                        c.seed(),
+                        run.trace(),
+                        failed,
+                        SavedRun.startOf(box),
+                        inputs,
+                        ofHunt,
+                        false)
                 .write(SavedRun.fileIn(c.folder(), run.name()));
     }
 

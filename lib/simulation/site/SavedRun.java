@@ -41,6 +41,7 @@ import simulation.machine.Sandbox;
  * @param failedChecks their ids, the first failure first
  * @param start a digest of each part of the inner JVM's start, by its description
  * @param ofHunt has one entry for the run of a hunt, and none for a whole case
+ * @param repeated whether a second run of a hunt had the same trace
  */
 public record SavedRun(
         List<String> arguments,
@@ -51,7 +52,9 @@ public record SavedRun(
         RunInputs inputs,
 
         @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
-        List<HuntRun> ofHunt) {
+        List<HuntRun> ofHunt,
+
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean repeated) {
     static final String FILE = "simulation.json";
 
     /** The steps are those that ran, for a replay that cannot be exact. An unfinished run may have none. */
@@ -145,6 +148,21 @@ public record SavedRun(
         box.environment().forEach((name, value) -> parts.put("the variable " + name, value));
         parts.replaceAll((_, text) -> Digests.sha256(Secrets.mask(text).getBytes(StandardCharsets.UTF_8)));
         return parts;
+    }
+
+    /** Notes in a hunt's saved run that it is {@link #repeated}. */
+    public static void markRepeated(Path file) {
+        SavedRun run = read(file);
+        new SavedRun(
+                        run.arguments,
+                        run.schedulerSeed,
+                        run.trace,
+                        run.failedChecks,
+                        run.start,
+                        run.inputs,
+                        run.ofHunt,
+                        true)
+                .write(file);
     }
 
     void write(Path file) {

@@ -44,6 +44,7 @@ enum Option {
     IP_PKTINFO(Level.IP, 8, Form.FLAG, 0),
     IP_MTU_DISCOVER(Level.IP, 10, Form.NUMBER, 1),
     IP_RECVERR(Level.IP, 11, Form.FLAG, 0),
+    IP_RECVTTL(Level.IP, 12, Form.FLAG, 0),
     IP_RECVTOS(Level.IP, 13, Form.FLAG, 0),
     IP_MTU(Level.IP, 14, Form.READ_ONLY, 1500),
     IP_FREEBIND(Level.IP, 15, Form.FLAG, Setting.FREE_BIND),
@@ -148,6 +149,14 @@ enum Option {
     static Optional<Option> find(int level, int number) {
         for (Option option : ALL) if (option.level == level && option.number == number) return Optional.of(option);
         return Optional.empty();
+    }
+
+    /** Whether a program could observe its effect on Linux, which the model lacks. */
+    boolean isIgnored() {
+        return switch (this) {
+            case TCP_CORK, TCP_DEFER_ACCEPT, IP_RECVERR, IPV6_RECVERR, IP_RECVTTL -> true;
+            default -> false;
+        };
     }
 
     Form form() {

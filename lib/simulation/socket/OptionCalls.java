@@ -72,6 +72,7 @@ final class OptionCalls {
             case PRIVILEGED -> throw new ErrnoException(Errno.EPERM);
             default -> throw new ErrnoException(Errno.ENOPROTOOPT);
         };
+        if (value != 0 && option.isIgnored()) call.noteAbsent("the effect of " + option);
         file.setOption(option, value);
     }
 
@@ -125,10 +126,15 @@ final class OptionCalls {
         if (!hasLevel(file, level)) throw new ErrnoException(errnoOfWrongLevel);
         if (number <= 0 || number > MAX_OPTION_NUMBER) throw new ErrnoException(Errno.ENOPROTOOPT);
         Option option = Option.find(level, number)
-                .orElseThrow(() -> new UnsupportedFeature("the socket option " + number + " of level " + level));
+                .orElseThrow(() -> absent(call, "the socket option " + number + " of level " + level));
         if (option.form() == Option.Form.REFUSED) throw new UnsupportedFeature("the socket option " + option);
-        if (option.form() == Option.Form.ABSENT) throw new ErrnoException(Errno.ENOPROTOOPT);
+        if (option.form() == Option.Form.ABSENT) throw absent(call, option.name());
         return option;
+    }
+
+    private static ErrnoException absent(Call call, String option) {
+        call.noteAbsent(option);
+        return new ErrnoException(Errno.ENOPROTOOPT);
     }
 
     private static boolean hasLevel(SocketFile file, int level) {

@@ -18,6 +18,9 @@ final class TimestampCounter implements Lifecycle {
     private static final int PR_SET_TSC = 26;
     private static final int PR_TSC_ENABLE = 1;
     private static final int PR_TSC_SIGSEGV = 2;
+    /** AWS-LC draws its entropy from the jitter between two reads, and aborts if there is none. */
+    private static final int MAX_JITTER_NANOS = 1024;
+
     private static final byte[] RDTSC = {0x0f, 0x31};
     private static final byte[] RDTSCP = {0x0f, 0x01, (byte) 0xf9};
 
@@ -57,6 +60,7 @@ final class TimestampCounter implements Lifecycle {
         long address = thread.tracee().get(Register.RIP);
         int length = lengthOfRead(thread.memory(), address);
         if (length == 0) return false;
+        kernel.clock().advance(thread.node().random("rdtsc").nextInt(MAX_JITTER_NANOS));
         long counter = clocks.monotonic.read();
         thread.tracee().set(Register.RAX, Integer.toUnsignedLong((int) counter));
         thread.tracee().set(Register.RDX, counter >>> Integer.SIZE);

@@ -70,6 +70,12 @@ class ProbeControlTest {
     }
 
     @Test
+    void aHangThatNeedsProbesIsUnconfirmed() {
+        run("", "cluster.catches-up-in-time", probed -> probed);
+        assertThat(saved(), is(WithoutProbes.GONE));
+    }
+
+    @Test
     void aReplayThatBreaksOffDecidesNothing() {
         Result result = run("", CRASH, probed -> {
             if (!probed) throw new Skipped("not here");

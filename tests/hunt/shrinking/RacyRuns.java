@@ -63,7 +63,15 @@ final class RacyRuns implements Runs, SeededTrials.Host {
         List<StoryEvent> details = order.edits().recorded().stream()
                 .map(period -> StoryEvent.at(period.fromMs(), List.of(1), StoryEvent.Kind.MESSAGE, "vote"))
                 .toList();
-        return new Run("run" + count, order, "trace", 0, 0, report(found), new RunLog(log, List.of(), details, false));
+        return new Run(
+                "run" + count,
+                order,
+                "trace",
+                0,
+                0,
+                report(found),
+                new RunLog(log, List.of(), details, false),
+                List.of());
     }
 
     private static long seedAt(Order order, long atMs) {

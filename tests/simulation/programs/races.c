@@ -27,8 +27,14 @@ void debit(void) {
     if (--balance < 0) overdrawn = 1;
 }
 
+// The simulator emulates its first instruction.
+void ticks(void);
+__asm__(".text; .globl ticks; .type ticks,@function; ticks: .cfi_startproc; rdtsc; nop; nop; nop; nop; ret;"
+        ".cfi_endproc; .size ticks,.-ticks");
+
 // No system call lies between the check and the debit.
 static void withdraw(void) {
+    if (is("counter")) ticks();
     if (is("locked")) pthread_spin_lock(&lock);
     if (balance > 0) debit();
     else balance = 1;

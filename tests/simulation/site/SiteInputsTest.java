@@ -106,7 +106,7 @@ class SiteInputsTest {
 
     private static SavedRun runThatRead(Map<String, String> files) {
         var inputs = new RunInputs(new TreeMap<>(), new TreeMap<>(files));
-        return new SavedRun(List.of(), 1, "", List.of(), Map.of(), inputs, List.of());
+        return new SavedRun(List.of(), 1, "", List.of(), Map.of(), inputs, List.of(), false);
     }
 
     @Test

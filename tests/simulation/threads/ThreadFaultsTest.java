@@ -66,6 +66,13 @@ class ThreadFaultsTest {
     }
 
     @Test
+    void aFunctionThatBeginsWithRdtscSurvivesItsProbe() {
+        String expected = output(races("plain"));
+        assertThat(output(races("counter", "preempt", "5000 " + PROBE + " ticks")), is(expected));
+        assertThat(preemptions().isEmpty(), is(false));
+    }
+
+    @Test
     void preemptionShowsARaceWithoutASystemCall() {
         var run = Programs.assertRepeatable(races("plain", "preempt", AT_DEBIT));
         assertThat(run.successfulOutput(), is("overdrawn\n"));
