@@ -65,7 +65,8 @@ public final class SnippetExecution extends LocalExecutionControlProvider {
     }
 
     private static int failedChecks() {
-        return Bindings.open().c().unexpected().size();
+        Bindings bindings = Bindings.open();
+        return bindings == null ? 0 : bindings.c().unexpected().size();
     }
 
     /** The engine calls this on the snippet's thread. */

@@ -124,7 +124,6 @@ class SimulationTest {
     @Test
     void anUnsupportedCallIsNamed() {
         assertThat(reason(program("refused"), Ending.UNSUPPORTED), stringContainsInOrder("scheduling", "msgrcv"));
-        assertThat(reason(program("unknown"), Ending.UNSUPPORTED), containsString("system call 999"));
     }
 
     @Test

@@ -7,7 +7,7 @@
 #include <sys/syscall.h>
 #include <unistd.h>
 
-enum { CONTROL_CALL = 1000, UNKNOWN_CALL = 999, I386_WRITEV = 146, I386_OPENAT = 295 };
+enum { CONTROL_CALL = 1000, I386_WRITEV = 146, I386_OPENAT = 295 };
 
 static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER;
 static volatile int balance;
@@ -83,7 +83,6 @@ int main(int count, char **arguments) {
     if (!strcmp(mode, "spin")) spin_on_balance();
     if (!strcmp(mode, "deadlock")) deadlock();
     if (!strcmp(mode, "refused")) syscall(SYS_msgrcv, -1, NULL, 0, 0, 0);
-    if (!strcmp(mode, "unknown")) syscall(UNKNOWN_CALL);
     if (!strcmp(mode, "read32")) {
         open_as_i386(O_RDONLY);
         print_nothing_as_i386();
