@@ -80,6 +80,11 @@ public final class Image {
         return hash.names() + hash.contents();
     }
 
+    /** Covers the {@linkplain Inode.Stamp stamps} of all but folders. */
+    public long stampsHash() {
+        return hash.stamps();
+    }
+
     /** The hash without the files' contents. */
     long namesHash() {
         return hash.names();
@@ -234,12 +239,12 @@ public final class Image {
 
     /** Gives these inodes the stamps that the function knows. */
     Image withStamps(List<Long> numbers, LongFunction<Optional<Inode.Stamp>> stamps) {
-        Treap<Long, Inode> next = inodes;
+        Image next = this;
         for (long number : numbers) {
             Optional<Inode.Stamp> stamp = has(number) ? stamps.apply(number) : Optional.empty();
             if (stamp.isPresent()) next = next.with(number, inode(number).withStamp(stamp.get()));
         }
-        return new Image(next, hash, nextInode, lastStep);
+        return next;
     }
 
     /** Empty also for an unknown inode. */

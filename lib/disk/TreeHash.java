@@ -7,15 +7,16 @@ import java.util.List;
 import java.util.Set;
 
 /** The hash of an image. It is a sum over the inodes, so a change of one needs no visit of the others. */
-record TreeHash(long names, long contents) {
-    static final TreeHash ZERO = new TreeHash(0, 0);
+record TreeHash(long names, long contents, long stamps) {
+    static final TreeHash ZERO = new TreeHash(0, 0, 0);
 
     static TreeHash of(List<String> paths, Inode inode) {
         if (paths.isEmpty()) return ZERO;
         long names = Hashes.of(inode.mode(), inode.target());
         for (String path : paths) names = Hashes.of(names, path);
+        long stamp = inode.isFolder() ? 0 : inode.stamp().hashCode();
         return new TreeHash(
-                Hashes.combine(0, names), Hashes.combine(names, inode.content().hash()));
+                Hashes.combine(0, names), Hashes.combine(names, inode.content().hash()), Hashes.combine(names, stamp));
     }
 
     /** The share of an inode and of all below it. */
@@ -34,10 +35,10 @@ record TreeHash(long names, long contents) {
     }
 
     TreeHash plus(TreeHash other) {
-        return new TreeHash(names + other.names, contents + other.contents);
+        return new TreeHash(names + other.names, contents + other.contents, stamps + other.stamps);
     }
 
     TreeHash minus(TreeHash other) {
-        return new TreeHash(names - other.names, contents - other.contents);
+        return new TreeHash(names - other.names, contents - other.contents, stamps - other.stamps);
     }
 }

@@ -2,7 +2,9 @@ package crash.cause;
 
 import crash.record.Event;
 import crash.state.CrashState;
+import disk.CrashKind;
 import disk.FileOp;
+import disk.Image;
 import java.util.Optional;
 
 /** The wording of explanations. */
@@ -42,7 +44,12 @@ final class Sentences {
     }
 
     static String undiagnosed(CrashState<?> state) {
-        return crash(state) + "; the calls that matter were not determined";
+        Image left = state.image();
+        Image seen = state.run().recording().diskAt(state.position()).visible();
+        if (state.crash().kind() == CrashKind.KILL || left.hash() != seen.hash())
+            return crash(state) + "; the calls that matter were not determined";
+        return crash(state) + "; it lost no bytes, but the boot id is new"
+                + (left.stampsHash() == seen.stampsHash() ? "" : ", and a file has an older time of modification");
     }
 
     static String sync(String path, boolean folder, Step after) {

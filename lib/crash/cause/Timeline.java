@@ -6,6 +6,7 @@ import crash.state.CrashState;
 import crash.state.Run;
 import disk.CrashKind;
 import disk.FileOp;
+import disk.Image;
 import disk.Loss;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -100,8 +101,10 @@ public final class Timeline {
         for (int position = 1; position <= last; position++) {
             if (position < last && at(position + 1).continues()) continue;
             Step step = at(position);
-            if (!step.isCall()
-                    || step.visible().hash() != at(points.getLast()).visible().hash()) points.add(position);
+            Image before = at(points.getLast()).visible();
+            Image after = step.visible();
+            if (!step.isCall() || after.hash() != before.hash() || after.stampsHash() != before.stampsHash())
+                points.add(position);
         }
         return points;
     }

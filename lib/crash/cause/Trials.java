@@ -1,6 +1,7 @@
 package crash.cause;
 
 import com.google.common.base.Stopwatch;
+import crash.state.Appearance;
 import crash.state.CrashState;
 import crash.state.Failure;
 import crash.state.Subject;
@@ -27,13 +28,12 @@ final class Trials<P> {
     private static final Duration GRACE = Duration.ofSeconds(3);
 
     /** Promises change only at marks and outputs. */
-    private record Key(long image, int reboots, int lastMark, Depth depth) {
+    private record Key(Appearance appearance, int lastMark, Depth depth) {
         static Key of(CrashState<?> state, Depth depth, Subject<?> subject) {
             Timeline timeline = Timeline.of(state.run());
             int mark = state.position();
             while (timeline.at(mark).isCall()) mark--;
-            int reboots = subject.readsBootId() ? state.reboots() : 0;
-            return new Key(state.image().hash(), reboots, timeline.at(mark).number(), depth);
+            return new Key(Appearance.of(state, state.image(), subject), timeline.at(mark).number(), depth);
         }
     }
 

@@ -1,5 +1,6 @@
 package crash.command;
 
+import crash.state.Appearance;
 import crash.state.CrashState;
 import crash.state.Failure;
 import crash.state.Plan;
@@ -22,14 +23,14 @@ final class CommandSubject implements Subject<Printed> {
     /** An image is checked with at most so many different outputs, including its shortest and its longest. */
     private static final int MAX_OUTPUTS = 16;
 
-    private record Input(long imageHash, int reboots, int printedBytes) {}
+    private record Input(Appearance appearance, int printedBytes) {}
 
     private final Run<Printed> run;
     private final Checker checker;
     private final Map<Input, Optional<Violation>> outcomes = new ConcurrentHashMap<>();
     private final Set<String> repeatableAnomalies = ConcurrentHashMap.newKeySet();
-    /** The inputs that pass with any output, each with an empty one. */
-    private final Set<Input> passedImages = ConcurrentHashMap.newKeySet();
+    /** The appearances that pass with any output. */
+    private final Set<Appearance> passed = ConcurrentHashMap.newKeySet();
 
     private volatile boolean mayIgnoreOutput;
 
@@ -63,6 +64,11 @@ final class CommandSubject implements Subject<Printed> {
     @Override
     public boolean readsBootId() {
         return checker.sandboxes().readsBootId();
+    }
+
+    @Override
+    public boolean readsStamps() {
+        return true;
     }
 
     private Checker checkerOf(CrashState<Printed> state) {
@@ -104,14 +110,13 @@ final class CommandSubject implements Subject<Printed> {
 
     /** Most checks ignore the output, and one run then stands for all its versions. */
     private boolean passesWithAnyOutput(CrashState<Printed> state, int versions) {
-        Checker booted = checkerOf(state);
         Image image = state.image();
-        var input = new Input(image.hash(), booted.reboots(), 0);
-        if (versions > 1 && mayIgnoreOutput && !passedImages.contains(input)) {
-            if (booted.holdsWithAnyOutput(image)) passedImages.add(input);
+        var appearance = Appearance.of(state, image, this);
+        if (versions > 1 && mayIgnoreOutput && !passed.contains(appearance)) {
+            if (checkerOf(state).holdsWithAnyOutput(image)) passed.add(appearance);
             else mayIgnoreOutput = false;
         }
-        return passedImages.contains(input);
+        return passed.contains(appearance);
     }
 
     private static List<Integer> lengthsToCheck(List<Printed> outputs) {
@@ -147,12 +152,11 @@ final class CommandSubject implements Subject<Printed> {
 
         /** States with the same files may differ in their times, so each has its own image. */
         private Optional<Violation> outcome(CrashState<Printed> state, Printed printed) {
-            Checker booted = checkerOf(state);
             Image image = state.image();
-            var input = new Input(image.hash(), booted.reboots(), printed.length());
+            var input = new Input(Appearance.of(state, image, CommandSubject.this), printed.length());
             if (!fresh && outcomes.containsKey(input)) return outcomes.get(input);
             fresh = false;
-            Optional<Violation> outcome = checkAnew(booted, image, printed);
+            Optional<Violation> outcome = checkAnew(checkerOf(state), image, printed);
             outcomes.put(input, outcome);
             return outcome;
         }

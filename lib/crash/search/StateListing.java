@@ -1,5 +1,6 @@
 package crash.search;
 
+import crash.state.Appearance;
 import crash.state.CrashState;
 import crash.state.Run;
 import crash.state.Subject;
@@ -9,6 +10,7 @@ import disk.Disk;
 import disk.Image;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,7 +37,10 @@ final class StateListing<P> {
                     (CrashState<P> state) -> state.crash().kind())
             .thenComparing(state -> state.crash().isWithinWrite())
             .thenComparingInt(CrashState::position);
-    private final boolean separatesReboots;
+    private final Subject<P> subject;
+    /** The first appearance with each set of bytes. */
+    private final Map<Appearance, Appearance> firstByBytes = new HashMap<>();
+
     private final Map<Appearance, Map<Integer, CrashState<P>>> byImageAndEpoch = new LinkedHashMap<>();
     private final List<Site> sites = new ArrayList<>();
     private Statistics.Listing extent = Statistics.Listing.ALL;
@@ -43,14 +48,11 @@ final class StateListing<P> {
     /** A position at which a kind of crash can leave many states. */
     private record Site(int position, CrashKind kind) {}
 
-    /** All that a program can see of a crash. */
-    private record Appearance(long imageHash, boolean hasNewBootId) {}
-
     /** Lists the states of all kills and plain power losses, which cost almost nothing. */
     StateListing(Run<P> run, CrashPoints points, Subject<P> subject) {
         this.run = run;
         this.points = points;
-        separatesReboots = subject.readsBootId();
+        this.subject = subject;
         for (CrashKind kind : new TreeSet<>(subject.kinds(run.plan())))
             for (int position = 0; position < points.size(); position++) {
                 Disk disk = run.recording().diskAt(position);
@@ -59,9 +61,14 @@ final class StateListing<P> {
                         add(position, crash, disk.after(crash).visible());
                 if (!points.allows(kind, position)) continue;
                 if (kind == CrashKind.KILL) add(position, Crash.KILL, disk.visible());
-                else if (kind == CrashKind.POWER_LOSS) add(position, Crash.POWER_LOSS, disk.durable());
+                else if (kind == CrashKind.POWER_LOSS) add(position, Crash.POWER_LOSS, afterPowerLoss(disk));
                 else if (!points.precedesWrite(position)) sites.add(new Site(position, kind));
             }
+    }
+
+    /** The durable image costs nothing, but lacks the stamps that a power loss leaves. */
+    private Image afterPowerLoss(Disk disk) {
+        return subject.readsStamps() ? disk.after(Crash.POWER_LOSS).visible() : disk.durable();
     }
 
     /** Adds the power losses that keep some unsynced changes. Beyond the budget, these are a sample. */
@@ -93,15 +100,15 @@ final class StateListing<P> {
         return kind.isTorn() ? TORN_KINDS : 1;
     }
 
+    /** Partial losses are told apart only by their bytes, since each commit of the journal would multiply them. */
     private void add(int position, Crash crash, Image image) {
+        var state = new CrashState<>(run, position, crash);
+        var own = Appearance.of(state, image, subject);
+        Appearance first = firstByBytes.computeIfAbsent(own.withoutStamps(), _ -> own);
+        boolean isPartial = crash.kind() != CrashKind.KILL && crash.kind() != CrashKind.POWER_LOSS;
         byImageAndEpoch
-                .computeIfAbsent(
-                        new Appearance(image.hash(), separatesReboots && crash.kind() != CrashKind.KILL),
-                        _ -> new TreeMap<>())
-                .merge(
-                        points.epoch(position),
-                        new CrashState<>(run, position, crash),
-                        BinaryOperator.minBy(mildestFirst));
+                .computeIfAbsent(isPartial ? first : own, _ -> new TreeMap<>())
+                .merge(points.epoch(position), state, BinaryOperator.minBy(mildestFirst));
     }
 
     Statistics.Listing extent() {

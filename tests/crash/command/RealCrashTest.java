@@ -57,6 +57,23 @@ class RealCrashTest {
     }
 
     @Test
+    void aKillAfterATouchIsAStateOfItsOwn() {
+        trial.write("stamp", "");
+        String script = "touch -d 2100-01-01 stamp; mv f done";
+        String result = expect(FAIL, "kill", script, "test -e done || test $(stat -c %Y stamp) -lt 4000000000");
+        assertThat(result, containsString("a kill came between the utimes of `stamp` and the rename to `done`"));
+    }
+
+    @Test
+    void aPowerLossAfterFdatasyncKeepsNewBytesWithTheOldTime() {
+        String script = "touch -d 2000-01-01 f; sync f; echo new | dd of=f conv=notrunc,fdatasync";
+        String check = "grep -q old f || { grep -q new f && test $(stat -c %Y f) -gt 1000000000; }";
+        String result = trial.expect(
+                FAIL, test -> test.faults("kill", "power-loss").check(check).run("sh", "-ec", script));
+        assertThat(result, containsString("a file has an older time of modification"));
+    }
+
+    @Test
     void aCheckOfAFileThatIsDeletedAgainCanFail() {
         expect(PASS, "kill", "echo a >draft; mv draft lock; rm lock", "test ! -e lock || grep -qx a lock");
     }
