@@ -22,6 +22,7 @@ class CommitSurvives {
         git add notes
         git commit -qm first
         echo two >> notes
+        git add notes
         """;
 
     static void main(String[] args) {
@@ -32,6 +33,6 @@ class CommitSurvives {
         Path repository = c.workspace().newDataFolder("repository");
         ChildProcess.output(ChildProcess.of("sh", "-ec", SET_UP).directory(repository.toFile()), Map.of());
         // Without the setting, the case fails.
-        CrashTest.of(c, repository).check("git fsck").run("git", "-c", "core.fsync=all", "commit", "-am", "second");
+        CrashTest.of(c, repository).check("git fsck").run("git", "-c", "core.fsync=all", "commit", "-m", "second");
     }
 }
