@@ -23,8 +23,23 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 class ReleasedApiTest {
     /** The promise covers what the manual shows. Programs can reach these members, but no page or case has named them. */
-    private static final Set<String> NEVER_DOCUMENTED =
-            Set.of("probe.NodeProbe.isPaused: METHOD_REMOVED", "kit.ByHand");
+    private static final Set<String> NEVER_DOCUMENTED = Set.of(
+            "probe.NodeProbe.isPaused: METHOD_REMOVED",
+            "kit.ByHand",
+            "fault.BreakableNode.limitStopsTo: METHOD_REMOVED");
+
+    /** They inherited {@code limitStopsTo}. A further removal would be reported by name, for their superclass. */
+    private static final Set<String> NODES = Set.of(
+            "systems.Helper",
+            "systems.fetchbox.Part",
+            "systems.kv.KvNode",
+            "systems.log.LogNode",
+            "systems.own.DrivenNode",
+            "systems.quorum.Machine",
+            "systems.rimio.RimioNode",
+            "systems.service.ServiceNode");
+
+    private static final String INHERITED_REMOVAL = ": METHOD_REMOVED_IN_SUPERCLASS";
 
     @TempDir
     private Path scratch;
@@ -42,6 +57,7 @@ class ReleasedApiTest {
         assertThat(api.types(), hasItems("hunt.Target", "exchange.ExchangeSearch", "jupiter.Cases"));
         List<String> broken = api.brokenBy(TestedSystems.kit()).stream()
                 .filter(change -> NEVER_DOCUMENTED.stream().noneMatch(change::startsWith))
+                .filter(change -> NODES.stream().noneMatch(node -> change.equals(node + INHERITED_REMOVAL)))
                 .toList();
         assertThat(String.join("\n", broken), broken, is(empty()));
     }

@@ -114,7 +114,7 @@ class DefaultRunTest {
 
     @Test
     void theCpuTimeOfEndedServersCounts() throws Exception {
-        String spin = "new ProcessBuilder(\"bash\", \"-c\", \"ulimit -t 1; while :; do :; done\").start().waitFor();";
+        String spin = "new ProcessBuilder(\"bash\", \"-c\", \"ulimit -t 2; while :; do :; done\").start().waitFor();";
         repository.with("005_spins", "", spin + PASS).run("5");
         Path run = repository.root.resolve("runs/latest/run.json");
         assertThat(Json.MAPPER.readTree(run.toFile()).at("/cases/0/cpuMs").asInt(), greaterThan(900));

@@ -33,7 +33,10 @@ final class Trials<P> {
             Timeline timeline = Timeline.of(state.run());
             int mark = state.position();
             while (timeline.at(mark).isCall()) mark--;
-            return new Key(Appearance.of(state, state.image(), subject), timeline.at(mark).number(), depth);
+            return new Key(
+                    Appearance.of(state, state.image(), subject),
+                    timeline.at(mark).number(),
+                    depth);
         }
     }
 

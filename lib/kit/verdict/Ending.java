@@ -33,7 +33,7 @@ public record Ending(Verdict verdict, String reason, Cause cause) {
             case SetupError s -> new Ending(Verdict.ERROR, s.getMessage());
             case UsageError u -> new Ending(Verdict.ERROR, u.getMessage());
             case NoAnswer n -> new Ending(Verdict.FAIL, "stopped: " + n.getMessage());
-            case OutOfMemoryError o -> new Ending(Verdict.ERROR, "the JVM of the case ran out of memory (" + o.getMessage() + "); its heap has "
+            case OutOfMemoryError o -> new Ending(Verdict.ERROR, "the JVM of the case ran out of memory (" + o + "); its heap has "
                 + (Runtime.getRuntime().maxMemory() >> 20) + " MiB, and -Xmx in //RUNTIME_OPTIONS gives it more" + stack.folded(e));
             default -> new Ending(Verdict.ERROR, "error in the case itself: " + e + at(e) + stack.folded(e));
         };

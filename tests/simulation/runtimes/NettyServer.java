@@ -3,6 +3,7 @@ package simulation.runtimes;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
@@ -40,7 +41,7 @@ public final class NettyServer extends SimpleChannelInboundHandler<HttpRequest> 
     }
 
     private static void serve(int port) throws InterruptedException {
-        var unused = new ServerBootstrap()
+        new ServerBootstrap()
                 .group(new MultiThreadIoEventLoopGroup(2, NioIoHandler.newFactory()))
                 .channel(NioServerSocketChannel.class)
                 .childHandler(new ChannelInitializer<Channel>() {
@@ -61,7 +62,7 @@ public final class NettyServer extends SimpleChannelInboundHandler<HttpRequest> 
         var response = new DefaultFullHttpResponse(
                 HttpVersion.HTTP_1_1, HttpResponseStatus.OK, Unpooled.wrappedBuffer(body.toByteArray()));
         HttpUtil.setContentLength(response, body.size());
-        var unused = context.writeAndFlush(response);
+        context.writeAndFlush(response).addListener(ChannelFutureListener.CLOSE_ON_FAILURE);
     }
 
     private static void load(ByteArrayOutputStream body) throws IOException {
