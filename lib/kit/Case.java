@@ -178,6 +178,7 @@ public final class Case {
     /** A check on something that may take up to {@code limit}: asks again until it holds or the time is over, which comes sooner where the target is known to fail it at times. */
     public <T> boolean checkWithin(Duration limit, String id, Supplier<T> actual, Matcher<? super T> expected) {
         var patience = Patience.of(ledger().patience(header().id() + "/" + id, limit));
+        WaitObserver.allow(limit);
         T last = Patience.lastWhile(it -> !expected.matches(it), patience::isOver, () -> {
             WaitObserver.poll(id + " holds");
             return actual.get();
@@ -192,6 +193,7 @@ public final class Case {
 
     /** A check on something that must hold all the time, such as that no value is lost: asks again until it fails or the time is over. */
     public <T> boolean checkThroughout(Duration time, String id, Supplier<T> actual, Matcher<? super T> expected) {
+        WaitObserver.allow(time);
         long end = System.nanoTime() + time.toNanos(); // not stretched: it may have to hold no longer than that
         return check(id, Patience.lastWhile(expected::matches, () -> System.nanoTime() > end, actual), expected);
     }

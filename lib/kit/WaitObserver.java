@@ -1,10 +1,14 @@
 package kit;
 
+import java.time.Duration;
+
 /** Is told at each poll what the waits of one thread wait for. It ends a pointless wait by throwing. */
 public abstract class WaitObserver {
     private static final ScopedValue<WaitObserver> CURRENT = ScopedValue.newInstance();
 
     protected abstract void polled(String condition);
+
+    protected void allows(Duration limit) {}
 
     /** Observes the waits of this work. */
     protected final void observe(Case.Work work) throws Exception {
@@ -12,6 +16,11 @@ public abstract class WaitObserver {
             work.run();
             return null;
         });
+    }
+
+    /** A check calls this before it waits for a time that the case has chosen. */
+    static void allow(Duration limit) {
+        if (CURRENT.isBound()) CURRENT.get().allows(limit);
     }
 
     /** A wait calls this before each poll. */

@@ -30,6 +30,7 @@ public final class Watchdog extends WaitObserver {
     private String phase = "";
     private String condition = "";
     private Duration planned = Duration.ZERO;
+    private Duration longestCheck = Duration.ZERO;
     private Patience deadline = Patience.of(DEADLINE);
     private long beganMs;
     private long polledMs;
@@ -60,6 +61,7 @@ public final class Watchdog extends WaitObserver {
     synchronized void enter(String name, Duration plannedTime) {
         phase = name;
         planned = plannedTime;
+        longestCheck = Duration.ZERO;
         deadline = Patience.of(scaled(DEADLINE).plus(planned));
         beganMs = nowMs();
         condition = "";
@@ -81,6 +83,14 @@ public final class Watchdog extends WaitObserver {
             polledMs = nowMs();
         }
         requireAlive.run();
+    }
+
+    /** Only the longest check of a phase extends its deadline, so a loop of checks still overruns. */
+    @Override
+    protected synchronized void allows(Duration limit) {
+        if (limit.compareTo(longestCheck) <= 0) return;
+        longestCheck = limit;
+        deadline = Patience.of(scaled(DEADLINE).plus(planned).plus(limit).minusMillis(nowMs() - beganMs));
     }
 
     private synchronized void check() {
