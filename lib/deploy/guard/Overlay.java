@@ -104,6 +104,11 @@ final class Overlay implements AutoCloseable {
         return words;
     }
 
+    /** The path at which this JVM finds a file as the programs inside see it. */
+    Path viewOf(Path absolute) {
+        return Path.of("/proc/" + holder.pid() + "/root" + absolute);
+    }
+
     /** Programs that run inside keep their view. */
     @Override
     public void close() {

@@ -46,8 +46,23 @@ public final class WriteGuard implements AutoCloseable {
                     .filter(guard -> guard.projects.containsAll(projects))
                     .filter(guard -> guard.overlay.stream().allMatch(overlay -> overlay.serves(dataFolder)))
                     .findFirst()
-                    .orElseGet(() -> c.closeAtEnd(new WriteGuard(projects, ownFolders(c), true)));
+                    .orElseGet(() -> open(c, projects));
         }
+    }
+
+    private static WriteGuard open(Case c, List<Path> projects) {
+        WriteGuard guard = c.closeAtEnd(new WriteGuard(projects, ownFolders(c), true));
+        AutoCloseable lastLook = () -> guard.unseenWriteIn(c.header().file())
+                .ifPresent(file ->
+                        c.untested("the case names " + file + ", which a node has changed in its own copy of your"
+                                + " folders, where the case cannot see it; keep that file below the node's folder()"));
+        c.closeAtEnd(lastLook);
+        return guard;
+    }
+
+    Optional<Path> unseenWriteIn(Path caseFile) {
+        return overlay.flatMap(
+                it -> UnseenWrites.firstIn(caseFile, file -> folders.protects(file) ? it.viewOf(file) : file));
     }
 
     private static List<Path> ownFolders(Case c) {

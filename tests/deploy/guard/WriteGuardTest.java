@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import kit.ChildProcess;
 import kit.Leftovers;
 import org.junit.jupiter.api.BeforeEach;
@@ -64,6 +65,19 @@ class WriteGuardTest {
         try (var guard = guard(true)) {
             run(guard, "echo er >>.data/store.db");
             assertThat(run(guard, "cat .data/store.db"), is("older"));
+        }
+    }
+
+    @Test
+    void aCaseMustNotReadAFileThatOnlyNodesSeeChanged() throws IOException {
+        Path reads =
+                Files.writeString(project.resolve("reads.java"), "run(\"app.py\"); Files.size(c.beside(\"paid\"))");
+        Path passesOn = Files.writeString(project.resolve("passes_on.java"), "run(\"app.py\", \"paid\")");
+        try (var guard = guard(true)) {
+            assertThat(guard.unseenWriteIn(reads), is(Optional.empty()));
+            run(guard, "echo x >paid");
+            assertThat(guard.unseenWriteIn(reads), is(Optional.of(project.resolve("paid"))));
+            assertThat(guard.unseenWriteIn(passesOn), is(Optional.empty()));
         }
     }
 
