@@ -17,7 +17,7 @@ public final class FileWatch implements TraceListener {
 
     /** Notices whether a program asks for the boot id. */
     public static FileWatch ofBootId() {
-        return new FileWatch(BootId.FILE.getFileName().toString());
+        return new FileWatch(BootId.FILE_NAME);
     }
 
     public boolean wasUsed() {

@@ -12,6 +12,7 @@ import java.util.Optional;
 import kit.ChildProcess;
 import kit.Unchecked;
 import kit.os.Namespaces;
+import kit.os.OperatingSystem;
 
 /**
  * A mount namespace in which the user's folders are copied on write, into memory. A process holds it, which ends when
@@ -106,7 +107,7 @@ final class Overlay implements AutoCloseable {
 
     /** The path at which this JVM finds a file as the programs inside see it. */
     Path viewOf(Path absolute) {
-        return Path.of("/proc/" + holder.pid() + "/root" + absolute);
+        return OperatingSystem.here().rootOf(holder.pid()).resolve("." + absolute);
     }
 
     /** Programs that run inside keep their view. */

@@ -1,13 +1,13 @@
 package deploy.guard;
 
 import java.io.File;
-import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import kit.TextFile;
 import kit.Unchecked;
 
 /** Finds a file that a case names and a node has changed in its own view only. A check of it would test nothing. */
@@ -19,7 +19,7 @@ final class UnseenWrites {
 
     /** The view gives the path at which this JVM finds the nodes' version of a file. */
     static Optional<Path> firstIn(Path caseFile, UnaryOperator<Path> view) {
-        String source = Unchecked.orElse("", () -> Files.readString(caseFile));
+        String source = Unchecked.orElse("", () -> TextFile.of(caseFile));
         if (!FILE_ACCESS.matcher(source).find()) return Optional.empty();
         return STRING_LITERAL
                 .matcher(source)

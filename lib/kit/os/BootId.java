@@ -14,12 +14,19 @@ import kit.Unchecked;
 
 /** Gives programs a new boot id, by which some tell a power loss from a kill. */
 public final class BootId {
-    public static final Path FILE = OperatingSystem.here().kernelSettings().resolve("kernel/random/boot_id");
+    public static final String FILE_NAME = "boot_id";
 
     private static final Supplier<Optional<String>> OBSTACLE =
-            Suppliers.memoize(new BindMount(FILE, FILE)::unavailable);
+            Suppliers.memoize(() -> OperatingSystem.here() instanceof Linux
+                    ? new BindMount(file(), file()).unavailable()
+                    : Optional.of("it needs Linux"));
 
     private BootId() {}
+
+    /** Only Linux has it. */
+    public static Path file() {
+        return OperatingSystem.here().kernelSettings().resolve("kernel/random").resolve(FILE_NAME);
+    }
 
     /** The reason for which this machine cannot show another id. */
     public static Optional<String> unavailable() {
@@ -35,12 +42,12 @@ public final class BootId {
     public static List<String> after(int reboots, List<String> command, Path scratch) {
         if (reboots == 0 || unavailable().isPresent()) return command;
         Unchecked.run("cannot write " + scratch, () -> {
-            UUID id = UUID.nameUUIDFromBytes((TextFile.of(FILE) + reboots).getBytes(StandardCharsets.UTF_8));
+            UUID id = UUID.nameUUIDFromBytes((TextFile.of(file()) + reboots).getBytes(StandardCharsets.UTF_8));
             Files.createDirectories(scratch.getParent());
             Files.deleteIfExists(scratch);
             Files.writeString(scratch, id + "\n");
             Files.setPosixFilePermissions(scratch, PosixFilePermissions.fromString("r--r--r--"));
         });
-        return new BindMount(scratch.toAbsolutePath(), FILE).around(command);
+        return new BindMount(scratch.toAbsolutePath(), file()).around(command);
     }
 }

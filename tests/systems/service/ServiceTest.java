@@ -115,7 +115,7 @@ class ServiceTest {
     void aPowerLossChangesTheBootIdAndAKillDoesNot() {
         assumeTrue(BootId.unavailable().isEmpty(), "needs user namespaces");
         Result result = run(c -> {
-            var node = shell(c, "echo >data; cat " + BootId.FILE + "; exec sleep 60")
+            var node = shell(c, "echo >data; cat " + BootId.file() + "; exec sleep 60")
                     .onLossyDisks()
                     .start()
                     .node(1);
