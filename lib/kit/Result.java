@@ -116,7 +116,8 @@ public record Result(String name, String description, String target, long seed, 
 
     /** The same result as INCONCLUSIVE, so that the runner repeats its case alone. */
     Result starved(String why) {
-        return new Result(name, description, target, seed, Verdict.INCONCLUSIVE, why, startedAt, durationMs, setUpMs, steps, checks, faults, nodes, notes,
+        return new Result(name, description, target, seed, Verdict.INCONCLUSIVE, why, startedAt, durationMs, setUpMs,
+            steps, checks, faults, nodes, notes,
             new Conditions(true, conditions.usedOptions, conditions.appliedFaults));
     }
 

@@ -100,7 +100,8 @@ record ConsoleReport(PrintStream out, Ink ink, StatusLine status, Repository rep
     private String verdict(CaseOutcome o) {
         String head = "[" + o.turn().id() + "] " + ink.verdict(o.verdict());
         var result = o.result();
-        String why = result.reason() == null || o.verdict() == Verdict.PASS || o.verdict() == Verdict.XFAIL ? "" : "  " + FailureText.firstLine(result.reason());
+        String why = result.reason() == null || o.verdict() == Verdict.PASS || o.verdict() == Verdict.XFAIL
+            ? "" : "  " + FailureText.firstLine(result.reason());
         return head + why + (result.durationMs() == 0 ? "" : "  " + result.effort());
     }
 
