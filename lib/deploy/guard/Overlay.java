@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import kit.ChildProcess;
 import kit.Unchecked;
 import kit.os.Namespaces;
@@ -20,10 +21,12 @@ import kit.os.OperatingSystem;
  */
 final class Overlay implements AutoCloseable {
     private final Process holder;
+    private final List<Path> roots;
     private final List<Mounts.Mount> inherited;
 
-    private Overlay(Process holder, List<Mounts.Mount> inherited) {
+    private Overlay(Process holder, List<Path> roots, List<Mounts.Mount> inherited) {
         this.holder = holder;
+        this.roots = roots;
         this.inherited = inherited;
     }
 
@@ -44,40 +47,42 @@ final class Overlay implements AutoCloseable {
         Process holder = ChildProcess.of(line)
                 .redirectError(ProcessBuilder.Redirect.DISCARD)
                 .start();
-        var overlay = new Overlay(holder, inherited);
+        var overlay = new Overlay(holder, folders.roots(), inherited);
         if ("ready".equals(holder.inputReader(StandardCharsets.UTF_8).readLine())) return Optional.of(overlay);
         overlay.close();
         return Optional.empty();
     }
 
+    /** The holder stays in a tmpfs with one numbered folder for each root. Descriptor 3 is the real root. */
     private static String script(UserFolders folders) {
         var script = new StringBuilder();
+        boolean hasTmpfs = false;
         for (Path root : folders.roots()) {
             String path = quoted(root.toString());
             if (!Files.isDirectory(root)) {
                 script.append("\"$0\" -n --bind -o ro %1$s %1$s\n".formatted(path));
                 continue;
             }
-            script.append(mountView(path));
+            script.append("exec 3<%s\n".formatted(path));
+            if (!hasTmpfs) script.append("\"$0\" -n -t tmpfs tmpfs %1$s\ncd %1$s\n".formatted(path));
+            hasTmpfs = true;
+            int number = folders.roots().indexOf(root);
+            script.append(mountView(number));
             for (Path own : folders.writable())
                 if (own.startsWith(root))
-                    script.append("\"$0\" -nc --rbind /dev/fd/3/%1$s view/%1$s\n"
-                            .formatted(quoted(root.relativize(own).toString())));
-            script.append("\"$0\" -n --rbind view %s\n".formatted(path));
+                    script.append("\"$0\" -nc --rbind /dev/fd/3/%1$s %2$s/view/%1$s\n"
+                            .formatted(quoted(root.relativize(own).toString()), number));
+            script.append("\"$0\" -nc --rbind %s/view %s\n".formatted(number, path));
         }
-        return script.append("cd /; echo ready; read -r never").toString();
+        return script.append("echo ready; read -r never").toString();
     }
 
-    /** Mounts the overlay on "view" in a tmpfs that covers the folder. Descriptor 3 keeps the real one in reach. */
-    private static String mountView(String folder) {
+    private static String mountView(int number) {
         return """
-            exec 3<%1$s
-            "$0" -n -t tmpfs tmpfs %1$s
-            cd %1$s
-            mkdir upper work view
-            chmod --reference=/dev/fd/3 upper
-            "$0" -n -t overlay -o userxattr,lowerdir=/dev/fd/3,upperdir=upper,workdir=work overlay view
-            """.formatted(folder);
+            mkdir -p %1$s/upper %1$s/work %1$s/view
+            chmod --reference=/dev/fd/3 %1$s/upper
+            "$0" -nc -t overlay -o userxattr,lowerdir=/dev/fd/3,upperdir=%1$s/upper,workdir=%1$s/work overlay %1$s/view
+            """.formatted(number);
     }
 
     private static boolean needsUserNamespace() {
@@ -105,9 +110,17 @@ final class Overlay implements AutoCloseable {
         return words;
     }
 
-    /** The path at which this JVM finds a file as the programs inside see it. */
-    Path viewOf(Path absolute) {
-        return OperatingSystem.here().rootOf(holder.pid()).resolve("." + absolute);
+    /** The files that the programs inside have written or deleted. */
+    List<Path> changedFiles() throws IOException {
+        List<Path> changed = new ArrayList<>();
+        for (Path root : roots) {
+            Path upper = OperatingSystem.here().folder(holder.pid()).resolve("cwd/" + roots.indexOf(root) + "/upper");
+            if (!Files.isDirectory(upper)) continue;
+            try (Stream<Path> files = Files.find(upper, Integer.MAX_VALUE, (_, file) -> !file.isDirectory())) {
+                files.forEach(file -> changed.add(root.resolve(upper.relativize(file))));
+            }
+        }
+        return changed;
     }
 
     /** Programs that run inside keep their view. */

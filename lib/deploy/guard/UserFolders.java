@@ -49,10 +49,6 @@ record UserFolders(List<Path> roots, List<Path> writable) {
                         .toList());
     }
 
-    boolean protects(Path file) {
-        return roots.stream().anyMatch(file::startsWith) && writable.stream().noneMatch(file::startsWith);
-    }
-
     private static void addLinkTargets(List<Path> found) {
         Queue<Path> unvisited = new ArrayDeque<>(found);
         for (int seen = 0; seen < MAX_ENTRIES && !unvisited.isEmpty(); ) {

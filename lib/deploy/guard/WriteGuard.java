@@ -1,5 +1,6 @@
 package deploy.guard;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -9,6 +10,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import kit.Case;
+import kit.TextFile;
 import kit.Unchecked;
 import kit.os.OperatingSystem;
 import kit.simulated.Simulator;
@@ -23,6 +25,11 @@ public final class WriteGuard implements AutoCloseable {
     /** These tools fail if they cannot write there, also when everything is built. */
     private static final List<String> BUILD_OUTPUTS =
             List.of("target", "build", "_build", ".gradle", "bin", "obj", ".venv");
+
+    private static final Pattern CACHE_FOLDER = Pattern.compile("/(__pycache__|node_modules|\\.git)/");
+    /** What lets a case read a file: the JDK's file API, another process, a database driver, or further sources. */
+    private static final Pattern FILE_ACCESS =
+            Pattern.compile("File|\\bPaths?\\b|\\bProcessBuilder\\b|ChildProcess|\\.exec\\(|jdbc:|//SOURCES");
 
     private final List<Path> projects;
     private final UserFolders folders;
@@ -53,16 +60,31 @@ public final class WriteGuard implements AutoCloseable {
     private static WriteGuard open(Case c, List<Path> projects) {
         WriteGuard guard = c.closeAtEnd(new WriteGuard(projects, ownFolders(c), true));
         AutoCloseable lastLook = () -> guard.unseenWriteIn(c.header().file())
-                .ifPresent(file ->
-                        c.untested("the case names " + file + ", which a node has changed in its own copy of your"
-                                + " folders, where the case cannot see it; keep that file below the node's folder()"));
+                .ifPresent(
+                        file -> c.untested("the case uses files, and cannot see " + file + ", which a node has changed"
+                                + " in its own copy of your folders; keep that file below the node's folder()"));
         c.closeAtEnd(lastLook);
         return guard;
     }
 
-    Optional<Path> unseenWriteIn(Path caseFile) {
-        return overlay.flatMap(
-                it -> UnseenWrites.firstIn(caseFile, file -> folders.protects(file) ? it.viewOf(file) : file));
+    /** A file that a node has changed in the overlay, if this case could have read the original in its place. */
+    Optional<Path> unseenWriteIn(Path caseFile) throws IOException {
+        if (overlay.isEmpty()) return Optional.empty();
+        return overlay.get().changedFiles().stream()
+                .filter(file -> !isGenerated(file))
+                .findFirst()
+                .filter(_ -> FILE_ACCESS
+                        .matcher(Unchecked.orElse("", () -> TextFile.of(caseFile)))
+                        .find());
+    }
+
+    /** Whether a runtime or a build tool writes this file of its own accord. */
+    private boolean isGenerated(Path file) {
+        return CACHE_FOLDER.matcher(file.toString()).find() || buildOutputs().anyMatch(file::startsWith);
+    }
+
+    private Stream<Path> buildOutputs() {
+        return projects.stream().flatMap(project -> BUILD_OUTPUTS.stream().map(project::resolve));
     }
 
     private static List<Path> ownFolders(Case c) {
@@ -100,9 +122,7 @@ public final class WriteGuard implements AutoCloseable {
 
     private List<Path> writableFor(List<String> line) {
         if (line.stream().noneMatch(BUILD_TOOL.asPredicate())) return folders.writable();
-        Stream<Path> outputs =
-                projects.stream().flatMap(project -> BUILD_OUTPUTS.stream().map(project::resolve));
-        return Stream.concat(folders.writable().stream(), outputs).toList();
+        return Stream.concat(folders.writable().stream(), buildOutputs()).toList();
     }
 
     @Override

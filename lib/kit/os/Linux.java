@@ -171,11 +171,6 @@ final class Linux extends OperatingSystem {
     }
 
     @Override
-    public Path rootOf(long pid) {
-        return proc.resolve(pid + "/root");
-    }
-
-    @Override
     public Path kernelSettings() {
         return proc.resolve("sys");
     }

@@ -90,11 +90,6 @@ public abstract class OperatingSystem {
         return Map.of();
     }
 
-    /** The root folder with the mounts that a process sees. */
-    public Path rootOf(long pid) {
-        throw new Skipped("this operating system has no mount namespaces");
-    }
-
     /** The folder with a file for each setting of the kernel. Those of the network belong to the reader's namespace. */
     public Path kernelSettings() {
         throw new Skipped("this operating system does not expose kernel settings as files");

@@ -70,14 +70,18 @@ class WriteGuardTest {
 
     @Test
     void aCaseMustNotReadAFileThatOnlyNodesSeeChanged() throws IOException {
-        Path reads =
-                Files.writeString(project.resolve("reads.java"), "run(\"app.py\"); Files.size(c.beside(\"paid\"))");
+        Path reads = Files.writeString(project.resolve("reads.java"), "Files.size(c.beside(\"paid\" + order))");
         Path passesOn = Files.writeString(project.resolve("passes_on.java"), "run(\"app.py\", \"paid\")");
         try (var guard = guard(true)) {
+            run(guard, "mkdir __pycache__ target; touch __pycache__/app.pyc target/app runs/case/log");
             assertThat(guard.unseenWriteIn(reads), is(Optional.empty()));
-            run(guard, "echo x >paid");
-            assertThat(guard.unseenWriteIn(reads), is(Optional.of(project.resolve("paid"))));
+            run(guard, "echo x >paid7");
+            assertThat(guard.unseenWriteIn(reads), is(Optional.of(project.resolve("paid7"))));
             assertThat(guard.unseenWriteIn(passesOn), is(Optional.empty()));
+        }
+        try (var guard = guard(true)) {
+            run(guard, "rm deep/volume/rows");
+            assertThat(guard.unseenWriteIn(reads), is(Optional.of(home.resolve("elsewhere/volume/rows"))));
         }
     }
 
