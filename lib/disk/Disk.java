@@ -106,6 +106,16 @@ public final class Disk {
     }
 
     /**
+     * The power loss just after a commit, which keeps the times of files whose data is lost. There is none if that
+     * commit also leaves zeros for an append, which is a torn write.
+     */
+    public List<Crash> lossesWithNewTimes() {
+        var late = new Crash(CrashKind.METADATA, step(), List.of(), List.of());
+        var early = new Crash(CrashKind.METADATA, earliestCommit(commitCount() - 1), List.of(), List.of());
+        return after(late).visible().hash() == after(early).visible().hash() ? List.of(late) : List.of();
+    }
+
+    /**
      * All crashes of a kind, or a sample if there are more than the limit. Several may leave the same image. Each
      * tears at most one file.
      */

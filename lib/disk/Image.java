@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -245,6 +246,16 @@ public final class Image {
             if (stamp.isPresent()) next = next.with(number, inode(number).withStamp(stamp.get()));
         }
         return next;
+    }
+
+    /** The files with another stamp than in an earlier image of the same disk, the oldest first. */
+    public List<Long> restampedSince(Image earlier) {
+        return changedInodes(earlier).stream()
+                .filter(number -> stampOf(number).isPresent() && !inode(number).isFolder())
+                .filter(number -> !stampOf(number).equals(earlier.stampOf(number)))
+                .sorted(Comparator.comparing(
+                        number -> stampOf(number).orElseThrow().modified()))
+                .toList();
     }
 
     /** Empty also for an unknown inode. */

@@ -25,6 +25,7 @@ final class Sentences {
     }
 
     static String torn(LostCall lost) {
+        if (!lost.partial()) return noun(lost.step()) + " was lost, but the file's new size or time reached the disk";
         return "only a part of " + noun(lost.step()) + " reached the disk";
     }
 

@@ -27,6 +27,9 @@ final class StateListing<P> {
     /** A site with more crashes than the maximum cannot be exhausted anyway. */
     private static final int MAX_SAMPLE_PER_SITE = 256;
 
+    /** A PASS needs all states without a torn write, so their sites may take more than an equal share of the budget. */
+    private static final int MAX_SHARES_IF_UNTORN = 20;
+
     private static final int MIN_CRASHES_PER_SITE = 2;
     private static final int TORN_KINDS =
             (int) Stream.of(CrashKind.values()).filter(CrashKind::isTorn).count();
@@ -38,8 +41,8 @@ final class StateListing<P> {
             .thenComparing(state -> state.crash().isWithinWrite())
             .thenComparingInt(CrashState::position);
     private final Subject<P> subject;
-    /** The first appearance with each set of bytes. */
-    private final Map<Appearance, Appearance> firstByBytes = new HashMap<>();
+    /** The first appearance with each set of bytes and order of times. */
+    private final Map<Appearance, Appearance> firstByTimeOrder = new HashMap<>();
 
     private final Map<Appearance, Map<Integer, CrashState<P>>> byImageAndEpoch = new LinkedHashMap<>();
     private final List<Site> sites = new ArrayList<>();
@@ -63,6 +66,9 @@ final class StateListing<P> {
                 if (kind == CrashKind.KILL) add(position, Crash.KILL, disk.visible());
                 else if (kind == CrashKind.POWER_LOSS) add(position, Crash.POWER_LOSS, afterPowerLoss(disk));
                 else if (!points.precedesWrite(position)) sites.add(new Site(position, kind));
+                if (kind == CrashKind.METADATA && subject.readsStamps())
+                    for (Crash crash : disk.lossesWithNewTimes())
+                        add(position, crash, disk.after(crash).visible());
             }
     }
 
@@ -82,7 +88,8 @@ final class StateListing<P> {
         for (int sitesLeft = sites.size(); sitesLeft > 0 && left > 0 && !isOver.getAsBoolean(); sitesLeft--) {
             Site site = queue.poll().orElseThrow();
             Disk disk = run.recording().diskAt(site.position);
-            int limit = Math.clamp(left / sitesLeft, MIN_CRASHES_PER_SITE, MAX_CRASHES_PER_SITE);
+            int share = left / (site.kind.isTorn() ? sitesLeft : Math.min(sitesLeft, MAX_SHARES_IF_UNTORN));
+            int limit = Math.clamp(share, MIN_CRASHES_PER_SITE, MAX_CRASHES_PER_SITE);
             List<Crash> crashes = disk.crashes(site.kind, random, limit);
             if (crashes.size() == limit) {
                 extent = extent.and(site.kind.isTorn() ? Statistics.Listing.SOME_TEARS : Statistics.Listing.SOME);
@@ -100,15 +107,23 @@ final class StateListing<P> {
         return kind.isTorn() ? TORN_KINDS : 1;
     }
 
-    /** Partial losses are told apart only by their bytes, since each commit of the journal would multiply them. */
+    /**
+     * Partial losses are told apart by their bytes, and by which files have a new time in which order. Their exact
+     * times would multiply them by the commits of the journal.
+     */
     private void add(int position, Crash crash, Image image) {
         var state = new CrashState<>(run, position, crash);
         var own = Appearance.of(state, image, subject);
-        Appearance first = firstByBytes.computeIfAbsent(own.withoutStamps(), _ -> own);
+        Appearance first = firstByTimeOrder.computeIfAbsent(own.withStamps(timeOrder(image)), _ -> own);
         boolean isPartial = crash.kind() != CrashKind.KILL && crash.kind() != CrashKind.POWER_LOSS;
         byImageAndEpoch
                 .computeIfAbsent(isPartial ? first : own, _ -> new TreeMap<>())
                 .merge(points.epoch(position), state, BinaryOperator.minBy(mildestFirst));
+    }
+
+    private long timeOrder(Image image) {
+        if (!subject.readsStamps()) return 0;
+        return image.restampedSince(run.recording().diskAt(0).visible()).hashCode();
     }
 
     Statistics.Listing extent() {

@@ -18,7 +18,7 @@ public record Appearance(long files, long stamps, int reboots) {
                 subject.readsBootId() ? state.reboots() : 0);
     }
 
-    public Appearance withoutStamps() {
-        return new Appearance(files, 0, reboots);
+    public Appearance withStamps(long hash) {
+        return new Appearance(files, hash, reboots);
     }
 }

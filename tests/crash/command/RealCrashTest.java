@@ -74,6 +74,15 @@ class RealCrashTest {
     }
 
     @Test
+    void aPowerLossCanKeepANewTimeWithTheOldBytes() {
+        String script = "touch -r f before; sync before .; sleep 0.02; echo new | dd of=f conv=notrunc";
+        String check = "grep -q new f || { grep -q old f && { test ! -e before || test ! f -nt before; }; }";
+        String result = trial.expect(
+                FAIL, test -> test.faults("kill", "power-loss").check(check).run("sh", "-ec", script));
+        assertThat(result, containsString("a write to `f` was lost, but the file's new size or time reached the disk"));
+    }
+
+    @Test
     void aCheckOfAFileThatIsDeletedAgainCanFail() {
         expect(PASS, "kill", "echo a >draft; mv draft lock; rm lock", "test ! -e lock || grep -qx a lock");
     }
