@@ -34,6 +34,8 @@ import picocli.CommandLine.ParseResult;
             "Exit code: 0 passed, 1 a finding or no verdict, 2 usage error, 3 set-up error."
         })
 public final class CrashCommand implements Subcommand {
+    private static final Duration DEFAULT_OVERTIME = Duration.ofMinutes(4);
+
     @Option(
             names = "--check",
             paramLabel = "SHELL",
@@ -60,7 +62,7 @@ public final class CrashCommand implements Subcommand {
             names = "--minutes",
             paramLabel = "N",
             converter = Minutes.class,
-            description = "time limit; a search that it cuts short cannot pass (default: 1)")
+            description = "time limit; a search that it cuts short cannot pass (default: 1, or up to 5 to finish)")
     Duration timeLimit;
 
     @Option(names = "--keep-going", description = "continue after a finding, and report each cause once")
@@ -128,6 +130,7 @@ public final class CrashCommand implements Subcommand {
         if (faults != null) test.faults(faults);
         if (disk != null) test.disk(disk);
         if (timeLimit != null) test.timeLimit(timeLimit);
+        else test.overtime(DEFAULT_OVERTIME);
         if (keepGoing) test.keepGoing();
         if (states != null) test.states(states);
         if (checkTimeoutSeconds != null) test.checkTimeout(Duration.ofSeconds(checkTimeoutSeconds));

@@ -79,6 +79,12 @@ public final class CrashTest {
         return this;
     }
 
+    /** The search may exceed its time limit by so much, as long as its pace promises to check all states by then. */
+    public CrashTest overtime(Duration limit) {
+        settings.overtime = limit;
+        return this;
+    }
+
     /** A sample of so many states is enough to pass. */
     public CrashTest states(int count) {
         settings.states = OptionalInt.of(count);

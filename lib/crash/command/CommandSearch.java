@@ -90,7 +90,9 @@ final class CommandSearch {
         }
         if (stopsAtFinding()) return true;
         if (settings.states.isPresent() && soFar.checked() >= settings.states.getAsInt()) return true;
-        if (now - startNanos >= settings.timeLimit.toNanos()) timedOut = true;
+        var elapsed = Duration.ofNanos(now - startNanos);
+        if (elapsed.compareTo(settings.timeLimit) >= 0 && !soFar.canExhaust(elapsed, settings.longestSearch()))
+            timedOut = true;
         return timedOut;
     }
 

@@ -66,9 +66,12 @@ record Reproducers(Case c, Settings settings, List<String> command) {
                 }
             }
             """.formatted(
-                Repository.COORDINATES + c.repository().version(),
-                settings.timeLimit.multipliedBy(2).plus(TIME_BESIDE_SEARCH).toSeconds(),
-                String.join("\n                .", calls()));
+                        Repository.COORDINATES + c.repository().version(),
+                        settings.longestSearch()
+                                .multipliedBy(2)
+                                .plus(TIME_BESIDE_SEARCH)
+                                .toSeconds(),
+                        String.join("\n                .", calls()));
         ResultFile.keep(file, source.getBytes(UTF_8));
         String run = FailureText.again(CommandText.command(CommandText.quoted(file.toString())), c.seed(), List.of());
         if (c.repository().isElsewhere()
@@ -96,7 +99,8 @@ record Reproducers(Case c, Settings settings, List<String> command) {
         if (!settings.allowed.isEmpty()) calls.add("allow(" + literals(settings.allowed) + ")");
         settings.states.ifPresent(count -> calls.add("states(" + count + ")"));
         if (settings.jobs > 1) calls.add("jobs(" + settings.jobs + ")");
-        calls.add("timeLimit(Duration.ofSeconds(" + Math.max(1, settings.timeLimit.toSeconds()) + "))");
+        calls.add("timeLimit(Duration.ofSeconds("
+                + Math.max(1, settings.longestSearch().toSeconds()) + "))");
         calls.add("run(" + literals(command) + ")");
         return calls;
     }

@@ -27,6 +27,7 @@ public final class Settings {
     public List<String> faults = ALL_FAULTS;
     public String disk = DEFAULT_DISK;
     public Duration timeLimit = Duration.ofMinutes(1);
+    public Duration overtime = Duration.ZERO;
     public Optional<Duration> checkTimeout = Optional.empty();
     public OptionalInt states = OptionalInt.empty();
     public int jobs = 1;
@@ -34,6 +35,10 @@ public final class Settings {
 
     public Settings(SourceFolder folder) {
         this.folder = folder;
+    }
+
+    Duration longestSearch() {
+        return timeLimit.plus(overtime);
     }
 
     /** Paths become absolute, since a reproducer may run in another directory. */

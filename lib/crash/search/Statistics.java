@@ -2,6 +2,7 @@ package crash.search;
 
 import com.google.common.collect.Comparators;
 import disk.CrashKind;
+import java.time.Duration;
 import java.util.Map;
 
 /**
@@ -34,5 +35,10 @@ public record Statistics(
     /** Whether each listed state was checked, and only torn writes were left out of the list. */
     public boolean exhaustive() {
         return listing != Listing.SOME && checked > 0 && checked == states;
+    }
+
+    /** Whether the search becomes exhaustive within the limit, at the pace that it has had for the elapsed time. */
+    public boolean canExhaust(Duration elapsed, Duration limit) {
+        return listing != Listing.SOME && elapsed.multipliedBy(states).compareTo(limit.multipliedBy(checked)) < 0;
     }
 }
