@@ -4,8 +4,10 @@ import hunt.clusters.ClusterRun;
 import hunt.clusters.Clusters;
 import hunt.clusters.ReplayedFaults;
 import hunt.coverage.Coverage;
+import hunt.finding.FindingFile;
 import hunt.finding.Rate;
-import hunt.shrinking.Trials;
+import hunt.finding.Recurrence.Attempts;
+import hunt.finding.Recurrence;
 import hunt.states.StateReplays;
 import hunt.steps.Script;
 import hunt.steps.StateScript;
@@ -16,7 +18,6 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import kit.Case;
 import kit.CaseContext;
-import kit.LogOptions;
 import kit.Skipped;
 import kit.UsageError;
 import kit.simulated.Simulator;
@@ -28,16 +29,19 @@ import search.ScheduleStep;
  * Makes a hunt repeat given steps in place of drawing them. A finding is written as a case of this form:
  *
  * <pre>
- * Case.run(args, Replay.on("etcd").attempts(10).steps("kill leader", "await write").of(KvHunt::check));
+ * Case.run(args, Replay.on("etcd").reproduced(8, 10).steps("kill leader", "await write").of(KvHunt::check));
  * </pre>
  */
 public final class Replay implements CaseContext.SelfBinding {
     private static final int EXTRA_ATTEMPTS = 5;
 
     private final String target;
-    private int attempts = Trials.ATTEMPTS;
+    private Optional<Integer> attempts = Optional.empty();
+    private Optional<Integer> acceptedPasses = Optional.empty();
     private Optional<String> foundBy = Optional.empty();
-    private Rate rate = Rate.UNKNOWN;
+    /** Present if the steps are those of a finding. */
+    private Optional<Rate> rate = Optional.empty();
+
     private List<ScheduleStep> steps = List.of();
     private boolean needsSimulation;
 
@@ -52,17 +56,24 @@ public final class Replay implements CaseContext.SelfBinding {
 
     /** How often the steps must pass, each time on fresh clusters, unless {@code --runs} says otherwise. */
     public Replay attempts(int count) {
-        attempts = count;
+        attempts = Optional.of(count);
+        return this;
+    }
+
+    /** Accepts so many passes as proof of a fix, as {@code --runs} does. A finding without a rate needs that. */
+    public Replay goneAfter(int passes) {
+        acceptedPasses = Optional.of(passes);
         return this;
     }
 
     /** How often the steps failed on the server with the bug. That sets the attempts, and the confidence of a pass. */
     public Replay reproduced(int failures, int ofAttempts) {
-        rate = new Rate(failures, ofAttempts);
-        return attempts(needsSimulation ? rate.replaySeeds() : rate.replayAttempts());
+        rate = Optional.of(new Rate(failures, ofAttempts));
+        attempts = Optional.empty();
+        return this;
     }
 
-    /** Comes before {@link #reproduced}, whose rate is then that of simulated runs. */
+    /** The steps failed in a simulation, and the rate is that of simulated runs. */
     public Replay inSimulation() {
         needsSimulation = true;
         return this;
@@ -71,6 +82,7 @@ public final class Replay implements CaseContext.SelfBinding {
     /** The number or name of the hunting case, whose ledger rows then excuse the target's other bugs. */
     public Replay foundBy(String caseId) {
         foundBy = Optional.of(caseId);
+        if (rate.isEmpty()) rate = Optional.of(Rate.UNKNOWN);
         return this;
     }
 
@@ -108,7 +120,13 @@ public final class Replay implements CaseContext.SelfBinding {
         if (given.isEmpty()) return c.context().find(Replay.class);
         if (!Script.canRead(given.get().steps()))
             throw new Skipped("--schedule is not that of a hunt, which has a step 'round'");
-        return Optional.of(ofSchedule(c, given.get()));
+        Replay replay = ofSchedule(c, given.get());
+        replay.rate = c.options()
+                .log()
+                .schedule()
+                .flatMap(FindingFile::ofSchedule)
+                .map(finding -> finding.recipe().rate());
+        return Optional.of(replay);
     }
 
     static Replay ofSchedule(Case c, FaultSchedule schedule) {
@@ -125,9 +143,7 @@ public final class Replay implements CaseContext.SelfBinding {
     }
 
     private void record(Case c, Script script, StateReplays states, Coverage coverage) {
-        LogOptions options = c.options().log();
-        var outcome = states.record(
-                script, options.runs().orElse(attempts), options.shrinkTime().orElse(Duration.ZERO));
+        var outcome = states.record(script, attemptsWanted(c), c.options().log().shrinkTime().orElse(Duration.ZERO));
         coverage.attemptsBegun.set(outcome.begun);
         coverage.attemptsPassed.set(outcome.passed);
         // a failure that the ledger excuses may be this very finding
@@ -138,7 +154,7 @@ public final class Replay implements CaseContext.SelfBinding {
     private void runRounds(Case c, Script script, Clusters clusters, Coverage coverage) {
         var faults = new ReplayedFaults(script);
         int perAttempt = script.repetition().clusters();
-        int count = perAttempt * c.options().log().runs().orElse(attempts);
+        int count = perAttempt * attemptsWanted(c);
         int passes = 0;
         long startMs = spentMs(c);
         var last = new AtomicReference<ClusterRun>();
@@ -181,13 +197,19 @@ public final class Replay implements CaseContext.SelfBinding {
                 + (cluster <= clusters ? " of " + clusters / perAttempt : ", for lack of evidence");
     }
 
+    private Recurrence recurrence(Case c) {
+        return Recurrence.of(rate.orElse(Rate.UNKNOWN)).accepting(c.options().log().runs().or(() -> acceptedPasses));
+    }
+
+    private int attemptsWanted(Case c) {
+        Recurrence recurrence = recurrence(c);
+        return recurrence.acceptedPasses().or(() -> attempts).orElseGet(
+                () -> recurrence.passesWanted(needsSimulation ? Attempts.SIMULATED : Attempts.IN_REAL_TIME));
+    }
+
     private void conclude(Case c, Optional<String> gap, int passes) {
         if (gap.isPresent()) c.untested(gap.get());
         else if (passes == 0 && foundBy.isPresent()) c.untested("a bug of the ledger ended each attempt early");
-        else if (passes > 0 && rate.failures() > 0)
-            c.announce("the finding is gone, with " + Rate.confidence(rate.missChance(passes)) + ": 0 of " + passes
-                    + " attempts failed, and it had " + rate);
-        else if (foundBy.isPresent())
-            c.announce("these steps have no measured rate, so a pass does not show that the bug is gone");
+        else if (rate.isPresent()) recurrence(c).afterPasses(passes, "--runs").reportTo(c);
     }
 }

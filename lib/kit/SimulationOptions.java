@@ -19,10 +19,15 @@ public final class SimulationOptions {
     public static final List<String> FLAGS =
             List.of("--pass-env", "--pcap", "--file-ops", "--stop-at", "--scheduler-seeds", REPLAY_OF, SIMULATIONS);
 
+    /** A failed case runs under further scheduler seeds until it fails again, but under no more than these. */
+    public static final int MAX_SEEDS_FOR_RATE = 5;
+
     private static final List<String> OUTSIDE_SERVERS =
             List.of("--at", "--on", "--redis-url", "--s3-endpoint", "--etcd-endpoints", "--iggy");
-    /** Two checks of a driver, the run itself, and its replay. */
-    private static final int USUAL_RUNS = 4;
+    /** Two checks of a driver, the run itself, its replay, and the runs for its rate. */
+    private static final int USUAL_RUNS = 4 + MAX_SEEDS_FOR_RATE;
+
+    private static final int USUAL_SCHEDULER_SEEDS = 20;
 
     @Option(names = SIMULATE, description = "run deterministically, in virtual time: a seed gives the same run")
     boolean simulate;
@@ -50,9 +55,8 @@ public final class SimulationOptions {
     @Option(
             names = "--scheduler-seeds",
             paramLabel = "N",
-            defaultValue = "20",
-            description = "schedules that a replay tries if it cannot be exact (default: ${DEFAULT-VALUE})")
-    int schedulerSeeds;
+            description = "schedules that a replay tries if it cannot be exact (default: " + USUAL_SCHEDULER_SEEDS + ")")
+    Integer schedulerSeeds;
 
     @Option(names = REPLAY_OF, hidden = true, description = "a saved simulation, given by the command replay")
     Path replayOf;
@@ -95,8 +99,14 @@ public final class SimulationOptions {
         return Math.max(1, simulations);
     }
 
-    public int schedulerSeeds() {
-        return schedulerSeeds;
+    /** The passes that the user accepts as proof of a fix. */
+    public Optional<Integer> schedulerSeeds() {
+        return Optional.ofNullable(schedulerSeeds);
+    }
+
+    /** The runs of a case whose replay cannot be exact. */
+    public int replaySeeds() {
+        return schedulerSeeds().orElse(USUAL_SCHEDULER_SEEDS);
     }
 
     public Optional<Path> replayOf() {
@@ -106,7 +116,7 @@ public final class SimulationOptions {
     /** The most runs that one verdict takes. Each has the case's timeout. */
     public int mostRuns() {
         if (!simulate) return 1;
-        return USUAL_RUNS + (replayOf == null ? 0 : schedulerSeeds);
+        return USUAL_RUNS + (replayOf == null ? 0 : replaySeeds());
     }
 
     /** Whether this case has a file of its own, and no flag that conflicts with a simulation. */

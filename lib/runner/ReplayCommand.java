@@ -95,12 +95,7 @@ public class ReplayCommand extends RunnerCommand {
         int exitCode = Commands.execute(run, arguments.toArray(String[]::new), out, err);
         Optional<String> gap = evidence.gap();
         boolean hadNoFailure = simulated.isPresent() && check.isEmpty();
-        if (exitCode != 0 || hadNoFailure) return exitCode;
-        if (gap.isEmpty()) {
-            if (saved.filter(it -> it.recipe().rate().failures() == 0).isPresent())
-                err.println("The finding has no measured rate, so this pass does not prove a fix.");
-            return 0;
-        }
+        if (exitCode != 0 || hadNoFailure || gap.isEmpty()) return exitCode;
         err.println("The finding may still be there: " + gap.get() + ".");
         return 1;
     }

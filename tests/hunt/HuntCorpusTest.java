@@ -63,7 +63,12 @@ class HuntCorpusTest {
                 is(0));
         run("--minutes 0 --faults pause", false);
         assertThat(label(), is("not replayed: this hunt has no kill"));
-        assertThat(run("--minutes 0", false).verdict(), is(Verdict.PASS));
+        for (int passes = 1; passes < 5; passes++) {
+            assertThat(run("--minutes 0", false).verdict(), is(Verdict.PASS));
+            assertThat(label(), stringContainsInOrder("undecided: 0 of " + passes, "reproduced 1 of 1"));
+            assertThat(merge(), is(1));
+        }
+        run("--minutes 0", false);
         assertThat(label(), is("no longer seen"));
     }
 
@@ -72,7 +77,7 @@ class HuntCorpusTest {
         run("--minutes 0", true);
         Path folder = Leftovers.entries(hunt.folder().resolve("corpus/v1")).getFirst();
         for (Path file : Leftovers.entries(folder))
-            Files.writeString(file, Files.readString(file).replaceAll("\"seeds\" ?: 0", "\"seeds\": 9"));
+            Files.writeString(file, Files.readString(file).replaceAll("\"simulated\" ?: false", "\"seeds\": 9"));
         assertThat(run("--minutes 0", false).verdict(), is(Verdict.PASS));
         assertThat(label(), is(""));
         assertThat(merge(), is(1));
@@ -93,10 +98,10 @@ class HuntCorpusTest {
     @Test
     void onlyItsOwnDriverClosesAFindingUntilThatHasMoved() throws IOException {
         run(driverIn("a"), true);
-        run(driverIn("b"), false);
+        run(driverIn("b") + " --runs 1", false);
         assertThat(merge(), is(1));
         Files.delete(hunt.folder().resolve("a/Mine.java"));
-        run(driverIn("b"), false);
+        run(driverIn("b") + " --runs 1", false);
         assertThat(merge(), is(0));
     }
 

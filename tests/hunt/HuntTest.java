@@ -8,6 +8,7 @@ import static org.hamcrest.Matchers.empty;
 import static org.hamcrest.Matchers.greaterThan;
 import static org.hamcrest.Matchers.hasItem;
 import static org.hamcrest.Matchers.is;
+import static org.hamcrest.Matchers.not;
 import static org.hamcrest.Matchers.startsWith;
 import static org.hamcrest.Matchers.stringContainsInOrder;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -15,6 +16,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import cluster.LossyDisks;
 import com.fasterxml.jackson.databind.JsonNode;
+import hunt.finding.SavedFinding;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -249,6 +251,19 @@ class HuntTest {
     }
 
     @Test
+    void aBugThatFirstFollowsAnotherGetsItsCaseWhenItComesAlone() {
+        var rounds = new AtomicInteger();
+        var hunt = new FakeHunt(folder);
+        hunt.run("--minutes 0.1 --shrink-minutes 0 --keep-going --faults kill", FakeHunt.checking((c, _, _) -> {
+            c.check("first.holds", rounds.getAndIncrement(), greaterThan(0));
+            c.check("second.holds", false, is(true));
+        }));
+        List<SavedFinding> saved = SavedFinding.allIn(hunt.file(""));
+        assertThat(saved.stream().map(SavedFinding::title).toList(), is(List.of("999/first.holds", "999/second.holds")));
+        assertThat(SavedFinding.filesOf(saved.getLast().sighting().cluster(), hunt.file("")), is(not(empty())));
+    }
+
+    @Test
     void aPassOfAMeasuredFindingStatesItsConfidence() {
         Result result = run(
                 "",
@@ -274,7 +289,7 @@ class HuntTest {
                 "--driver " + folder.resolve("Mine.java"),
                 c -> Replay.on(c.options().target(c.header()))
                         .foundBy("248")
-                        .attempts(1)
+                        .goneAfter(1)
                         .steps("kill 1")
                         .of(_ ->
                                 hunt(c, () -> c.check("old.bug", rounds.incrementAndGet(), greaterThan(knownFailures))))

@@ -71,7 +71,7 @@ class ReplayCommandTest {
         save(own);
         assertThat(
                 arguments(new ReplayCommand(), folder.toString()),
-                contains(own, "--schedule", schedule.toString(), "--timeout", "7200", "--runs", "5"));
+                contains(own, "--schedule", schedule.toString(), "--timeout", "7200"));
     }
 
     @Test

@@ -52,7 +52,6 @@ class ReplayExitCodeTest {
     @Test
     void aPassIs0() throws Exception {
         assertReplay(hunt("", READ_SCHEDULE + PASS), 0, "1 PASS");
-        assertReplay(hunt("", READ_SCHEDULE + PASS), 0, "has no measured rate");
     }
 
     @Test

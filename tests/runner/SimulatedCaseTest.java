@@ -2,7 +2,10 @@ package runner;
 
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.*;
+import static org.hamcrest.Matchers.containsString;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import hunt.finding.Rate;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -11,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import kit.Result;
 import kit.cli.Commands;
+import kit.text.Json;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import simulation.site.SavedRun;
@@ -35,6 +39,7 @@ class SimulatedCaseTest {
             Path saved = repository.caseFolder(NAME).toRealPath();
             String trace = "trace " + SavedRun.read(saved).trace();
             assertThat(first.output(), stringContainsInOrder(trace, "a second run had the same trace"));
+            assertThat(SavedRun.read(saved).rate(), is(new Rate(1, 1)));
             Result result = Result.read(saved.resolve("result.json"));
             assertThat(result.durationMs(), greaterThan(Duration.ofHours(1).toMillis()));
             assertThat(result.notes(), hasItem("log: " + repository.root.relativize(saved.resolve("case.log"))));
@@ -52,8 +57,17 @@ class SimulatedCaseTest {
             var fixed = repository.run(replayArguments(saved.toString(), "--scheduler-seeds", "2"));
             assertThat(
                     fixed.output(),
-                    stringContainsInOrder("not exact", server.toString(), "2 of 2 scheduler seeds passed"));
+                    stringContainsInOrder("not exact", server.toString(), "0 of 2 attempts failed"));
             assertThat(fixed.exitCode(), is(0));
+
+            Path failedByChance = repository.caseFolder(NAME).toRealPath().resolve("simulation.json");
+            var json = (ObjectNode) Json.MAPPER.readTree(failedByChance.toFile());
+            json.put("trace", "other").remove("rate");
+            json.withArrayProperty("failedChecks").add("001/server.is-fixed");
+            Json.MAPPER.writeValue(failedByChance.toFile(), json);
+            var unchanged = repository.run(replayArguments(failedByChance.toString(), "--scheduler-seeds", "2"));
+            assertThat(unchanged.output(), unchanged.verdicts(), is(Map.of(NAME, "INCONCLUSIVE")));
+            assertThat(unchanged.output(), containsString("nothing is fixed"));
         }
     }
 

@@ -75,7 +75,7 @@ class SimulatedHuntTest {
 
             Files.writeString(server, "good");
             var fixed = repository.run(SimulatedCaseTest.replayArguments(saved.toString(), "--runs", "2"));
-            assertThat(fixed.output(), stringContainsInOrder("not exact", server.toString(), "2 of 2 seeds passed"));
+            assertThat(fixed.output(), stringContainsInOrder("not exact", server.toString(), "0 of 2 attempts failed"));
             assertThat(fixed.output(), fixed.exitCode(), is(0));
         }
     }

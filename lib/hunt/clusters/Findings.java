@@ -3,6 +3,7 @@ package hunt.clusters;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import hunt.finding.Signature;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -31,6 +32,9 @@ public final class Findings {
     private final LongSupplier huntedMs;
     private final Consumer<Group> listener;
     private final Map<String, Group> groups = new LinkedHashMap<>();
+    /** In the order in which they got their cases, which is that of their files' numbers. */
+    private final List<Group> withCases = new ArrayList<>();
+
     private final Map<String, Long> cpuMsByTitle = new HashMap<>();
     private final CpuMeter cpu = new CpuMeter();
     private Optional<Consumer<Occurrence>> receiver = Optional.empty();
@@ -40,7 +44,7 @@ public final class Findings {
     /**
      * Equal findings, for which the first one stands.
      *
-     * @param occurrence empty outside a round, for a known finding, and for all but the first new finding of a round
+     * @param occurrence empty outside a round, for a known finding, and while it has only followed another one in its rounds
      * @param cluster begins the names of the files that were kept
      */
     public record Group(
@@ -72,11 +76,31 @@ public final class Findings {
         return cpu.spentMs();
     }
 
-    public synchronized boolean has(Finding finding) {
-        return groups.containsKey(Signature.title(finding));
+    /** Whether the failures of a round have a new finding, or can give an earlier one its case. */
+    public synchronized boolean isNews(List<Finding> ofRound) {
+        return !ofRound.stream().map(Signature::title).allMatch(groups::containsKey) || awaitingCase(ofRound).isPresent();
     }
 
-    /** Adds and prints the failures of one round. Returns whether any is new. */
+    /** A finding that has only followed others so far, and now leads a round, is a bug of its own. */
+    private Optional<Finding> awaitingCase(List<Finding> ofRound) {
+        return ofRound.stream().filter(finding -> !finding.known()).findFirst().filter(finding -> {
+            Group group = groups.get(Signature.title(finding));
+            return group != null && group.occurrence.isEmpty() && !group.first.known() && !isSought(finding);
+        });
+    }
+
+    private boolean giveCase(Finding finding, Function<Finding, Optional<Occurrence>> describe, String cluster) {
+        Optional<Occurrence> occurrence = describe.apply(finding);
+        if (occurrence.isEmpty()) return false;
+        Group earlier = groups.get(Signature.title(finding));
+        var group = new Group(earlier.title, finding, occurrence, cluster, earlier.atMs, earlier.count);
+        groups.put(group.title, group);
+        withCases.add(group);
+        listener.accept(group);
+        return true;
+    }
+
+    /** Adds and prints the failures of one round. Returns whether any is new, or has now got its case. */
     public synchronized boolean add(
             List<Finding> ofRound,
             Function<Finding, Optional<Occurrence>> describe,
@@ -87,7 +111,10 @@ public final class Findings {
                 .filter(finding -> !isSought(finding))
                 .sorted(Comparator.comparing(Finding::known))
                 .forEach(finding -> distinct.putIfAbsent(Signature.title(finding), finding));
-        if (receiver.isEmpty()) return addToGroups(distinct, describe, cluster, countsRepeats);
+        if (receiver.isEmpty()) {
+            boolean gotCase = awaitingCase(ofRound).map(it -> giveCase(it, describe, cluster)).orElse(false);
+            return addToGroups(distinct, describe, cluster, countsRepeats) || gotCase;
+        }
         for (Finding finding : distinct.values())
             if (!finding.known()) describe.apply(finding).ifPresent(receiver.get());
         return !distinct.isEmpty();
@@ -114,6 +141,7 @@ public final class Findings {
             if (group.count.get() > 0 && !countsRepeats) return;
             if (group.count.incrementAndGet() > 1) return;
             cpuMsByTitle.put(title, cpuMs());
+            if (group.occurrence.isPresent()) withCases.add(group);
             if (groups.size() == before + 1) announce(group);
             listener.accept(group);
         });
@@ -166,8 +194,8 @@ public final class Findings {
     }
 
     /** Those that get a case of their own. */
-    public List<Group> replayable() {
-        return unknown().stream().filter(group -> group.occurrence.isPresent()).toList();
+    public synchronized List<Group> replayable() {
+        return List.copyOf(withCases);
     }
 
     public synchronized void addTo(ObjectNode json) {

@@ -120,11 +120,13 @@ public final class HuntMemory {
                 new KeptFinding.Origin(
                         files,
                         group.occurrence().orElseThrow().story().nodes().size(),
-                        isSimulated() ? rate.replaySeeds() : 0),
+                        isSimulated()),
                 Secrets.mask(group.first().failure().counterexample()),
                 script.steps().stream()
                         .map(step -> Secrets.maskIdentifier(step.toString()))
                         .toList(),
+                rate,
+                0,
                 known.isPresent() ? KeptFinding.Status.KNOWN : KeptFinding.Status.NEW,
                 false,
                 now,

@@ -1,6 +1,7 @@
 package hunt.corpus;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import hunt.finding.Rate;
 import hunt.finding.ReleasedTitles;
 import hunt.finding.Signature;
 import java.util.Collections;
@@ -12,6 +13,8 @@ import search.Choices;
 /**
  * A finding with the steps that replay it. Times are milliseconds since 1970.
  *
+ * @param rate how often the steps have shown it
+ * @param passes the replays that have passed since it was last seen, in all hunts
  * @param inLedger whether the ledger of the latest hunt excuses it
  * @param triedAt when it was last found or replayed
  */
@@ -21,6 +24,8 @@ public record KeptFinding(
         Origin origin,
         String counterexample,
         List<String> steps,
+        Rate rate,
+        int passes,
         Status status,
         boolean inLedger,
         long seenAt,
@@ -40,27 +45,28 @@ public record KeptFinding(
      *
      * @param files the user's driver and case, from the root of their project
      * @param nodes 0 if that is not known
-     * @param seeds how many must pass before a simulated finding is no longer seen; 0 for one in real time
      */
-    public record Origin(List<String> files, int nodes, int seeds) {
-        public static final Origin UNKNOWN = new Origin(List.of(), 0, 0);
+    public record Origin(List<String> files, int nodes, boolean simulated) {
+        public static final Origin UNKNOWN = new Origin(List.of(), 0, false);
     }
 
     public KeptFinding {
         steps = List.copyOf(steps);
     }
 
-    /** Adds the fields that a file of release 1.2 lacks. */
+    /** Adds the fields that files of earlier releases lack. */
     static void complete(ObjectNode json) {
         json.putIfAbsent(
                 "signature",
                 Json.MAPPER.valueToTree(ReleasedTitles.read(json.path("title").asText(), "")));
         json.putIfAbsent("origin", Json.MAPPER.valueToTree(Origin.UNKNOWN));
         json.putIfAbsent("inLedger", json.booleanNode(false));
+        json.putIfAbsent("rate", Json.MAPPER.valueToTree(Rate.UNKNOWN));
+        if (json.path("origin").path("seeds").asInt() > 0) json.withObjectProperty("origin").put("simulated", true);
     }
 
     boolean simulated() {
-        return origin.seeds > 0;
+        return origin.simulated;
     }
 
     /** Findings with the same identity share a file. */
@@ -77,23 +83,34 @@ public record KeptFinding(
         return status.label() + (inLedger && status != Status.NO_LONGER_SEEN ? ", in the ledger" : "");
     }
 
-    /** The same after a replay. */
-    public KeptFinding replayed(Status result, long now) {
-        return with(result, inLedger, result == Status.KNOWN ? now : seenAt, now);
+    /** The same after replays, of which the last has shown it. They add to its rate. */
+    public KeptFinding recurred(int attempts, long now) {
+        Rate measured = rate.plus(1, passes + attempts);
+        return new KeptFinding(
+                title, signature, origin, counterexample, steps, measured, 0, Status.KNOWN, inLedger, now, now);
+    }
+
+    /** The same after replays that have all passed. Those of a closed finding tell nothing about its rate. */
+    public KeptFinding passed(int attempts, boolean isGone, long now) {
+        if (status == Status.NO_LONGER_SEEN) return postponed(now);
+        Status next = isGone ? Status.NO_LONGER_SEEN : status;
+        return new KeptFinding(
+                title, signature, origin, counterexample, steps, rate, passes + attempts, next, inLedger, seenAt, now);
     }
 
     /** The same after a replay that says nothing, so that others get their turn. */
     public KeptFinding postponed(long now) {
-        return with(status, inLedger, seenAt, now);
+        return with(inLedger, now);
     }
 
     /** The same under today's ledger. It is a moment later, so that it wins a merge with its old copies. */
     public KeptFinding listed(boolean excused) {
-        return with(status, excused, seenAt, triedAt + 1);
+        return with(excused, triedAt + 1);
     }
 
-    private KeptFinding with(Status next, boolean excused, long seen, long tried) {
-        return new KeptFinding(title, signature, origin, counterexample, steps, next, excused, seen, tried);
+    private KeptFinding with(boolean excused, long tried) {
+        return new KeptFinding(
+                title, signature, origin, counterexample, steps, rate, passes, status, excused, seenAt, tried);
     }
 
     /** A sighting outweighs the miss of a hunt that did not know of it. An excused one hides none with other steps. */

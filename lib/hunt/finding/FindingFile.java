@@ -2,7 +2,6 @@ package hunt.finding;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import kit.TextFile;
@@ -64,14 +63,23 @@ public final class FindingFile {
     }
 
     private static List<String> bySchedule(SavedFinding finding, Path folder) {
-        Path schedule = folder.resolve(finding.name().replace("finding", "schedule") + ".json");
+        Path schedule = scheduleOf(finding, folder);
         if (!Files.exists(schedule))
             throw new UsageError(schedule + " is missing: a replay needs the whole folder of the finding");
-        List<String> words = new ArrayList<>(List.of(finding.origin().hunt(), "--schedule", schedule.toString()));
-        words.addAll(List.of("--timeout", String.valueOf(SavedFinding.REPLAY_SECONDS)));
-        Rate rate = finding.recipe().rate();
-        if (rate.failures() > 0) words.addAll(List.of("--runs", String.valueOf(rate.replayAttempts())));
-        return words;
+        String seconds = String.valueOf(SavedFinding.REPLAY_SECONDS);
+        return List.of(finding.origin().hunt(), "--schedule", schedule.toString(), "--timeout", seconds);
+    }
+
+    private static Path scheduleOf(SavedFinding finding, Path folder) {
+        return folder.resolve(finding.name().replace("finding", "schedule") + ".json");
+    }
+
+    /** The finding beside a schedule, if a hunt has saved the schedule for it. */
+    public static Optional<SavedFinding> ofSchedule(Path schedule) {
+        Path folder = schedule.toAbsolutePath().getParent();
+        return SavedFinding.allIn(folder).stream()
+                .filter(finding -> scheduleOf(finding, folder).endsWith(schedule.getFileName()))
+                .findFirst();
     }
 
     private static boolean isFoundCase(Path path) {

@@ -6,6 +6,7 @@ import hunt.clusters.Clusters;
 import hunt.clusters.ReplayedFaults;
 import hunt.corpus.KeptFinding;
 import hunt.coverage.Coverage;
+import hunt.finding.Rate;
 import hunt.shrinking.Simplification;
 import hunt.states.StateReplays;
 import hunt.steps.Repertoire;
@@ -21,40 +22,41 @@ import kit.Skipped;
 /** Replays the findings of a corpus in real time. */
 public record ClusterReplayer(Case c, Clusters clusters, StateReplays states, Coverage coverage)
         implements CorpusReplays.Replayer {
-    private static final int ATTEMPTS = 3;
-
     @Override
-    public boolean isGone(
-            KeptFinding finding, Script script, Predicate<List<Finding>> cameAgain, BooleanSupplier isOver) {
-        if (!StateScript.matches(script)) return passesRounds(finding, script, cameAgain, isOver);
-        StateReplays.Outcome outcome = states.recordWithinHunt(script);
-        if (cameAgain.test(outcome.findings)) return false;
-        if (outcome.hasFailed()) throw new Skipped("another finding came first");
-        if (outcome.gap.isPresent()) throw new Skipped(outcome.gap.get());
-        return true;
+    public Rate replay(
+            KeptFinding finding, Script script, int attempts, Predicate<List<Finding>> cameAgain, BooleanSupplier isOver) {
+        if (!StateScript.matches(script)) return replayRounds(finding, script, attempts, cameAgain, isOver);
+        int passes = 0;
+        do {
+            StateReplays.Outcome outcome = states.recordWithinHunt(script);
+            if (cameAgain.test(outcome.findings)) return new Rate(1, passes + 1);
+            if (outcome.hasFailed()) throw new Skipped("another finding came first");
+            if (outcome.gap.isPresent()) throw new Skipped(outcome.gap.get());
+        } while (++passes < attempts && !isOver.getAsBoolean());
+        return new Rate(0, passes);
     }
 
-    private boolean passesRounds(
-            KeptFinding finding, Script script, Predicate<List<Finding>> cameAgain, BooleanSupplier isOver) {
+    private Rate replayRounds(
+            KeptFinding finding, Script script, int attempts, Predicate<List<Finding>> cameAgain, BooleanSupplier isOver) {
         var faults = new ReplayedFaults(script);
         Coverage own = Coverage.ofShrinking(coverage.pace);
         int perAttempt = script.repetition().clusters();
-        int left = perAttempt * (finding.status() == KeptFinding.Status.NO_LONGER_SEEN ? 1 : ATTEMPTS);
+        int left = perAttempt * attempts;
         int completed = 0;
         do {
             ClusterRun run = clusters.replay(script, own, target -> requireFit(target, finding, script), isOver);
             coverage.addUndecidedOf(own);
-            if (cameAgain.test(run.findings())) return false;
+            if (cameAgain.test(run.findings())) return new Rate(1, completed / perAttempt + 1);
             if (run.wasEndedByFinding()) throw new Skipped("another finding came first");
             faults.add(run);
-            if (run.rounds().size()
-                    == script.rounds().size() - 1 + script.repetition().rounds()) completed++;
+            int rounds = script.rounds().size() - 1 + script.repetition().rounds();
+            if (run.rounds().size() == rounds && !run.isUndecided()) completed++;
         } while (--left > 0 && !isOver.getAsBoolean());
         faults.gap(own).ifPresent(gap -> {
             throw new Skipped(gap);
         });
         if (completed < perAttempt) throw new Skipped("its repetitions were cut short; raise --minutes");
-        return true;
+        return new Rate(0, completed / perAttempt);
     }
 
     private void requireFit(Target target, KeptFinding finding, Script script) {

@@ -2,12 +2,18 @@ package hunt.planning;
 
 import hunt.corpus.HuntMemory;
 import hunt.corpus.KeptFinding;
+import hunt.finding.Rate;
+import hunt.finding.Recurrence.Attempts;
+import hunt.finding.Recurrence.Decision;
+import hunt.finding.Recurrence.Outcome;
+import hunt.finding.Recurrence;
 import hunt.finding.Signature;
 import hunt.steps.DiskSetting;
 import hunt.steps.Repertoire;
 import hunt.steps.Role;
 import hunt.steps.Script;
 import hunt.steps.StateScript;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -30,8 +36,11 @@ public record CorpusReplays(Case c, HuntMemory memory, Replayer replayer) {
     /** Makes the attempts of a finding. */
     @FunctionalInterface
     public interface Replayer {
-        /** Throws {@link Skipped} if the attempts say nothing. The predicate gets the findings of each. */
-        boolean isGone(KeptFinding finding, Script script, Predicate<List<Finding>> cameAgain, BooleanSupplier isOver);
+        /**
+         * Returns the attempts that it made, up to the first that shows the finding. Throws {@link Skipped} if they say
+         * nothing. The predicate gets the findings of each.
+         */
+        Rate replay(KeptFinding finding, Script script, int attempts, Predicate<List<Finding>> cameAgain, BooleanSupplier isOver);
     }
 
     /** Begins no attempt once the supplier says so, except for the first. */
@@ -94,19 +103,32 @@ public record CorpusReplays(Case c, HuntMemory memory, Replayer replayer) {
         String phase = StateScript.matches(script) ? Repertoire.CRASH_STATES : Repertoire.LIVE_CRASHES;
         if (!Repertoire.includesPhase(c.options().hunt().faults(), phase))
             throw new Skipped("this hunt has no " + phase);
-        if (replayer.isGone(finding, script, found -> cameAgain(finding, found), isOver))
-            memory.keep(finding.replayed(KeptFinding.Status.NO_LONGER_SEEN, System.currentTimeMillis()));
+        Recurrence recurrence = Recurrence.of(finding.rate()).accepting(c.options().log().runs());
+        List<Finding> sightings = new ArrayList<>();
+        Predicate<List<Finding>> cameAgain = found -> sightings.addAll(sightingsOf(finding, found));
+        Rate seen = replayer.replay(finding, script, attemptsFor(finding, recurrence), cameAgain, isOver);
+        long now = System.currentTimeMillis();
+        if (seen.failures() > 0) {
+            memory.keep(finding.recurred(seen.attempts(), now).listed(sightings.stream().allMatch(Finding::known)));
+            return;
+        }
+        Decision decision = recurrence.afterPasses(finding.passes() + seen.attempts(), "--runs");
+        KeptFinding passed = finding.passed(seen.attempts(), decision.outcome() == Outcome.GONE, now);
+        if (passed.status() == KeptFinding.Status.NO_LONGER_SEEN) memory.keep(passed);
+        else memory.keep(passed.listed(isInLedger(finding)), "undecided: " + decision.text());
     }
 
-    private boolean cameAgain(KeptFinding finding, List<Finding> found) {
-        List<Finding> seen = found.stream()
+    /** The passes of earlier hunts count, and each hunt makes at least one attempt. */
+    private static int attemptsFor(KeptFinding finding, Recurrence recurrence) {
+        if (finding.status() == KeptFinding.Status.NO_LONGER_SEEN) return 1;
+        int wanted = recurrence.passesWanted(finding.origin().simulated() ? Attempts.SIMULATED : Attempts.IN_REAL_TIME);
+        return Math.max(1, wanted - finding.passes());
+    }
+
+    private static List<Finding> sightingsOf(KeptFinding finding, List<Finding> found) {
+        return found.stream()
                 .filter(it -> finding.signature().recursInAnyBuildAs(Signature.of(it), it.known()))
                 .toList();
-        if (seen.isEmpty()) return false;
-        boolean excused = seen.stream().allMatch(Finding::known);
-        memory.keep(finding.replayed(KeptFinding.Status.KNOWN, System.currentTimeMillis())
-                .listed(excused));
-        return true;
     }
 
     private void requireSameChoices(Script script) {

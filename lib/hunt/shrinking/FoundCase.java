@@ -133,9 +133,6 @@ public record FoundCase(
     }
 
     private void writeSource(Script script, Rate rate) {
-        String attempts = rate.failures() == 0
-                ? "attempts(" + (simulates() ? rate.replaySeeds() : Trials.ATTEMPTS) + ")"
-                : "reproduced(" + rate.failures() + ", " + rate.attempts() + ")";
         String steps = script.steps().stream()
                 .map(step -> "\n                        " + literal(step))
                 .collect(Collectors.joining(","));
@@ -143,7 +140,7 @@ public record FoundCase(
                 "\n                .",
                 "hunt.Replay.on(" + literal(c.options().target(c.header())) + ")",
                 "foundBy(" + literal(huntId) + ")" + (simulates() ? ".inSimulation()" : ""),
-                attempts,
+                "reproduced(" + rate.failures() + ", " + rate.attempts() + ")",
                 "steps(" + steps + ")",
                 "of");
         String hunt = Unchecked.orElse("", () -> TextFile.typed(c.header().file()));

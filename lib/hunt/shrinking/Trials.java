@@ -20,7 +20,7 @@ import kit.Case;
 
 /** Replays scripts in search of one finding, and learns how long that takes to come. */
 public final class Trials {
-    public static final int ATTEMPTS = 10;
+    static final int ATTEMPTS = 10;
     private static final int MAX_MISSES = 2;
     private static final int MAX_CLUSTERS_PER_ATTEMPT = 4;
     static final int MAX_REPEATS = 200;

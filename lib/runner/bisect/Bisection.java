@@ -2,6 +2,8 @@ package runner.bisect;
 
 import com.google.common.math.IntMath;
 import hunt.finding.Rate;
+import hunt.finding.Recurrence.Attempts;
+import hunt.finding.Recurrence;
 import java.io.PrintStream;
 import java.math.RoundingMode;
 import java.util.List;
@@ -73,23 +75,30 @@ final class Bisection {
         out.print(versions.describe(version) + ": ");
         out.flush();
         try {
-            Rate seen = attempt(versions.prepare(version));
-            if (seen.failures() > 0) {
-                rate = rate.plus(seen.failures(), seen.attempts());
-                out.println("bad, at attempt " + seen.attempts());
-                return Versions.Mark.BAD;
-            }
-            risk += rate.missChance(seen.attempts());
-            out.println("good, in " + seen.attempts() + " attempts");
-            return Versions.Mark.GOOD;
+            Recurrence recurrence = Recurrence.of(rate).aimingAt(riskPerVersion);
+            Rate seen = attempt(versions.prepare(version), recurrence);
+            Recurrence.Decision decision = recurrence.after(seen);
+            return switch (decision.outcome()) {
+                case RECURRED -> {
+                    rate = rate.plus(seen.failures(), seen.attempts());
+                    out.println("bad, at attempt " + seen.attempts());
+                    yield Versions.Mark.BAD;
+                }
+                case GONE -> {
+                    risk += rate.missChance(seen.attempts());
+                    out.println("good, in " + seen.attempts() + " attempts");
+                    yield Versions.Mark.GOOD;
+                }
+                case UNDECIDED -> throw new Inconclusive(decision.text());
+            };
         } catch (Skipped | Inconclusive e) {
             out.println("skipped: " + Secrets.mask(e.getMessage()));
             return Versions.Mark.SKIP;
         }
     }
 
-    private Rate attempt(Versions.Invocation invocation) {
-        int wanted = replayer.simulates() ? rate.seedsFor(riskPerVersion) : rate.attemptsFor(riskPerVersion);
+    private Rate attempt(Versions.Invocation invocation, Recurrence recurrence) {
+        int wanted = recurrence.passesWanted(replayer.simulates() ? Attempts.SIMULATED : Attempts.IN_REAL_TIME);
         int maxBatch = replayer.simulates() ? MAX_BATCH_OF_SEEDS : MAX_BATCH;
         Rate seen = Rate.UNKNOWN;
         int undecided = 0;

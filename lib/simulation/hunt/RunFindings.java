@@ -50,17 +50,17 @@ final class RunFindings {
         all = new Findings(c, huntedMs, this::saveAsCase);
     }
 
-    /** Whether it has a finding that no earlier run had. */
+    /** Whether it has a finding that no earlier run had, or that still lacks a case. */
     boolean isNews(Run run) {
-        return !run.findings().stream().allMatch(all::has);
+        return all.isNews(run.findings());
     }
 
     /** Makes its checks count for the case. Returns whether any finding is new, for which its files must be kept. */
     boolean add(Run run) {
         run.report().tally().addTo(c);
-        int before = all.unknown().size();
+        List<Findings.Group> before = all.unknown();
         boolean isNew = all.add(run.findings(), finding -> occurrenceOf(finding, run), run.name(), true);
-        if (all.unknown().size() == before) return isNew;
+        if (all.unknown().equals(before)) return isNew;
         savedRuns.put(run.name(), run);
         controls.put(run.name(), run.report().probed() ? WithoutProbes.UNDECIDED : WithoutProbes.NOT_NEEDED);
         run.occurrences().stream()

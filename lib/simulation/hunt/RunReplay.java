@@ -4,6 +4,7 @@ import hunt.corpus.Explored;
 import hunt.coverage.Coverage;
 import hunt.coverage.HuntTimes;
 import hunt.finding.Rate;
+import hunt.finding.Recurrence;
 import hunt.finding.SavedFinding;
 import hunt.runs.Order;
 import hunt.runs.Run;
@@ -15,7 +16,6 @@ import kit.Case;
 import kit.Few;
 import kit.UsageError;
 import search.ScheduleStep;
-import simulation.hunt.PassedSeeds.SavedResult;
 import simulation.site.HuntedCase;
 import simulation.site.Replays;
 import simulation.site.SavedRun;
@@ -41,22 +41,12 @@ final class RunReplay {
             announceChanges(saved.inputs().current().differences(saved.inputs()));
     }
 
-    /** The passes that show a finding to be gone, unless the user sets them. */
-    static int seedsFor(Case c, int needed) {
-        int usual = c.options().simulation().schedulerSeeds();
-        return hasSchedulerSeeds(c) ? usual : Math.max(usual, needed);
-    }
-
-    private static boolean hasSchedulerSeeds(Case c) {
-        return c.options().flagsGiven().contains("--scheduler-seeds");
-    }
-
     boolean isOfWarmUp() {
         return earlier.order().kind() == Order.Kind.WARM_UP;
     }
 
     void run(Run warmUp) {
-        Optional<Integer> givenSeeds = c.options().log().runs();
+        Optional<Integer> givenSeeds = c.options().log().runs().or(c.options().simulation()::schedulerSeeds);
         results.coverage.attemptsBegun.set(1);
         Run run = isOfWarmUp() ? warmUp : RunPool.await(pool.submit(earlier.order(), _ -> true));
         boolean isExact = compare(run);
@@ -100,7 +90,8 @@ final class RunReplay {
                 .map(SavedFinding::recipe)
                 .findFirst();
         Rate rate = recipe.map(SavedFinding.Recipe::rate).orElse(Rate.UNKNOWN);
-        int seeds = given.orElseGet(() -> seedsFor(c, rate.replaySeeds()));
+        Recurrence recurrence = Recurrence.of(rate).accepting(given).withSameInputs(hasSameInputs);
+        int seeds = recurrence.passesWanted(Recurrence.Attempts.SIMULATED);
         c.announce("trying the same steps under " + Coverage.counted(seeds, "seed"));
         var trials = new SeedTrials(
                 c, pool, results, orderOf(recipe.map(SavedFinding.Recipe::steps).orElse(earlier.steps())));
@@ -109,8 +100,10 @@ final class RunReplay {
         results.coverage.attemptsBegun.set(trials.ended());
         results.coverage.attemptsPassed.set(trials.passed());
         if (hasFailed) return;
-        var passes = new PassedSeeds(seeds, rate, savedResult(), given.isPresent() || hasSchedulerSeeds(c));
-        trials.gap(seeds).or(passes::gap).ifPresentOrElse(c::untested, () -> c.announce(passes.announcement()));
+        Optional<String> gap = trials.gap(seeds);
+        if (gap.isPresent()) c.untested(gap.get());
+        else if (saved.failedChecks().isEmpty()) c.announce("0 of " + seeds + " attempts failed");
+        else recurrence.afterPasses(trials.passed(), "--runs").reportTo(c);
     }
 
     /** A run that has left no steps draws them again. */
@@ -120,8 +113,4 @@ final class RunReplay {
         return Order.of(script.withSettings(c.options().hunt().choices()), 0);
     }
 
-    private SavedResult savedResult() {
-        if (saved.failedChecks().isEmpty()) return SavedResult.NO_FAILURE;
-        return hasSameInputs ? SavedResult.FAILED_WITH_SAME_INPUTS : SavedResult.FAILED_WITH_OTHER_INPUTS;
-    }
 }

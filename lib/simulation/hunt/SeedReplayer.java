@@ -1,6 +1,7 @@
 package simulation.hunt;
 
 import hunt.corpus.KeptFinding;
+import hunt.finding.Rate;
 import hunt.planning.CorpusReplays;
 import hunt.runs.Order;
 import hunt.shrinking.Simplification;
@@ -19,17 +20,14 @@ import kit.Skipped;
 /** Replays the findings of a corpus under many seeds. Their exact runs have followed on other warm-ups. */
 record SeedReplayer(Case c, RunPool pool, RunResults results, int nodes) implements CorpusReplays.Replayer {
     @Override
-    public boolean isGone(
-            KeptFinding finding, Script script, Predicate<List<Finding>> cameAgain, BooleanSupplier isOver) {
+    public Rate replay(
+            KeptFinding finding, Script script, int attempts, Predicate<List<Finding>> cameAgain, BooleanSupplier isOver) {
         requireFit(finding, script);
-        int seeds = finding.status() == KeptFinding.Status.NO_LONGER_SEEN
-                ? 1
-                : RunReplay.seedsFor(c, finding.origin().seeds());
         var trials = new SeedTrials(c, pool, results, Order.of(script, 0));
-        if (trials.run(seeds, run -> cameAgain.test(run.findings()), isOver)) return false;
-        Optional<String> gap = trials.gap(seeds);
+        if (trials.run(attempts, run -> cameAgain.test(run.findings()), isOver)) return new Rate(1, trials.passed() + 1);
+        Optional<String> gap = trials.gap(1);
         if (gap.isPresent()) throw new Skipped(gap.get());
-        return true;
+        return new Rate(0, trials.passed());
     }
 
     private void requireFit(KeptFinding finding, Script script) {

@@ -1,5 +1,6 @@
 package simulation.site;
 
+import hunt.finding.Rate;
 import hunt.inner.InnerRun;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -76,6 +77,13 @@ final class Attempts implements AutoCloseable {
         }
     }
 
+    /** Runs silently, and keeps no file. */
+    boolean fails(long schedulerSeed) {
+        try (var events = new CaseEvents(c.host(), files, false)) {
+            return events.hasEnded(await(Simulation.of(spec).seed(schedulerSeed), events)) && events.hasFailed();
+        }
+    }
+
     private Outcome await(Simulation simulation, CaseEvents events) {
         simulation.output(events).install(outerWork::install).install(kernel -> {
             events.install(kernel);
@@ -128,6 +136,7 @@ final class Attempts implements AutoCloseable {
                 failed,
                 SavedRun.startOf(box),
                 machine.inputs(),
+ Rate.UNKNOWN,
                 List.of(),
                 false);
         return new Attempt(result, Optional.of(saved));

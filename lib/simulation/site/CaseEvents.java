@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import kit.Case;
+import kit.Verdict;
 import kit.text.Json;
 import kit.text.Secrets;
 import simulation.Outcome;
@@ -25,7 +26,7 @@ final class CaseEvents extends OutputStream implements ControlService {
     private final ByteArrayOutputStream line = new ByteArrayOutputStream();
     private Optional<String> step = Optional.empty();
     private Optional<String> error = Optional.empty();
-    private boolean hasEnded;
+    private Optional<String> ending = Optional.empty();
     private Kernel kernel;
 
     CaseEvents(Case.Host host, RunFiles files, boolean isShown) {
@@ -46,7 +47,7 @@ final class CaseEvents extends OutputStream implements ControlService {
             case STEP_BEGINS -> step = Optional.of(text);
             case STEP_ENDED -> step = Optional.empty();
             case SECRET -> Secrets.keep(text);
-            case ENDED -> hasEnded = true;
+            case ENDED -> ending = Optional.of(text);
             case BROKEN -> error = Optional.of(text);
             default -> {}
         }
@@ -78,7 +79,11 @@ final class CaseEvents extends OutputStream implements ControlService {
 
     /** Whether the case has come to a verdict, and its JVM to a regular end. */
     boolean hasEnded(Outcome outcome) {
-        return hasEnded && outcome.ending() == Ending.EXITED && outcome.exitCode() == 0;
+        return ending.isPresent() && outcome.ending() == Ending.EXITED && outcome.exitCode() == 0;
+    }
+
+    boolean hasFailed() {
+        return ending.filter(text -> text.startsWith(Verdict.FAIL + " ")).isPresent();
     }
 
     String inStep() {

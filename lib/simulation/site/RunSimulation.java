@@ -2,6 +2,7 @@ package simulation.site;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import hunt.finding.Rate;
 import hunt.inner.InnerRun;
 import hunt.runs.Order;
 import hunt.runs.Run;
@@ -208,7 +209,7 @@ final class RunSimulation {
                         failed,
                         SavedRun.startOf(box),
                         inputs,
-                        ofHunt,
+ Rate.UNKNOWN, ofHunt,
                         false)
                 .write(SavedRun.fileIn(c.folder(), run.name()));
     }

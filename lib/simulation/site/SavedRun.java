@@ -6,7 +6,10 @@ import com.fasterxml.jackson.annotation.Nulls;
 import com.fasterxml.jackson.core.JsonParseException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonMappingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import hunt.finding.FindingFile;
+import hunt.finding.Rate;
 import hunt.finding.ReplayFlags;
 import hunt.finding.SavedFinding;
 import hunt.runs.Order;
@@ -41,6 +44,7 @@ import simulation.machine.Sandbox;
  * @param failedChecks their ids, the first failure first
  * @param start a digest of each part of the inner JVM's start, by its description
  * @param ofHunt has one entry for the run of a hunt, and none for a whole case
+ * @param rate how often a whole case failed under other scheduler seeds; a hunt has that in its finding
  * @param repeated whether a second run of a hunt had the same trace
  */
 public record SavedRun(
@@ -50,6 +54,7 @@ public record SavedRun(
         List<String> failedChecks,
         Map<String, String> start,
         RunInputs inputs,
+        Rate rate,
 
         @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
         List<HuntRun> ofHunt,
@@ -97,9 +102,15 @@ public record SavedRun(
         Path file = Files.isDirectory(path) ? path.resolve(FILE) : path;
         var reader = Json.MAPPER.readerFor(SavedRun.class).with(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES);
         return Unchecked.orThrow(
-                () -> Optional.<SavedRun>ofNullable(reader.readValue(file.toFile()))
-                        .orElseThrow(IOException::new),
+                () -> reader.readValue(completed(Json.MAPPER.readTree(file.toFile()))),
                 e -> new UsageError(CommandText.path(file) + " is not a saved simulation: " + defectOf(e)));
+    }
+
+    /** Adds the field that files of earlier releases lack. */
+    private static JsonNode completed(JsonNode json) throws IOException {
+        if (!(json instanceof ObjectNode fields)) throw new IOException();
+        fields.putIfAbsent("rate", Json.MAPPER.valueToTree(Rate.UNKNOWN));
+        return fields;
     }
 
     private static String defectOf(Exception e) {
@@ -153,16 +164,11 @@ public record SavedRun(
     /** Notes in a hunt's saved run that it is {@link #repeated}. */
     public static void markRepeated(Path file) {
         SavedRun run = read(file);
-        new SavedRun(
-                        run.arguments,
-                        run.schedulerSeed,
-                        run.trace,
-                        run.failedChecks,
-                        run.start,
-                        run.inputs,
-                        run.ofHunt,
-                        true)
-                .write(file);
+        run.with(run.rate, true).write(file);
+    }
+
+    SavedRun with(Rate measured, boolean isRepeated) {
+        return new SavedRun(arguments, schedulerSeed, trace, failedChecks, start, inputs, measured, ofHunt, isRepeated);
     }
 
     void write(Path file) {

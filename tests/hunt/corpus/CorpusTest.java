@@ -6,6 +6,7 @@ import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.hasSize;
 import static org.hamcrest.Matchers.is;
 
+import hunt.finding.Rate;
 import hunt.finding.ReleasedTitles;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -42,6 +43,7 @@ class CorpusTest {
                 KeptFinding.Origin.UNKNOWN,
                 "lost",
                 List.of("kill 1"),
+ Rate.UNKNOWN, 0,
                 KeptFinding.Status.NEW,
                 false,
                 at,
@@ -57,9 +59,9 @@ class CorpusTest {
         KeptFinding real = finding("lost", 1);
         open().add(Explored.NOTHING, List.of(real));
         for (Path file : Leftovers.entries(open().folder()))
-            Files.writeString(file, Files.readString(file).replaceAll(",\\s*\"seeds\" ?: 0", ""));
-        var origin = new KeptFinding.Origin(List.of(), 3, 40);
-        var simulated = new KeptFinding("lost", real.signature(), origin, "", real.steps(), real.status(), false, 2, 2);
+            Files.writeString(file, Files.readString(file).replaceAll(",\\s*\"simulated\" ?: false", ""));
+        var origin = new KeptFinding.Origin(List.of(), 3, true);
+        var simulated = new KeptFinding("lost", real.signature(), origin, "", real.steps(), real.rate(), 0, real.status(), false, 2, 2);
         open().add(Explored.NOTHING, List.of(simulated));
         assertThat(Set.copyOf(open().findings()), is(Set.of(real, simulated)));
     }
@@ -103,8 +105,8 @@ class CorpusTest {
     @Test
     void theSightingOfOneShardOutweighsTheLaterMissOfAnother() {
         KeptFinding old = finding("bug", 1);
-        KeptFinding seen = old.replayed(KeptFinding.Status.KNOWN, 2);
-        KeptFinding missed = old.replayed(KeptFinding.Status.NO_LONGER_SEEN, 3);
+        KeptFinding seen = old.recurred(1, 2);
+        KeptFinding missed = old.passed(5, true, 3);
         assertThat(List.of(seen.merge(missed), missed.merge(seen), old.merge(missed)), contains(seen, seen, missed));
     }
 

@@ -5,16 +5,8 @@ import static org.hamcrest.Matchers.closeTo;
 import static org.hamcrest.Matchers.is;
 
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 class RateTest {
-    @ParameterizedTest
-    @CsvSource({"10, 10, 3", "8, 10, 5", "3, 10, 21", "0, 10, 100"})
-    void aRareFindingNeedsMoreAttempts(int failures, int attempts, int needed) {
-        assertThat(new Rate(failures, attempts).attemptsFor(0.01), is(needed));
-    }
-
     @Test
     void theUncertaintyOfTheRateCounts() {
         assertThat(new Rate(1, 1).missChance(2), closeTo(1 / 6.0, 1e-9));

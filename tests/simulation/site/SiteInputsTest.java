@@ -4,6 +4,7 @@ import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.*;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import hunt.finding.Rate;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -106,7 +107,7 @@ class SiteInputsTest {
 
     private static SavedRun runThatRead(Map<String, String> files) {
         var inputs = new RunInputs(new TreeMap<>(), new TreeMap<>(files));
-        return new SavedRun(List.of(), 1, "", List.of(), Map.of(), inputs, List.of(), false);
+        return new SavedRun(List.of(), 1, "", List.of(), Map.of(), inputs, Rate.UNKNOWN, List.of(), false);
     }
 
     @Test

@@ -205,7 +205,7 @@ class StateHuntTest {
 
         Path source = driver.resolveSibling("engine.py");
         Files.writeString(source, Files.readString(source).replace("no-folder-sync", "fixed"));
-        run(withCorpus + NO_TIME, Verdict.PASS);
+        run(withCorpus + NO_TIME + " --runs 1", Verdict.PASS);
         assertThat(summary().path("corpus").path(title).asText(), is("no longer seen"));
         run("--schedule " + new ReplayFlags(ofState).value("--schedule").orElseThrow(), Verdict.FAIL);
     }
