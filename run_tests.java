@@ -20,7 +20,6 @@
 //DEPS net.jqwik:jqwik:1.9.3
 //DEPS org.cryptomator:jfuse:0.7.3
 //DEPS com.google.errorprone:error_prone_core:2.53.0
-//DEPS com.github.siom79.japicmp:japicmp:0.27.0
 //DEPS com.tngtech.archunit:archunit:1.5.1
 
 class run_tests {

@@ -20,7 +20,7 @@ import systems.redis.RedisStore;
 import systems.rimio.Rimio;
 import systems.rimio.RimioCluster;
 import systems.rimio.RimioConfig;
-import systems.rimio.S3Xml;
+import systems.s3.S3Document;
 
 class ArchiveRedis {
     static void main(String[] args) { Case.run(args, ArchiveRedis::check); }
@@ -115,7 +115,7 @@ class ArchiveRedis {
         c.check("archive-down.new-put-is-5xx", cluster.node(1).blobs().put(fresh, c.bytes(600)).status(), greaterThanOrEqualTo(500));
         var s3 = cluster.node(1).s3().put("down", key, c.bytes(600));
         c.check("archive-down.s3-put-is-500", s3.status(), is(500));
-        c.check("archive-down.s3-code", S3Xml.errorCode(s3), is("InternalError"));
+        c.check("archive-down.s3-code", S3Document.errorCode(s3), is("InternalError"));
         var get = cluster.node(1).blobs().get(path);
         c.check("archive-down.old-value-is-readable", get.body(), sameBytes(old));
         c.check("archive-down.generation-stays", cluster.node(1).blobs().generation(get), is(1L));

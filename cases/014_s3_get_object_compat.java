@@ -26,7 +26,7 @@ import software.amazon.awssdk.services.s3.model.GetObjectRequest;
 import software.amazon.awssdk.services.s3.model.GetObjectResponse;
 import systems.rimio.Rimio;
 import systems.rimio.RimioCluster;
-import systems.rimio.S3Xml;
+import systems.s3.S3Document;
 import systems.s3.SdkAnswer;
 
 class S3GetObjectCompat {
@@ -137,7 +137,7 @@ class S3GetObjectCompat {
 
     private void error(String what, SdkAnswer<?> answer, int status, String code) { error(what, answer.status(), answer.errorCode(), status, code); }
 
-    private void error(String what, Reply reply, int status, String code) { error(what, reply.status(), S3Xml.errorCode(reply), status, code); }
+    private void error(String what, Reply reply, int status, String code) { error(what, reply.status(), S3Document.errorCode(reply), status, code); }
 
     private void error(String what, int toldStatus, String toldCode, int status, String code) {
         c.check(what + ".status", toldStatus, is(status));

@@ -23,7 +23,7 @@ import org.hamcrest.Matcher;
 import software.amazon.awssdk.services.s3.model.PutObjectRequest;
 import systems.rimio.Rimio;
 import systems.rimio.RimioCluster;
-import systems.rimio.S3Xml;
+import systems.s3.S3Document;
 
 class S3PutObjectCompat {
     static void main(String[] args) { Case.run(args, S3PutObjectCompat::check); }
@@ -140,7 +140,7 @@ class S3PutObjectCompat {
 
     private void answered(String kind, Reply reply) {
         c.check(kind + ".status", reply.status(), is(501));
-        c.check(kind + ".xml-code", S3Xml.errorCode(reply), is("NotImplemented"));
+        c.check(kind + ".xml-code", S3Document.errorCode(reply), is("NotImplemented"));
     }
 
     private void unchanged(String kind, String key, byte[] before) {

@@ -21,7 +21,7 @@ import kit.Case;
 import systems.rimio.Rimio;
 import systems.rimio.RimioCluster;
 import systems.rimio.RimioNode;
-import systems.rimio.S3Xml;
+import systems.s3.S3Document;
 
 class PathsAndLimits {
     static void main(String[] args) { Case.run(args, PathsAndLimits::check); }
@@ -135,6 +135,6 @@ class PathsAndLimits {
 
     private static List<String> sizes(RimioNode node) {
         return List.of(node.blobs().head("limit/exact").header("content-length"), node.s3().head("limit", "exact").header("content-length"),
-            node.blobs().list("prefix", "limit/exact").json().path("items").path(0).path("size_bytes").asText(), S3Xml.of(node.s3().list("limit")).texts("Contents", "Size").getFirst());
+            node.blobs().list("prefix", "limit/exact").json().path("items").path(0).path("size_bytes").asText(), S3Document.of(node.s3().list("limit")).texts("Contents", "Size").getFirst());
     }
 }

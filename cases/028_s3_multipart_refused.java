@@ -17,7 +17,7 @@ import java.nio.charset.StandardCharsets;
 import kit.Case;
 import systems.rimio.Rimio;
 import systems.rimio.RimioCluster;
-import systems.rimio.S3Xml;
+import systems.s3.S3Document;
 
 class S3MultipartRefused {
     static void main(String[] args) { Case.run(args, S3MultipartRefused::check); }
@@ -54,7 +54,7 @@ class S3MultipartRefused {
         cluster.node(1).s3().put(bucket, key, before);
         Reply reply = cluster.node(2).s3().withQuery(method, bucket, key, query, body.getBytes(StandardCharsets.UTF_8));
         c.check(form + ".answers-501", reply.status(), is(501));
-        c.check(form + ".says-not-implemented", S3Xml.errorCode(reply), is("NotImplemented"));
+        c.check(form + ".says-not-implemented", S3Document.errorCode(reply), is("NotImplemented"));
         for (var node : cluster.nodes()) c.check(form + ".keeps-the-object", node.s3().get(bucket, key).body(), sameBytes(before));
         c.check(form + ".takes-no-generation", cluster.newestHead(bucket + "/" + key).number("generation"), is(1L));
     }

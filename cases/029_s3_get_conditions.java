@@ -19,7 +19,7 @@ import java.time.format.DateTimeFormatter;
 import kit.Case;
 import systems.rimio.Rimio;
 import systems.rimio.RimioCluster;
-import systems.rimio.S3Xml;
+import systems.s3.S3Document;
 
 class S3GetConditions {
     static void main(String[] args) { Case.run(args, S3GetConditions::check); }
@@ -106,7 +106,7 @@ class S3GetConditions {
     private void fails(String id, String... headers) {
         Reply reply = get(headers);
         c.check(id + "-is-412", reply.status(), is(412));
-        c.check(id + "-says-precondition-failed", S3Xml.errorCode(reply), is("PreconditionFailed"));
+        c.check(id + "-says-precondition-failed", S3Document.errorCode(reply), is("PreconditionFailed"));
     }
 
     private void spares(String id, String... headers) {

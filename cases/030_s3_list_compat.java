@@ -20,7 +20,7 @@ import java.util.TreeSet;
 import kit.Case;
 import systems.rimio.Rimio;
 import systems.rimio.RimioCluster;
-import systems.rimio.S3Xml;
+import systems.s3.S3Document;
 
 class S3ListCompat {
     static void main(String[] args) { Case.run(args, S3ListCompat::check); }
@@ -62,7 +62,7 @@ class S3ListCompat {
             List<String> words = new ArrayList<>(List.of(query));
             words.addAll(List.of("max-keys", maxKeys));
             if (!token.isEmpty()) words.addAll(List.of("continuation-token", token));
-            S3Xml xml = S3Xml.of(cluster.node(1 + page % 3).s3().list(bucket, words.toArray(String[]::new)));
+            S3Document xml = S3Document.of(cluster.node(1 + page % 3).s3().list(bucket, words.toArray(String[]::new)));
             List<String> items = new ArrayList<>(xml.keys());
             items.addAll(xml.texts("CommonPrefixes", "Prefix"));
             c.check(what + ".key-count-counts-keys-and-prefixes", xml.text("KeyCount"), is("" + items.size()));
@@ -100,10 +100,10 @@ class S3ListCompat {
     void continuation() {
         c.check("start-after.is-exclusive", keys("start-after", "b"), is(KEYS.subList(KEYS.indexOf("b") + 1, KEYS.size())));
         c.check("start-after.need-not-exist", keys("start-after", "bb"), is(KEYS.subList(KEYS.indexOf("c/1"), KEYS.size())));
-        String token = S3Xml.of(cluster.node(1).s3().list(bucket, "max-keys", "3")).text("NextContinuationToken");
+        String token = S3Document.of(cluster.node(1).s3().list(bucket, "max-keys", "3")).text("NextContinuationToken");
         c.check("token.wins-over-start-after", keys("continuation-token", token, "start-after", "zz"), is(KEYS.subList(3, KEYS.size())));
-        c.check("token.works-on-another-node", S3Xml.of(cluster.node(2).s3().list(bucket, "continuation-token", token)).keys(), is(KEYS.subList(3, KEYS.size())));
-        String foreign = S3Xml.of(cluster.node(1).s3().list(other, "max-keys", "1")).text("NextContinuationToken");
+        c.check("token.works-on-another-node", S3Document.of(cluster.node(2).s3().list(bucket, "continuation-token", token)).keys(), is(KEYS.subList(3, KEYS.size())));
+        String foreign = S3Document.of(cluster.node(1).s3().list(other, "max-keys", "1")).text("NextContinuationToken");
         error("token-of-another-bucket", list("continuation-token", foreign));
         for (String twin : List.of(other + "2", other.substring(0, other.length() - 1)))
             error("token-of-another-bucket", cluster.node(1).s3().list(twin, "continuation-token", foreign));
@@ -111,7 +111,7 @@ class S3ListCompat {
     }
 
     void encoding() {
-        S3Xml xml = S3Xml.of(list("encoding-type", "url"));
+        S3Document xml = S3Document.of(list("encoding-type", "url"));
         c.check("encoding.is-told", xml.text("EncodingType"), is("url"));
         c.check("encoding.keys-decode-to-themselves", xml.keys().stream().map(k -> URLDecoder.decode(k.replace("+", "%2B"), StandardCharsets.UTF_8)).toList(), is(KEYS));
         c.check("encoding.special-characters-are-encoded", xml.keys(), hasItem(startsWith("e%25")));
@@ -119,13 +119,13 @@ class S3ListCompat {
     }
 
     void echo() {
-        S3Xml xml = S3Xml.of(list("prefix", "a", "delimiter", "/", "max-keys", "7", "start-after", "a"));
+        S3Document xml = S3Document.of(list("prefix", "a", "delimiter", "/", "max-keys", "7", "start-after", "a"));
         c.check("echo.prefix-delimiter-max-keys-start-after", List.of(xml.text("Name"), xml.text("Prefix"), xml.text("Delimiter"), xml.text("MaxKeys"), xml.text("StartAfter")),
             is(List.of(bucket, "a", "/", "7", "a")));
-        c.check("echo.max-keys-is-clamped", S3Xml.of(list("max-keys", "5000")).text("MaxKeys"), is("1000"));
-        c.check("echo.max-keys-default", S3Xml.of(list()).text("MaxKeys"), is("1000"));
-        c.check("echo.storage-class", S3Xml.of(list()).texts("Contents", "StorageClass"), hasSize(KEYS.size()));
-        c.check("empty-bucket.lists-nothing", S3Xml.of(cluster.node(1).s3().list("no-such-bucket")).text("KeyCount"), is("0"));
+        c.check("echo.max-keys-is-clamped", S3Document.of(list("max-keys", "5000")).text("MaxKeys"), is("1000"));
+        c.check("echo.max-keys-default", S3Document.of(list()).text("MaxKeys"), is("1000"));
+        c.check("echo.storage-class", S3Document.of(list()).texts("Contents", "StorageClass"), hasSize(KEYS.size()));
+        c.check("empty-bucket.lists-nothing", S3Document.of(cluster.node(1).s3().list("no-such-bucket")).text("KeyCount"), is("0"));
     }
 
     void badOptions() {
@@ -136,17 +136,17 @@ class S3ListCompat {
         for (String[] option : new String[][] {{"fetch-owner", "true"}, {"optional-object-attributes", "RestoreStatus"}}) {
             Reply reply = list(option);
             c.check(option[0] + ".is-501", reply.status(), is(501));
-            c.check(option[0] + ".says-not-implemented", S3Xml.errorCode(reply), is("NotImplemented"));
+            c.check(option[0] + ".says-not-implemented", S3Document.errorCode(reply), is("NotImplemented"));
         }
         c.check("list-type.other-is-400", cluster.node(1).http().get("/" + bucket + "?list-type=3").send().status(), is(400));
     }
 
     private Reply list(String... query) { return cluster.node(1).s3().list(bucket, query); }
 
-    private List<String> keys(String... query) { return S3Xml.of(list(query)).keys(); }
+    private List<String> keys(String... query) { return S3Document.of(list(query)).keys(); }
 
     private void error(String what, Reply reply) {
         c.check(what + ".is-400", reply.status(), is(400));
-        c.check(what + ".says-invalid-argument", S3Xml.errorCode(reply), is("InvalidArgument"));
+        c.check(what + ".says-invalid-argument", S3Document.errorCode(reply), is("InvalidArgument"));
     }
 }

@@ -20,8 +20,8 @@ import kit.Case;
 import systems.rimio.Rimio;
 import systems.rimio.RimioCluster;
 import systems.rimio.RimioNode;
-import systems.rimio.S3Xml;
 import systems.rimio.SlotDisk;
+import systems.s3.S3Document;
 import systems.s3.WatchedBucket;
 
 class ArchiveS3Outage {
@@ -69,7 +69,7 @@ class ArchiveS3Outage {
         c.check("failing.new-put-is-5xx", patiently(node.blobs().raw("PUT", "/blobs/down/new").body(c.bytes(600))).status(), greaterThanOrEqualTo(500));
         Reply gateway = patiently(node.http().put("/down/s3", c.bytes(600)));
         c.check("failing.s3-put-is-500", gateway.status(), is(500));
-        c.check("failing.s3-code", S3Xml.errorCode(gateway), is("InternalError"));
+        c.check("failing.s3-code", S3Document.errorCode(gateway), is("InternalError"));
         c.check("failing.was-asked", s3.asked(), hasItems(line("PUT", "down/a", 2), line("PUT", "down/new", 1), line("PUT", "down/s3", 2)));
         Reply get = node.blobs().get("down/a");
         c.check("failing.old-value-is-readable", get.body(), sameBytes(old));

@@ -24,7 +24,7 @@ import software.amazon.awssdk.services.s3.model.PutObjectResponse;
 import software.amazon.awssdk.services.s3.model.S3Object;
 import systems.rimio.Rimio;
 import systems.rimio.RimioCluster;
-import systems.rimio.S3Xml;
+import systems.s3.S3Document;
 import systems.s3.S3Sdk;
 import systems.s3.SdkAnswer;
 
@@ -147,7 +147,7 @@ class S3SdkUploads {
     private void refused(String kind, Reply put, byte[] before) {
         c.check(
                 kind + ".is-refused",
-                put.status() + " " + S3Xml.errorCode(put),
+                put.status() + " " + S3Document.errorCode(put),
                 is(oneOf("400 BadDigest", "501 NotImplemented")));
         c.check(
                 kind + ".changes-nothing",

@@ -24,7 +24,7 @@ import systems.rimio.NativeApi;
 import systems.rimio.Rimio;
 import systems.rimio.RimioCluster;
 import systems.rimio.RimioNode;
-import systems.rimio.S3Xml;
+import systems.s3.S3Document;
 
 /** Other cases draw the same kinds of names, but not those that the target's ledger excuses here. */
 class NamesAndTwins {
@@ -141,11 +141,11 @@ class NamesAndTwins {
                     sameBytes(other));
             c.check(
                     kind + ".lists-its-own-keys",
-                    S3Xml.of(node.s3().list(bucket)).keys(),
+                    S3Document.of(node.s3().list(bucket)).keys(),
                     is(List.of("both", "one")));
             c.check(
                     kind + ".twin-lists-its-own-keys",
-                    S3Xml.of(node.s3().list(twin)).keys(),
+                    S3Document.of(node.s3().list(twin)).keys(),
                     is(List.of("both")));
         }
     }

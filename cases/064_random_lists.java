@@ -22,7 +22,7 @@ import kit.Digests;
 import systems.rimio.Rimio;
 import systems.rimio.RimioCluster;
 import systems.rimio.RimioNode;
-import systems.rimio.S3Xml;
+import systems.s3.S3Document;
 import systems.schedule.Owed;
 import systems.schedule.RandomRun;
 import systems.schedule.RandomRuns;
@@ -77,7 +77,7 @@ class RandomLists {
         for (String key : List.of("A", "a")) node.s3().put("twins", key, c.bytes(9));
         List<String> paths = node.blobs().list("prefix", "twins/").json().findValuesAsText("path");
         c.check("list.is-complete", paths, contains("twins/A", "twins/a"));
-        c.check("s3-list.is-complete", S3Xml.of(node.s3().list("twins")).keys(), contains("A", "a"));
+        c.check("s3-list.is-complete", S3Document.of(node.s3().list("twins")).keys(), contains("A", "a"));
     }
 
     private void asked(Ask ask) {
@@ -185,7 +185,7 @@ class RandomLists {
             if (!after(ask).isEmpty()) query.addAll(List.of("start-after", after(ask)));
             if (isEncoded(ask)) query.addAll(List.of("encoding-type", "url"));
             if (!token.isEmpty()) query.addAll(List.of("continuation-token", token));
-            S3Xml told = S3Xml.of(node(ask, page).s3().list(BUCKET, query.toArray(String[]::new)));
+            S3Document told = S3Document.of(node(ask, page).s3().list(BUCKET, query.toArray(String[]::new)));
             seen.addAll(entries(ask, told));
             token = told.text("NextContinuationToken");
         }
@@ -205,7 +205,7 @@ class RandomLists {
         return URLDecoder.decode(name, StandardCharsets.UTF_8);
     }
 
-    private List<String> entries(Ask ask, S3Xml page) {
+    private List<String> entries(Ask ask, S3Document page) {
         List<String> all = new ArrayList<>();
         List<String> sizes = page.texts("Contents", "Size");
         List<String> etags = page.texts("Contents", "ETag");

@@ -28,7 +28,7 @@ import systems.rimio.HeadOffer;
 import systems.rimio.Rimio;
 import systems.rimio.RimioCluster;
 import systems.rimio.RimioNode;
-import systems.rimio.S3Xml;
+import systems.s3.S3Document;
 
 /** Each state meets each other one. They differ in one thing or several, and 9 and 10 sort differently as text. */
 class ReplicasAtOdds {
@@ -165,7 +165,7 @@ class ReplicasAtOdds {
                 .json()
                 .path("items")
                 .forEach(item -> listed.merge(item.path("path").asText(), told(item), (a, b) -> a + " and " + b));
-        List<String> keys = S3Xml.of(target.s3().list(bucket)).keys();
+        List<String> keys = S3Document.of(target.s3().list(bucket)).keys();
         for (Pair pair : all) {
             String kept = heads.getOrDefault(pair.path, "nothing");
             HeadOffer winner = pair.winner(kept);

@@ -36,8 +36,8 @@ import systems.rimio.PartsImport;
 import systems.rimio.Rimio;
 import systems.rimio.RimioCluster;
 import systems.rimio.RimioNode;
-import systems.rimio.S3Xml;
 import systems.rimio.SlotDisk;
+import systems.s3.S3Document;
 
 /** It waits for rounds of the archive loop (10 s) and of the registry's heartbeat (20 s), and computes little. */
 class AsTimePasses {
@@ -303,7 +303,7 @@ class AsTimePasses {
                         node + " holds " + path,
                         () -> SlotDisk.filesBelow(node.disk().generationFolder(slot, path, generation)));
             });
-            String token = S3Xml.of(node.s3().list("q", "max-keys", "2")).text("NextContinuationToken");
+            String token = S3Document.of(node.s3().list("q", "max-keys", "2")).text("NextContinuationToken");
             looks.put(
                     node + " lists",
                     () -> node.blobs()
@@ -311,7 +311,7 @@ class AsTimePasses {
                             .json());
             looks.put(
                     node + " pages on",
-                    () -> S3Xml.of(node.s3().list("q", "continuation-token", token))
+                    () -> S3Document.of(node.s3().list("q", "continuation-token", token))
                             .keys());
             slots.keySet()
                     .forEach(path -> looks.put(node + " reads " + path, () -> {

@@ -28,7 +28,7 @@ import systems.rimio.Rimio;
 import systems.rimio.RimioCluster;
 import systems.rimio.RimioConfig;
 import systems.rimio.RimioNode;
-import systems.rimio.S3Xml;
+import systems.s3.S3Document;
 
 /** Pages, batches and caches have limits such as 256, 500 and 1,024, and offsets grow by a digit at 1,000. */
 class MoreThanAThousand {
@@ -99,9 +99,10 @@ class MoreThanAThousand {
                 "list.is-complete",
                 paths.size() + " paths, " + Set.copyOf(paths).size() + " different",
                 is(COUNT + " paths, " + COUNT + " different"));
-        S3Xml page = S3Xml.of(node.s3().list("many"));
+        S3Document page = S3Document.of(node.s3().list("many"));
         c.check("s3-list.has-a-thousand-first", page.keys().size(), is(1000));
-        S3Xml next = S3Xml.of(node.s3().list("many", "continuation-token", page.text("NextContinuationToken")));
+        S3Document next =
+                S3Document.of(node.s3().list("many", "continuation-token", page.text("NextContinuationToken")));
         c.check("s3-list.goes-on", next.keys(), is(keys.subList(1000, COUNT)));
     }
 
@@ -109,7 +110,7 @@ class MoreThanAThousand {
         Map<String, String> before = node.healing(0).digests(1);
         node.blobs().put("many/z", c.bytes(10));
         c.check("digests.tell-the-last-path", node.healing(0).digests(1), is(not(before)));
-        S3Xml page = S3Xml.of(node.s3().list("many", "delimiter", "/", "max-keys", "2"));
+        S3Document page = S3Document.of(node.s3().list("many", "delimiter", "/", "max-keys", "2"));
         c.check("s3-list.goes-on-behind-a-large-folder", page.keys(), contains("z"));
     }
 

@@ -15,7 +15,6 @@
 import static org.hamcrest.Matchers.*;
 
 import java.time.Duration;
-import java.util.function.Supplier;
 import kit.Case;
 import systems.FetchBox;
 import systems.fetchbox.JobOutcomes;
@@ -35,21 +34,18 @@ class KillsOverManyJobs {
     private final ManyJobs jobs;
     private final RandomKills kills;
 
-    KillsOverManyJobs(Case c, Pipeline box, Supplier<RandomKills> draw) {
+    KillsOverManyJobs(Case c) {
         this.c = c;
-        this.box = box;
+        box = FetchBox.pipeline(c).workers(2).set("worker.max_inflight_tasks", 8).start();
         jobs = ManyJobs.on(c, box);
-        kills = draw.get();
+        kills = RandomKills.drawn(c, box, c.options().log().runs().orElse(KILLS));
     }
 
     static void check(Case c) {
-        var pipeline = FetchBox.pipeline(c).workers(2).set("worker.max_inflight_tasks", 8);
-        RandomKills.search(c, pipeline::start, c.options().log().runs().orElse(KILLS), (box, kills) -> {
-            var run = new KillsOverManyJobs(c, box, kills);
-            c.step("jobs come in, and part after part is killed", run::kill);
-            c.step("all is done, and each job has ended", run::end);
-            c.step("what became of them", run::judge);
-        });
+        var run = new KillsOverManyJobs(c);
+        c.step("jobs come in, and part after part is killed", run::kill);
+        c.step("all is done, and each job has ended", run::end);
+        c.step("what became of them", run::judge);
     }
 
     void kill() {

@@ -78,8 +78,7 @@ jobs:
       fail-fast: false
       matrix:
         include:
-          - {name: first-release, command: "RELEASES=$(head -1 tests/releases.txt) tests/released_cases.sh"}
-          - {name: last-release, command: "RELEASES=$(tail -1 tests/releases.txt) tests/released_cases.sh"}
+          - {name: last-release, command: tests/released_cases.sh}
           - {name: benchmarks, command: ./jbang run_tests.java benchmark --jobs 1}
           - {name: nightly-tests, command: .ci/install-tools erlang-base libssl-dev ruby && ./jbang run_tests.java nightly --jobs 1}
           - {name: defects, command: "./jbang run_tests.java --defects --kills-only --part $((GITHUB_RUN_NUMBER % 14 + 1))/14"}

@@ -142,9 +142,6 @@ public class Node implements AutoCloseable, Running, Wait.Server {
 
     protected final void runStepsAfterStart() { afterStart.forEach(Runnable::run); }
 
-    /** Its programs run on a host of a private network, which these words before a command enter. */
-    public void runsOn(List<String> words) { runsOn(new RealMachine(List.copyOf(words))); }
-
     /** Gives it a machine of its own, before its first start. */
     public void runsOn(Machine own) { machine = () -> own; }
 

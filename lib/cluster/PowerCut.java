@@ -1,6 +1,5 @@
 package cluster;
 
-import kit.CaseContext;
 import kit.UsageError;
 
 /**
@@ -12,7 +11,7 @@ import kit.UsageError;
  * @param ext4 whether the disks keep what ext4 keeps
  * @param moment as {@code servers/lossydisk.java} takes it, or {@link #END}
  */
-public record PowerCut(int node, boolean ext4, String moment) implements CaseContext.SelfBinding {
+public record PowerCut(int node, boolean ext4, String moment) {
     /** Once the clients have done all their work. */
     public static final String END = "end";
 

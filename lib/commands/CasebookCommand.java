@@ -1,9 +1,12 @@
 package commands;
 
 import java.io.PrintStream;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
+import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import kit.Relaunch;
 import kit.Repository;
 import kit.Surroundings;
 import kit.Unchecked;
@@ -17,7 +20,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ParseResult;
 
-/** The top command of casebook.java and run_all.java. */
+/** The top command of {@code casebook} and run_all.java. */
 @Command(
         name = "casebook",
         description = "Tests servers: starts a cluster, injects faults, and checks its guarantees.",
@@ -33,12 +36,22 @@ import picocli.CommandLine.ParseResult;
             "All options of a run: ${ROOT-COMMAND-NAME} help --all"
         })
 public final class CasebookCommand implements Subcommand {
+    private static final String FULL_JIT = "-XX:TieredStopAtLevel=4";
+
     private CasebookCommand() {}
 
     /** Runs a command line, and ends with its exit code. Without arguments, it runs all cases. */
-    public static void run(String... args) {
+    public static void main(String... args) {
         Surroundings.settle();
-        CommandEnd.with(execute(args, System.out, System.err));
+        if (lacksFullJit(args)) CommandEnd.with(Relaunch.withOptions(CasebookCommand.class, List.of(FULL_JIT), List.of(args)));
+        else CommandEnd.with(execute(args, System.out, System.err));
+    }
+
+    /** Scripts turn the optimizing compiler off for a quick start, but a load generator needs it. */
+    private static boolean lacksFullJit(String... args) {
+        if (args.length == 0 || !args[0].equals(CommandName.LOAD.word()) || CommandEnd.jvmStays()) return false;
+        List<String> options = ManagementFactory.getRuntimeMXBean().getInputArguments();
+        return options.contains("-XX:TieredStopAtLevel=1") && !options.contains(FULL_JIT);
     }
 
     /** Returns the exit code. */
@@ -73,7 +86,7 @@ public final class CasebookCommand implements Subcommand {
         return top;
     }
 
-    /** A user's case in cases/ needs no number, and releases ran it by its name. */
+    /** A user's case in cases/ needs no number, and then runs by its name. */
     private static boolean isCase(String word) {
         return Unchecked.orElse(
                 false,

@@ -1,9 +1,7 @@
 package commands;
 
 import java.io.PrintStream;
-import java.util.ArrayList;
 import java.util.Iterator;
-import java.util.List;
 import java.util.stream.Stream;
 import kit.TestedSystems;
 import kit.UsageError;
@@ -35,10 +33,6 @@ final class HelpCommand implements Subcommand {
     @Option(names = "--all", description = "show all options that apply; without a topic, those of run")
     boolean all;
 
-    /** Releases ignored further arguments. */
-    @CommandLine.Unmatched
-    List<String> ignored = new ArrayList<>();
-
     /** The commands and the systems. */
     static final class Topics implements Iterable<String> {
         @Override
@@ -51,13 +45,10 @@ final class HelpCommand implements Subcommand {
 
     @Override
     public int execute(ParseResult parsed, PrintStream out, PrintStream err) {
-        if (!ignored.isEmpty()) err.println("Ignored: " + String.join(" ", ignored));
         try {
             page().usage(out);
         } catch (UsageError e) {
-            // an unknown topic gives the overview and exit code 0, as in all releases
-            overview().usage(out);
-            err.println("no command " + topic + ", and " + e.getMessage());
+            throw new UsageError("no command " + topic + ", and " + e.getMessage());
         }
         return 0;
     }

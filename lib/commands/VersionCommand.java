@@ -1,11 +1,8 @@
 package commands;
 
 import java.io.PrintStream;
-import java.util.ArrayList;
-import java.util.List;
 import kit.Repository;
 import kit.cli.Subcommand;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ParseResult;
 
@@ -17,10 +14,6 @@ import picocli.CommandLine.ParseResult;
         footer = {"  ${ROOT-COMMAND-NAME} --version"})
 final class VersionCommand implements Subcommand {
     static final String FLAG = "--version";
-
-    /** Releases ignored further arguments. */
-    @CommandLine.Unmatched
-    List<String> ignored = new ArrayList<>();
 
     @Override
     public int execute(ParseResult parsed, PrintStream out, PrintStream err) {

@@ -206,7 +206,7 @@ public final class ExchangeSearch {
         var run = new FutureTask<>(() -> observe(scenario, trial));
         c.rehearse(() -> {
             c.context().bind(Evidence.WritesOptional.class, new Evidence.WritesOptional());
-            c.closeAtEnd(exchanges);
+            c.context().bind(Exchanges.class, exchanges);
             run.run();
         });
         trial.end();

@@ -19,7 +19,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import kit.Case;
-import kit.CaseContext;
 import search.Choices;
 import wire.Wire;
 
@@ -32,7 +31,7 @@ import wire.Wire;
  * try (var _ = exchanges.inject(ExchangeFault.ANSWER_LOST, "COMMIT", 1)) { shop.node(1).post("/orders", "1"); }
  * </pre>
  */
-public final class Exchanges implements CaseContext.SelfBinding {
+public final class Exchanges {
     private static final int MAX_RECORDED = 100_000;
 
     private final Case c;

@@ -6,8 +6,8 @@ import hunt.clusters.ReplayedFaults;
 import hunt.coverage.Coverage;
 import hunt.finding.FindingFile;
 import hunt.finding.Rate;
-import hunt.finding.Recurrence.Attempts;
 import hunt.finding.Recurrence;
+import hunt.finding.Recurrence.Attempts;
 import hunt.states.StateReplays;
 import hunt.steps.Script;
 import hunt.steps.StateScript;
@@ -17,7 +17,6 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import kit.Case;
-import kit.CaseContext;
 import kit.Skipped;
 import kit.UsageError;
 import kit.simulated.Simulator;
@@ -32,7 +31,7 @@ import search.ScheduleStep;
  * Case.run(args, Replay.on("etcd").reproduced(8, 10).steps("kill leader", "await write").of(KvHunt::check));
  * </pre>
  */
-public final class Replay implements CaseContext.SelfBinding {
+public final class Replay {
     private static final int EXTRA_ATTEMPTS = 5;
 
     private final String target;
@@ -143,7 +142,8 @@ public final class Replay implements CaseContext.SelfBinding {
     }
 
     private void record(Case c, Script script, StateReplays states, Coverage coverage) {
-        var outcome = states.record(script, attemptsWanted(c), c.options().log().shrinkTime().orElse(Duration.ZERO));
+        var outcome = states.record(
+                script, attemptsWanted(c), c.options().log().shrinkTime().orElse(Duration.ZERO));
         coverage.attemptsBegun.set(outcome.begun);
         coverage.attemptsPassed.set(outcome.passed);
         // a failure that the ledger excuses may be this very finding
@@ -198,13 +198,16 @@ public final class Replay implements CaseContext.SelfBinding {
     }
 
     private Recurrence recurrence(Case c) {
-        return Recurrence.of(rate.orElse(Rate.UNKNOWN)).accepting(c.options().log().runs().or(() -> acceptedPasses));
+        return Recurrence.of(rate.orElse(Rate.UNKNOWN))
+                .accepting(c.options().log().runs().or(() -> acceptedPasses));
     }
 
     private int attemptsWanted(Case c) {
         Recurrence recurrence = recurrence(c);
-        return recurrence.acceptedPasses().or(() -> attempts).orElseGet(
-                () -> recurrence.passesWanted(needsSimulation ? Attempts.SIMULATED : Attempts.IN_REAL_TIME));
+        return recurrence
+                .acceptedPasses()
+                .or(() -> attempts)
+                .orElseGet(() -> recurrence.passesWanted(needsSimulation ? Attempts.SIMULATED : Attempts.IN_REAL_TIME));
     }
 
     private void conclude(Case c, Optional<String> gap, int passes) {

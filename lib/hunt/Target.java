@@ -3,6 +3,7 @@ package hunt;
 import deploy.Deployed;
 import driver.Told;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import search.Choices;
 
@@ -47,6 +48,11 @@ public interface Target extends Deployed {
     /** Whether it is one process that restarts quickly and has no actions. Its rounds are then series of crashes. */
     default boolean isEmbedded() {
         return false;
+    }
+
+    /** The nodes that may get faults. */
+    default List<Integer> faultTargets() {
+        return deployment().ids();
     }
 
     /** Whether {@link #status} names a leader. */

@@ -6,7 +6,6 @@ import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -35,9 +34,6 @@ final class MavenKit {
             "io.netty:netty-codec-marshalling",
             "org.jboss.marshalling:jboss-marshalling");
 
-    /** Cases that name one of these get the current kit. */
-    private static final List<String> EARLIER_VERSIONS = List.of("1.1.0", "1.2.0");
-
     private MavenKit() {}
 
     /** Writes the jar, sources and POM of each artifact, with the classes of the running kit. Returns the full one's jar. */
@@ -45,10 +41,7 @@ final class MavenKit {
         var repository = new Repository(collection);
         var libraries = KitLibraries.of(repository);
         var full = new Artifact(FULL, repository.version(), libraries.all());
-        List<Artifact> artifacts = new ArrayList<>();
-        artifacts.add(full);
-        artifacts.add(new Artifact(CORE, repository.version(), libraries.core()));
-        EARLIER_VERSIONS.forEach(version -> artifacts.add(new Artifact(FULL, version, libraries.all())));
+        List<Artifact> artifacts = List.of(full, new Artifact(CORE, repository.version(), libraries.core()));
 
         Path scratch = Files.createTempDirectory("casebook-maven-");
         try {

@@ -104,7 +104,8 @@ record Place(Path prefix) {
             CASEBOOK_HOME='%s' CASEBOOK_FOLDER=$PWD CASEBOOK_COMMAND=casebook
             [ -x "$CASEBOOK_HOME/jbang" ] || { echo "casebook: $CASEBOOK_HOME is gone; run install.java of a checkout again" >&2; exit 3; }
             export CASEBOOK_HOME CASEBOOK_FOLDER CASEBOOK_COMMAND
-            exec "$CASEBOOK_HOME/jbang" "$CASEBOOK_HOME/casebook.java" "$@"
+            [ $# -gt 0 ] || set -- help
+            exec "$CASEBOOK_HOME/jbang" "$CASEBOOK_HOME/run_all.java" "$@"
             """.formatted(MARK, collection().toString().replace("'", "'\\''"));
     }
 

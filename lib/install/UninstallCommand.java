@@ -24,16 +24,11 @@ public final class UninstallCommand implements Subcommand {
             description = "where it was installed (default: the folder of this installation, else ~/.local)")
     Path prefix;
 
-    /** Releases accepted this option of install.java here, and then removed nothing. */
-    @Option(names = "--package", hidden = true)
-    Path packaged;
-
     @Override
     public int execute(ParseResult parsed, PrintStream out, PrintStream err) {
         var install = new Install();
         install.uninstall = true;
         install.prefix = prefix;
-        install.packaged = packaged;
         Unchecked.run("uninstall: cannot read or write", () -> install.execute(Repository.find(), out));
         return 0;
     }

@@ -325,9 +325,6 @@ public final class Case {
     /** What is known of the target: its deviations, check by check. */
     public Ledger ledger() { return run.ledger; }
 
-    /** All rows of that ledger, with their conditions. */
-    public KnownFailures knownFailures() { return run.knownFailures; }
-
     public Header header() { return run.header; }
 
     public Options options() { return run.options; }

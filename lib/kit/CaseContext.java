@@ -15,12 +15,6 @@ public final class CaseContext {
     private final Resources resources;
     private final Deque<Binding> bindings = new ConcurrentLinkedDeque<>();
 
-    /** A released type that {@link Case#closeAtEnd} binds under its class. New types use {@link #bind}. */
-    public interface SelfBinding extends AutoCloseable {
-        @Override
-        default void close() {}
-    }
-
     /** One bound value. Closing it unbinds the value before its scope ends. */
     public final class Binding implements AutoCloseable {
         private final Class<?> type;
@@ -42,14 +36,7 @@ public final class CaseContext {
     }
 
     public <T> Binding bind(Class<T> type, T value) {
-        return add(new Binding(type, value));
-    }
-
-    void bindSelf(SelfBinding value) {
-        add(new Binding(value.getClass(), value));
-    }
-
-    private Binding add(Binding binding) {
+        var binding = new Binding(type, value);
         bindings.addFirst(binding);
         return resources.add(binding);
     }

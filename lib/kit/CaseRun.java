@@ -61,8 +61,7 @@ final class CaseRun {
     volatile Recorder recorder;
     volatile Ledger ledger;
     /** Also has the rows that are not known to be about the running release. */
-    volatile KnownFailures allRows;
-    volatile KnownFailures knownFailures;
+    volatile Ledger allRows;
     volatile String release = "";
     private final CaseConsole console;
     private final CaseStack stack;
@@ -125,7 +124,7 @@ final class CaseRun {
         trail = new Trail(workspace.file("case.log"), this::elapsedMs);
         LibraryLog.into(trail);
         options.tamper().ifPresent(trail::tamperWith);
-        use(KnownFailures.of(repository, options, options.target(header)));
+        use(Ledger.of(repository, options, options.target(header)));
         recorder = new Recorder(header.id());
         ownRecorder = recorder;
         this.host = host;
@@ -136,10 +135,9 @@ final class CaseRun {
         pauses = new Pauses(new Case(this), lender, () -> resources.liveServers());
     }
 
-    void use(KnownFailures rows) {
+    void use(Ledger rows) {
         allRows = rows;
-        knownFailures = rows.forRelease(knownRelease().orElse(""));
-        ledger = knownFailures.ledger();
+        ledger = rows.forRelease(knownRelease().orElse(""));
     }
 
     private Optional<String> knownRelease() {
@@ -367,8 +365,6 @@ final class CaseRun {
         boolean keep = options.keepArtifacts() || !result.verdict().good() && (!abandoned || result.verdict() != Verdict.ERROR);
         workspace.close(keep, !abandoned); // a case that is broken off may be starting a server at this moment
         if (keep) trail.note("data kept in data/ beside this log");
-        boolean cutShort = result.verdict() == Verdict.FAIL && ending != null && ending.verdict() != Verdict.SKIP;
-        new ResultDetails(cutShort, ownRecorder.symptomsOf(result.checks())).write(workspace.caseFolder());
         result.write(workspace.file("result.json"));
         trail.close();
         return result;
@@ -545,9 +541,9 @@ final class CaseRun {
     List<Mismatch> mismatches(String id, Object actual, Matcher<?> expected) {
         String check = header.id() + "/" + id;
         boolean tied = actual instanceof List<?>
-            && knownFailures.rowsOf(check).stream().anyMatch(row -> !row.scope().conditions().isEmpty());
+            && ledger.rowsOf(check).stream().anyMatch(row -> !row.scope().conditions().isEmpty());
         if (recorder.observation == null && !tied) return List.of(Mismatch.of(actual, expected));
-        return new MismatchSplitter(check, expected, knownFailures, circumstances()).split(actual);
+        return new MismatchSplitter(check, expected, ledger, circumstances()).split(actual);
     }
 
     private Circumstances circumstances() {
@@ -577,14 +573,14 @@ final class CaseRun {
         Symptom symptom = mismatch.symptom();
         if (symptom.equals(Symptom.NONE) && !asked.isEmpty()) symptom = symptom.onNode(trail.nodeThatAnswered(mismatch.got()));
         String check = header.id() + "/" + id;
-        if (knownRelease().isEmpty() && allRows.rowsOf(check).size() > knownFailures.rowsOf(check).size())
-            failure = failure.expecting(failure.expected() + KnownFailures.UNKNOWN_RELEASE);
-        Finding finding = knownFailures.judge(check, symptom, failure, circumstances());
+        if (knownRelease().isEmpty() && allRows.rowsOf(check).size() > ledger.rowsOf(check).size())
+            failure = failure.expecting(failure.expected() + Ledger.UNKNOWN_RELEASE);
+        Finding finding = ledger.judge(check, symptom, failure, circumstances());
         recordFailure(finding, explained ? Claim.UNDECIDED : claim);
     }
 
     void adopt(String check, Failure failure) {
-        boolean known = knownFailures.excuses(check, Symptom.NONE, failure, circumstances());
+        boolean known = ledger.excuses(check, Symptom.NONE, failure, circumstances());
         adopt(new Finding(check, Symptom.NONE, failure, known));
     }
 

@@ -2,7 +2,6 @@ package kit;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import kit.verdict.Ending;
@@ -20,7 +19,7 @@ public record CaseTally(
         Result.Conditions conditions,
         String release) {
     public static final CaseTally EMPTY = new CaseTally(
-            List.of(), List.of(), List.of(), List.of(), new Result.Conditions(false, Set.of(), Set.of()), "");
+            List.of(), List.of(), List.of(), List.of(), Result.Conditions.NONE, "");
 
     record Passed(String check, int count, boolean recommended) {}
 
@@ -42,7 +41,7 @@ public record CaseTally(
                 recorder.takeFailures(),
                 recorder.gaps(),
                 Stream.ofNullable(recorder.clientError.get()).toList(),
-                new Result.Conditions(false, c.options().usedFlags(), new TreeSet<>(recorder.appliedFaults())),
+                new Result.Conditions(false, c.options().usedFlags(), new TreeSet<>(recorder.appliedFaults()), false),
                 c.release());
     }
 

@@ -41,7 +41,8 @@ record Conclusion(Header header, Ledger ledger, Recorder recorder) {
         }
         return new Result(header.name(), header.description(), options.target(header), seed, verdict, reason, startedAt.toString(), durationMs, setUpMs,
             List.copyOf(steps), checks, recorder.faults(), List.copyOf(nodes), List.copyOf(notes),
-            new Result.Conditions(starved, options.usedFlags(), appliedFaults));
+            new Result.Conditions(starved, options.usedFlags(), appliedFaults,
+                verdict == Verdict.FAIL && ended != null && ended != Verdict.SKIP));
     }
 
     /** A scratch copy has the number of its original, and so its rows, but may have lost checks. */

@@ -1,7 +1,5 @@
 package kit;
 
-import java.lang.ref.WeakReference;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -16,7 +14,6 @@ public final class Evidence {
     /** The words of the gap of a workload without an acknowledged write. */
     public static final String NO_WRITE = "no write was acknowledged";
 
-    private static final List<Attachment> ATTACHMENTS = new ArrayList<>();
     private static final ScopedValue<List<Evidence>> OF_MATCH = ScopedValue.newInstance();
     private final int requests;
     private final int acknowledgedWrites;
@@ -25,7 +22,10 @@ public final class Evidence {
     /** In the context of a run that needs no acknowledged write, as its fault may precede the first one. */
     public record WritesOptional() {}
 
-    private record Attachment(WeakReference<Object> result, Evidence evidence) {}
+    /** The result of a checker. Any check of it depends on its evidence. */
+    public interface Source {
+        Evidence evidence();
+    }
 
     /** The stream has the {@link System#nanoTime} at which each successful observation began. */
     public Evidence(int requests, long acknowledgedWrites, LongStream observationNanos) {
@@ -39,18 +39,6 @@ public final class Evidence {
         return new Evidence(requests, acknowledgedWrites, read ? LongStream.of(System.nanoTime()) : LongStream.empty());
     }
 
-    /**
-     * Makes any check of this very object depend on the evidence. Results of checkers are released records, and a
-     * new component would break the record patterns of users; so they are looked up by identity.
-     */
-    public <T> T attachTo(T result) {
-        synchronized (ATTACHMENTS) {
-            ATTACHMENTS.removeIf(attachment -> attachment.result.refersTo(null) || attachment.result.refersTo(result));
-            ATTACHMENTS.add(new Attachment(new WeakReference<>(result), this));
-        }
-        return result;
-    }
-
     /** Called by a matcher that holds: the check that runs it, also within allOf(), depends on this evidence. */
     public void supportsMatch() {
         if (OF_MATCH.isBound()) OF_MATCH.get().add(this);
@@ -58,18 +46,8 @@ public final class Evidence {
 
     /** Runs a matcher, and adds the evidence on which its result rests to the list. */
     static boolean match(Object actual, Matcher<?> expected, List<Evidence> found) {
-        attachedTo(actual).ifPresent(found::add);
+        if (actual instanceof Source source) found.add(source.evidence());
         return ScopedValue.where(OF_MATCH, found).call(() -> expected.matches(actual));
-    }
-
-    private static Optional<Evidence> attachedTo(Object actual) {
-        if (actual == null) return Optional.empty();
-        synchronized (ATTACHMENTS) {
-            return ATTACHMENTS.stream()
-                    .filter(it -> it.result.refersTo(actual))
-                    .findFirst()
-                    .map(Attachment::evidence);
-        }
     }
 
     boolean lacksWrites() {

@@ -21,6 +21,7 @@ public final class HuntOptions {
 
     private static final Set<String> FLAGS = Set.of(
             "--minutes",
+            "--rounds",
             "--shrink-minutes",
             "--schedule",
             "--faults",
@@ -45,6 +46,9 @@ public final class HuntOptions {
             paramLabel = "NAME=VALUE",
             description = "pin a setting that a hunt would choose at random")
     Map<String, String> choices = new LinkedHashMap<>();
+
+    @Option(names = "--rounds", paramLabel = "N", description = "end a hunt after N rounds, or N simulated runs, if time is left")
+    int rounds = Integer.MAX_VALUE;
 
     @Option(names = "--keep-going", description = "continue the hunt after a finding, and group duplicates")
     boolean keepGoing;
@@ -86,6 +90,11 @@ public final class HuntOptions {
 
     public boolean usesProbes() {
         return !usage.read("--no-probes", noProbes);
+    }
+
+    public int rounds() {
+        if (rounds < 1) throw new UsageError("--rounds must be at least 1, not " + rounds);
+        return usage.read("--rounds", rounds);
     }
 
     public boolean keepGoing() {

@@ -1,26 +1,22 @@
 package kit;
 
-import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.LinkedHashSet;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kit.Result.Failure;
-import kit.text.ConfigNode;
 
 /**
  * The strict list of one target's known deviations, {@code expected/TARGET.yaml}. A listed check must fail:
  * when it passes, the row is out of date and the case fails.
  */
-public record Ledger(String target, Map<String, Row> rows) {
+public record Ledger(String target, List<Row> rows) {
     /**
      * @param check its id, or {@link #ANY_CASE} in place of the case's number for one that every case makes and that the target fails in some of its runs
      * @param seen what the target did, for people
@@ -30,14 +26,11 @@ public record Ledger(String target, Map<String, Row> rows) {
      * @param sometimes for a race that the target may win: only such a row does not mind a pass
      * @param about the share of its evaluations that such a race fails, from 0 to 1; 0 where it is not known, and any number is excused
      * @param unless a variable of a setting by which the target keeps its promise: where it is set, the row does not count; empty for none
+     * @param scope the releases and findings that it is about
      */
-    public record Row(String check, String clause, String seen, String since, String reproduce, boolean sometimes, List<KnownAnswer> got, String unless, double about) {
+    public record Row(String check, String clause, String seen, String since, String reproduce, boolean sometimes, List<KnownAnswer> got, String unless, double about,
+                      RowScope scope) {
         private static final double CHANCE = 0.001;
-
-        public Row(String check, String clause, String seen, String since, String reproduce, boolean sometimes,
-                   List<KnownAnswer> got, String unless) {
-            this(check, clause, seen, since, reproduce, sometimes, got, unless, 0);
-        }
 
         /** Whether so many failures can be chance, by its share. */
         boolean allows(int evaluations, int failed) {
@@ -52,33 +45,38 @@ public record Ledger(String target, Map<String, Row> rows) {
 
         /** Whether this is the deviation that is known. */
         boolean excuses(Failure failure) { return got.isEmpty() || got.stream().anyMatch(known -> (known.is(failure.got()) || known.is(failure.counterexample())) && !known.isAlso(failure.expected())); }
+
+        /** Whether it excuses only some failures of its check. */
+        boolean isNarrow() { return !got.isEmpty() || !scope.conditions().isEmpty(); }
+
+        /** The observation, first release and classification, for the console. */
+        public String summary() { return seen + " (since " + since + scope.suffix() + ")"; }
+
+        private String description() {
+            if (got.isEmpty()) return scope.conditions().toString();
+            return RowConditions.quoted(got) + (scope.conditions().isEmpty() ? "" : " with " + scope.conditions());
+        }
+
+        private Row forCheck(String other) {
+            return new Row(other, clause, seen, since, reproduce, sometimes, got, unless, about, scope);
+        }
     }
 
     /** Begins the id of a row that is about a check of every case; it must be a race. */
-    private static final String ANY_CASE = "*/";
-    private static final List<String> KEYS = List.of("check", "clause", "seen", "since", "reproduce");
-    private static final String SOMETIMES = "sometimes";
-    private static final String GOT = "got";
-    private static final String UNLESS = "unless";
-    private static final String ABOUT = "about";
-    private static final Set<String> ALL_KEYS = new LinkedHashSet<>(
-        Stream.of(KEYS, List.of(SOMETIMES, GOT, UNLESS, ABOUT), RowScope.KEYS, RowConditions.KEYS)
-            .flatMap(List::stream).toList());
+    static final String ANY_CASE = "*/";
+    /** Ends what a failed check expected, if a row for some releases might have excused it. */
+    static final String UNKNOWN_RELEASE =
+            " (a row of the ledger is about some releases only, and the server's release is"
+                    + " unknown: give the driver a release or version-command)";
     private static final int PART_FOR_KNOWN = 4;
-    private static final Set<String> GROUPS = new LinkedHashSet<>(List.of("target", "rows"));
 
-    public static Ledger none(String target) { return new Ledger(target, Map.of()); }
+    public static Ledger none(String target) { return new Ledger(target, List.of()); }
 
     /** Reads {@code expected/TARGET.yaml}; a target without a file has no known deviation. */
     public static Ledger of(Repository repository, String target) { return of(repository, new Options(), target); }
 
-    /** The same, or that of a driver, which lies beside it. */
-    public static Ledger of(Repository repository, Options options, String target) {
-        return KnownFailures.of(repository, options, target).ledger();
-    }
-
     /** Rows of the later one win. */
-    static List<Path> files(Repository repository, Options options, String target) {
+    private static List<Path> files(Repository repository, Options options, String target) {
         return Stream.of(shared(repository, target), file(repository, options, target)).distinct().filter(Files::exists).toList();
     }
 
@@ -94,57 +92,82 @@ public record Ledger(String target, Map<String, Row> rows) {
             .orElse(repository.isElsewhere() ? repository.folder().resolve("expected").resolve(target + ".yaml") : shared);
     }
 
-    public static Ledger read(Path file, String target) { return KnownFailures.read(file, target).ledger(); }
+    public static Ledger read(Path file, String target) { return new Ledger(target, LedgerRows.in(file)); }
 
-    static List<KnownFailures.Entry> entriesIn(Path file) {
-        List<KnownFailures.Entry> rows = new ArrayList<>();
-        Unchecked.run(file.getFileName() + " is not a valid ledger", () -> {
-            ConfigNode all = ConfigNode.read(file, new YAMLFactory());
-            ConfigNode listed = all.isNone() ? all : all.members(GROUPS).get("rows");
-            for (ConfigNode entry : listed == null || listed.isNone() ? List.<ConfigNode>of() : listed.list()) {
-                Row row = row(file, entry);
-                var added = new KnownFailures.Entry(row.check(), row, RowScope.read(entry.members(ALL_KEYS)));
-                if (rows.stream().anyMatch(it -> it.check().equals(row.check()) && !(it.isNarrow() && added.isNarrow())))
-                    throw new SetupError(file.getFileName() + ": two rows for " + row.check());
-                rows.add(added);
-            }
-        });
-        return rows;
-    }
-
-    private static Row row(Path file, ConfigNode entry) throws IOException {
-        Set<String> keys = entry.keys();
-        for (String key : KEYS) if (!keys.contains(key)) throw new SetupError(file.getFileName() + ": a row has no " + key + ", but " + String.join(", ", keys) + ", in line " + entry.line());
-        Map<String, ConfigNode> given = entry.members(ALL_KEYS);
-        for (String key : KEYS) if (given.get(key).text().isBlank()) throw new SetupError(file.getFileName() + ": a row has no " + key + ", in line " + given.get(key).line());
-        Row row = new Row(given.get("check").text(), given.get("clause").text(), given.get("seen").text(), given.get("since").text(), given.get("reproduce").text(),
-            given.containsKey(SOMETIMES) && given.get(SOMETIMES).flag(), given.containsKey(GOT) ? known(given.get(GOT)) : List.of(), given.containsKey(UNLESS) ? given.get(UNLESS).text() : "", given.containsKey(ABOUT) ? share(given.get(ABOUT)) : 0);
-        if (row.about() > 0 && !row.sometimes()) throw new SetupError(file.getFileName() + ": " + row.check() + " has a failure rate, so it must be 'sometimes'");
-        if (row.check().startsWith(ANY_CASE) && !row.sometimes()) throw new SetupError(file.getFileName() + ": " + row.check() + " applies to every case, so it must be 'sometimes'");
-        return row;
-    }
-
-    private static double share(ConfigNode about) throws IOException {
-        if (!about.text().matches("0?\\.\\d+")) throw about.wrong(" is '" + about.text() + "', expected a fraction such as 0.1");
-        return Double.parseDouble(about.text());
-    }
-
-    /** One answer or a list of them. */
-    static List<KnownAnswer> known(ConfigNode got) throws IOException {
-        List<KnownAnswer> answers = new ArrayList<>();
-        for (ConfigNode one : got.isList() ? got.list() : List.of(got)) {
-            try {
-                answers.add(new KnownAnswer(one.text()));
-            } catch (IllegalArgumentException e) {
-                throw one.wrong(": " + e.getMessage());
-            }
+    /** The user's rows for a check replace the bundled ones. Rows for any release stay, unless the target names one. */
+    public static Ledger of(Repository repository, Options options, String target) {
+        List<Row> all = new ArrayList<>();
+        for (Path file : files(repository, options, target)) {
+            Ledger later = read(file, target);
+            all.removeIf(row -> !later.named(row.check).isEmpty());
+            all.addAll(later.rows);
         }
-        return List.copyOf(answers);
+        all.removeIf(row -> !row.unless().isEmpty()
+                && options.environment(row.unless()).isPresent());
+        var ledger = new Ledger(target, all);
+        return options.targetVersion()
+                .filter(Releases::hasVersion)
+                .map(ledger::forRelease)
+                .orElse(ledger);
     }
 
-    /** The row of a check; else that of the same check in any case. */
+    Ledger forRelease(String version) {
+        return new Ledger(
+                target,
+                rows.stream()
+                        .filter(row -> row.scope.releases().include(version))
+                        .toList());
+    }
+
+    /** The rows of one case also excuse the checks of another. */
+    Ledger sharing(String from, String to) {
+        List<Row> all = new ArrayList<>(rows);
+        for (Row row : rows) {
+            if (!row.check.startsWith(from + "/")) continue;
+            String check = to + row.check.substring(from.length());
+            if (named(check).isEmpty()) all.add(row.forCheck(check));
+        }
+        return new Ledger(target, all);
+    }
+
+    /** The rows of a check, or else those for the same check in any case. */
+    public List<Row> rowsOf(String check) {
+        List<Row> own = named(check);
+        return own.isEmpty() ? named(inAnyCase(check)) : own;
+    }
+
+    private List<Row> named(String check) {
+        return rows.stream().filter(row -> row.check.equals(check)).toList();
+    }
+
+    public boolean excuses(String check, Symptom symptom, Result.Failure failure, Circumstances circumstances) {
+        return rowsOf(check).stream()
+                .anyMatch(row -> (row.excuses(failure) || QuotedReports.include(row, failure))
+                        && row.scope.conditions().hold(symptom, circumstances));
+    }
+
+    /** Whether a row quotes several violations together, as {@code --accept} writes it, and fits none alone. */
+    boolean quotesTogether(String check, String whole, List<String> parts) {
+        return rowsOf(check).stream()
+                .flatMap(row -> row.got().stream())
+                .anyMatch(answer -> answer.is(whole) && parts.stream().noneMatch(answer::is));
+    }
+
+    Finding judge(String check, Symptom symptom, Result.Failure failure, Circumstances circumstances) {
+        boolean known = excuses(check, symptom, failure, circumstances);
+        return new Finding(check, symptom, known ? failure : contrastedWithRows(check, failure), known);
+    }
+
+    /** A failure that no row excuses, with what the rows of its check would have excused. */
+    private Result.Failure contrastedWithRows(String check, Result.Failure failure) {
+        String known = rowsOf(check).stream().map(Row::description).collect(Collectors.joining("; or "));
+        if (known.isEmpty()) return failure;
+        return failure.expecting(failure.expected() + ", or what the ledger " + target + ".yaml knows: " + known);
+    }
+
+    /** One row of a check, or else of the same check in any case. It prefers one without {@code sometimes}. */
     public Optional<Row> find(String checkId) {
-        return Optional.ofNullable(rows.getOrDefault(checkId, rows.get(inAnyCase(checkId))));
+        return rowsOf(checkId).stream().min(Comparator.comparing(Row::sometimes));
     }
 
     static String inAnyCase(String checkId) { return ANY_CASE + checkId.substring(checkId.indexOf('/') + 1); }
@@ -156,10 +179,10 @@ public record Ledger(String target, Map<String, Row> rows) {
     public Duration patience(String checkId, Duration limit) { return find(checkId).filter(Row::sometimes).isPresent() ? limit.dividedBy(PART_FOR_KNOWN) : limit; }
 
     /** Rows that concern a case, by its number. */
-    public List<Row> about(String caseNumber) { return rows.values().stream().filter(r -> r.check().startsWith(caseNumber + "/") || r.check().startsWith(ANY_CASE)).toList(); }
+    public List<Row> about(String caseNumber) { return rows.stream().filter(r -> r.check().startsWith(caseNumber + "/") || r.check().startsWith(ANY_CASE)).toList(); }
 
     /** Rows of one case, by its number, that none of the given checks evaluated; a check behind a race need not be. */
     public List<String> unreached(String caseNumber, Collection<String> evaluated) {
-        return about(caseNumber).stream().filter(r -> !r.sometimes()).map(Row::check).filter(id -> !evaluated.contains(id)).toList();
+        return about(caseNumber).stream().filter(r -> !r.sometimes()).map(Row::check).distinct().filter(id -> !evaluated.contains(id)).toList();
     }
 }

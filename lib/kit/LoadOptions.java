@@ -5,14 +5,14 @@ import java.util.List;
 import kit.cli.OptionUsage;
 import picocli.CommandLine.Option;
 
-/** The options of a load (docs/reference/load.md): those of cases, of which others take no notice, and of load.java. */
+/** The options of a load (docs/reference/load.md): those of cases, of which others take no notice, and of the command load. */
 public final class LoadOptions {
     /** How many rates are tried at most by a search for the highest one. */
     public static final int PROBES = 30;
     OptionUsage usage = new OptionUsage();
-    @Option(names = {"--qps", "--rate"}, paramLabel = "N", description = "load: requests per second (default: the case's own; load.java: 100)")
+    @Option(names = {"--qps", "--rate"}, paramLabel = "N", description = "load: requests per second (default: the case's own; the command load: 100)")
     Double rate;
-    @Option(names = {"--duration", "--duration-seconds"}, paramLabel = "S", description = "load: measured duration (default: the case's own; load.java: 10)")
+    @Option(names = {"--duration", "--duration-seconds"}, paramLabel = "S", description = "load: measured duration (default: the case's own; the command load: 10)")
     Double durationSeconds;
     @Option(names = "--slo", paramLabel = "GOAL", description = "load: a goal such as 'p99<50ms', 'put:max<=1s' or 'errors<0.1%%'; replaces the case's own goals; repeatable")
     List<String> slo = new ArrayList<>();

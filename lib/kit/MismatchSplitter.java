@@ -13,7 +13,7 @@ import kit.text.StableCause;
 import org.hamcrest.Matcher;
 
 /** Splits a failed check into its violations, so that a known or frequent one hides no other. */
-record MismatchSplitter(String check, Matcher<?> expected, KnownFailures ledger, Circumstances circumstances) {
+record MismatchSplitter(String check, Matcher<?> expected, Ledger ledger, Circumstances circumstances) {
     private static final int MAX_FINDINGS = 20;
 
     private record Group(boolean known, String anomaly, String cause) {}

@@ -49,8 +49,8 @@ public final class Names {
 
     private static boolean fails(Case c, Kind kind, String... judges) {
         return Stream.of(judges)
-                .anyMatch(judge -> c.ledger().rows().keySet().stream()
-                        .anyMatch(row -> row.startsWith(judge + "/" + kind.id() + ".")));
+                .anyMatch(judge -> c.ledger().rows().stream()
+                        .anyMatch(row -> row.check().startsWith(judge + "/" + kind.id() + ".")));
     }
 
     Names(long seed, Stream<? extends Kind> usable, Consumer<String> log) {

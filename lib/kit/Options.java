@@ -295,9 +295,6 @@ public final class Options {
     /** @throws UsageError when a case cannot judge what {@code --target} or {@code --binary} names: it would judge something else, and say nothing of it */
     void requireJudgedBy(Header header, Repository repository) { TestedSystems.of(header).ifPresent(system -> new TargetValidator(this, repository).require(system)); }
 
-    /** Whether the case judges the program of {@code --binary}; without that flag, every case judges something. */
-    public boolean concern(Header header) { return binary == null || TestedSystems.of(header).map(system -> system.takesBinary(this)).orElse(true); }
-
     public Optional<String> redisUrl() {
         return Optional.ofNullable(usage.read("--redis-url", redisUrl)).or(() -> fromEnvironment("REDIS_URL"));
     }

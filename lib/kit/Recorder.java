@@ -1,7 +1,6 @@
 package kit;
 
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -44,7 +43,6 @@ final class Recorder {
     private final String caseNumber;
     private final Map<String, Entry> entries = new LinkedHashMap<>();
     private final List<FaultBand> faults = new ArrayList<>();
-    private final Map<Failure, Symptom> symptoms = new HashMap<>();
     private final List<CaseTally.Failed> failuresToTake = new ArrayList<>();
     private int evaluationsAtFirstFault;
     private final Set<String> gaps = new LinkedHashSet<>();
@@ -79,7 +77,7 @@ final class Recorder {
         Entry entry = entries.computeIfAbsent(id, k -> new Entry(atMs, claim == Claim.SHOULD));
         entry.evaluations++;
         if (finding != null) {
-            Failure failure = finding.failure();
+            Failure failure = finding.failure().showing(finding.symptom());
             entry.failed++;
             if (Simulator.isInside()) failuresToTake.add(new CaseTally.Failed(finding, claim));
             if (claim == Claim.UNDECIDED) entry.undecided++;
@@ -87,8 +85,6 @@ final class Recorder {
             if (entry.failures.size() < FAILURES_KEPT || newKind) entry.failures.add(failure);
             if (!finding.known() && entry.unexcused.size() < FAILURES_KEPT)
                 entry.unexcused.putIfAbsent(failure.counterexample(), failure);
-            if (entry.failures.contains(failure) || entry.unexcused.containsValue(failure))
-                symptoms.put(failure, finding.symptom());
         }
         return id;
     }
@@ -114,16 +110,6 @@ final class Recorder {
     synchronized void addPasses(CaseTally.Passed passed, long atMs) {
         Entry entry = entries.computeIfAbsent(passed.check(), _ -> new Entry(atMs, passed.recommended()));
         entry.evaluations += passed.count();
-    }
-
-    /** Leaves out the checks that have no symptom. */
-    synchronized Map<String, List<Symptom>> symptomsOf(List<CheckResult> checks) {
-        Map<String, List<Symptom>> byCheck = new LinkedHashMap<>();
-        for (CheckResult check : checks) {
-            List<Symptom> each = check.failures().stream().map(it -> symptoms.getOrDefault(it, Symptom.NONE)).toList();
-            if (!each.stream().allMatch(Symptom.NONE::equals)) byCheck.put(check.id(), each);
-        }
-        return byCheck;
     }
 
     synchronized void leaveUndecided(String id, String reason) {

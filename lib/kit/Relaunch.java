@@ -18,10 +18,26 @@ public final class Relaunch extends Inconclusive {
 
     /** Runs the main class of the script inside, and returns its exit code. */
     public static int ofScript(Class<?> main, List<String> arguments) {
+        ProcessBuilder jvm = jvmOf(main, List.of(), arguments);
+        if (DeadlineClock.hasDebugAgent())
+            System.err.println("The case starts again on a private network, where the debugger cannot follow it.");
+        // the streams of a daemon are not those of its process
+        return Unchecked.get(
+                "cannot start the case on a private network",
+                () -> await(Namespaces.start(CommandEnd.jvmStays() ? jvm.redirectErrorStream(true) : jvm.inheritIO())));
+    }
+
+    /** Runs a main class in a JVM like this one, but with further options, and returns its exit code. */
+    public static int withOptions(Class<?> main, List<String> options, List<String> arguments) {
+        return Unchecked.get("cannot start a JVM", () -> await(jvmOf(main, options, arguments).inheritIO().start()));
+    }
+
+    private static ProcessBuilder jvmOf(Class<?> main, List<String> options, List<String> arguments) {
         List<String> command = new ArrayList<>(List.of(ChildProcess.OWN_JAVA, "--enable-native-access=ALL-UNNAMED"));
         ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
                 .filter(Relaunch::isInherited)
                 .forEach(command::add);
+        command.addAll(options);
         // the same class path, which is a part of the key of what is cached
         command.addAll(List.of("-cp", ClassPath.OWN));
         if (main.getClassLoader() == ClassLoader.getSystemClassLoader()) command.add(main.getName());
@@ -34,12 +50,7 @@ public final class Relaunch extends Inconclusive {
         ProcessBuilder jvm = ChildProcess.of(command);
         jvm.environment().put("CASEBOOK_HOME", Repository.find().root().toString());
         jvm.environment().put("CASEBOOK_FOLDER", Repository.find().folder().toString());
-        if (DeadlineClock.hasDebugAgent())
-            System.err.println("The case starts again on a private network, where the debugger cannot follow it.");
-        // the streams of a daemon are not those of its process
-        return Unchecked.get(
-                "cannot start the case on a private network",
-                () -> await(Namespaces.start(CommandEnd.jvmStays() ? jvm.redirectErrorStream(true) : jvm.inheritIO())));
+        return jvm;
     }
 
     /** Class archives and debugger ports belong to one JVM. */

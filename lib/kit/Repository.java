@@ -21,8 +21,6 @@ import kit.simulated.Simulator;
 public record Repository(Path root, Path folder, List<Path> own) {
     /** What a case outside the collection has in place of {@code ../lib/Casebook.java}. */
     public static final String COORDINATES = "casebook:casebook:";
-    /** Where the jar of 1.1.0 named its collection. Later ones hold a {@link PackedCollection}. */
-    public static final String HOME = "META-INF/casebook-home";
     /** The list of files that an installation has. */
     public static final String INSTALLED = ".installed";
     private static final String MARKER = "jbang-catalog.json";

@@ -34,7 +34,6 @@ final class Resources {
         open.addFirst(resource);
         if (resource instanceof Running r) servers.add(r);
         if (resource instanceof KitComponent component) components.add(component);
-        if (resource instanceof CaseContext.SelfBinding value) context.bindSelf(value);
         return resource;
     }
 

@@ -2,6 +2,9 @@ package kit;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Comparator;
@@ -26,7 +29,7 @@ public record Result(String name, String description, String target, long seed, 
     private static final int NAMED = 3;
 
     public Result {
-        if (conditions == null) conditions = new Conditions(false, Set.of(), Set.of()); // older results have none
+        if (conditions == null) conditions = Conditions.NONE; // older results have none
     }
 
     public Result(String name, String description, String target, long seed, Verdict verdict, String reason,
@@ -42,13 +45,22 @@ public record Result(String name, String description, String target, long seed, 
      * @param starved whether it is INCONCLUSIVE because other programs took the CPU time or the memory
      * @param usedOptions the given flags that the case or its target read
      * @param appliedFaults the names of the faults that hit a server, also in the trials of a search
+     * @param cutShort whether the case failed, and did not reach its end
      */
-    public record Conditions(boolean starved, Set<String> usedOptions, Set<String> appliedFaults) {}
+    public record Conditions(boolean starved, Set<String> usedOptions, Set<String> appliedFaults, boolean cutShort) {
+        public static final Conditions NONE = new Conditions(false, Set.of(), Set.of(), false);
+    }
 
     public record StepResult(String title, Verdict verdict, long atMs, long durationMs) {}
 
     /** All evaluations of one check id; {@code failures} keeps the first few. */
     public record CheckResult(String id, Verdict verdict, int evaluations, int failed, long atMs, List<Failure> failures) {
+        /** The anomalies of the failures that have a checker's picture. */
+        public List<String> historyAnomalies() {
+            return failures.stream().filter(it -> it.picture != null && it.symptom.calls().isEmpty())
+                .map(it -> it.symptom.anomaly()).filter(anomaly -> !anomaly.isEmpty()).toList();
+        }
+
         /** Results of old do not tell it, and keep their order. */
         private long firstFailedMs() { return failures.stream().map(Failure::atMs).filter(Objects::nonNull).findFirst().orElse(Long.MAX_VALUE); }
     }
@@ -63,7 +75,16 @@ public record Result(String name, String description, String target, long seed, 
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record Failure(String step, List<String> asked, String expected, String got, String picture, Long atMs, List<String> log,
-        FailureKind kind) {
+        FailureKind kind, Symptom symptom) {
+        public Failure {
+            if (symptom == null) symptom = Symptom.NONE; // older results have none
+        }
+
+        public Failure(String step, List<String> asked, String expected, String got, String picture, Long atMs,
+            List<String> log, FailureKind kind) {
+            this(step, asked, expected, got, picture, atMs, log, kind, Symptom.NONE);
+        }
+
         public Failure(String step, List<String> asked, String expected, String got, String picture, Long atMs,
             List<String> log) {
             this(step, asked, expected, got, picture, atMs, log, null);
@@ -79,9 +100,11 @@ public record Result(String name, String description, String target, long seed, 
         }
 
         /** The same, with these words appended to what it got. */
-        public Failure withCause(String cause) { return new Failure(step, asked, expected, got + Secrets.mask(cause), picture, atMs, log, kind); }
+        public Failure withCause(String cause) { return new Failure(step, asked, expected, got + Secrets.mask(cause), picture, atMs, log, kind, symptom); }
 
-        Failure expecting(String other) { return new Failure(step, asked, other, got, picture, atMs, log, kind); }
+        Failure showing(Symptom seen) { return new Failure(step, asked, expected, got, picture, atMs, log, kind, seen); }
+
+        Failure expecting(String other) { return new Failure(step, asked, other, got, picture, atMs, log, kind, symptom); }
     }
 
     /**
@@ -118,7 +141,7 @@ public record Result(String name, String description, String target, long seed, 
     Result starved(String why) {
         return new Result(name, description, target, seed, Verdict.INCONCLUSIVE, why, startedAt, durationMs, setUpMs,
             steps, checks, faults, nodes, notes,
-            new Conditions(true, conditions.usedOptions, conditions.appliedFaults));
+            new Conditions(true, conditions.usedOptions, conditions.appliedFaults, false));
     }
 
     /** The same result with this seed and further notes. */
@@ -167,5 +190,22 @@ public record Result(String name, String description, String target, long seed, 
 
     public void write(Path file) { ResultFile.keep(file, Json.indented(this)); }
 
-    public static Result read(Path file) { return Unchecked.get(() -> Json.MAPPER.readValue(file.toFile(), Result.class)); }
+    public static Result read(Path file) {
+        return Unchecked.get(() -> {
+            JsonNode json = Json.MAPPER.readTree(file.toFile());
+            Path details = file.resolveSibling("details.json");
+            if (Files.exists(details)) addDetails(Json.MAPPER.readTree(details.toFile()), json);
+            return Json.MAPPER.treeToValue(json, Result.class);
+        });
+    }
+
+    /** Earlier releases stored these fields in a file of their own. */
+    private static void addDetails(JsonNode details, JsonNode result) {
+        result.withObjectProperty("conditions").set("cutShort", details.path("cutShort"));
+        for (JsonNode check : result.path("checks")) {
+            JsonNode symptoms = details.path("symptoms").path(check.path("id").asText());
+            for (int i = 0; i < symptoms.size(); i++)
+                if (check.path("failures").path(i) instanceof ObjectNode failure) failure.set("symptom", symptoms.get(i));
+        }
+    }
 }

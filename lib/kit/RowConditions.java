@@ -33,7 +33,7 @@ public final class RowConditions {
     }
 
     private static List<KnownAnswer> alternatives(ConfigNode node) throws IOException {
-        List<KnownAnswer> values = Ledger.known(node);
+        List<KnownAnswer> values = LedgerRows.known(node);
         if (values.isEmpty()) throw node.wrong(" is empty");
         return values;
     }

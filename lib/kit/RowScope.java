@@ -9,8 +9,7 @@ import java.util.stream.Stream;
 import kit.text.ConfigNode;
 
 /**
- * The releases and findings that a row of a ledger is about, and what its makers say of it. It stands beside {@link Ledger.Row},
- * whose components are released.
+ * The releases and findings that a row of a ledger is about, and what its makers say of it.
  *
  * @param link the makers' page; empty if there is none
  */

@@ -10,7 +10,7 @@ import kit.program.ProjectProgram;
 
 /**
  * One kind of server that cases judge. A folder {@code lib/systems/NAME/} with a class {@code ThisSystem} that has a public constructor and implements this
- * is all that a new kind takes: the command line, the runner, {@code new_case}, the shell and the proof ask it, and none of them names a system.
+ * is all that a new kind takes: the command line, the runner, {@code new}, the shell and the proof ask it, and none of them names a system.
  */
 public interface TestedSystem {
     /** The stand-in that a system brings with it, or the product that it judges unless told otherwise. */
@@ -30,7 +30,7 @@ public interface TestedSystem {
     /** Those of its cases. */
     NumberRange numbers();
 
-    /** Products of this kind by whose names {@code new_case} knows it, too. */
+    /** Products of this kind by whose names {@code new} knows it, too. */
     default List<String> products() {
         return List.of();
     }

@@ -11,9 +11,7 @@ import java.util.Locale;
 import java.util.function.Consumer;
 import kit.LoadOptions;
 import kit.UsageError;
-import kit.cleanup.CommandEnd;
 import kit.cli.CommandText;
-import kit.cli.Commands;
 import kit.cli.Subcommand;
 import kit.text.OwnFile;
 import picocli.CommandLine;
@@ -23,7 +21,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParseResult;
 
-/** The command behind load.java: GETs of one URL at a rate, the highest rate that keeps a goal, or two results beside each other. */
+/** {@code casebook load}: GETs of one URL at a rate, the highest rate that keeps a goal, or two results beside each other. */
 @Command(name = "load", description = {"Sends GET requests to a URL at a fixed rate, and checks the latency.", "The rate stays the same however slow the server is."},
     footer = {"  ${COMMAND-FULL-NAME} http://127.0.0.1:8080/ --rate 500 --slo 'p99<50ms' --slo 'errors<0.1%%'",
         "", "Exit code: 0 passed, 1 the load generator was the bottleneck or got no response, 2 usage error, 99 a goal was missed."})
@@ -69,13 +67,6 @@ public final class LoadCommand implements Subcommand {
 
     /** @param report makes a page of the results in a folder */
     public LoadCommand(Consumer<Path> report) { this.report = report; }
-
-    /** Runs and ends the JVM. @param report makes a page of the results in a folder */
-    public static void run(String[] args, Consumer<Path> report) { CommandEnd.with(execute(args, report, System.out, System.err)); }
-
-    static int execute(String[] args, Consumer<Path> report, PrintStream out, PrintStream err) {
-        return Commands.execute(Commands.parser(new LoadCommand(report), "load.java"), args, out, err);
-    }
 
     @Override
     public CommandLine parser() { return new CommandLine(this).setOverwrittenOptionsAllowed(true); }

@@ -23,7 +23,7 @@ import runner.FaultCoverage;
 import runner.RunResult;
 import simulation.site.SavedRun;
 
-/** The run in Markdown: for a CI job, for {@code --why}, and for a bug report. Never longer than its limit. */
+/** The run in Markdown: for a CI job, for {@code why}, and for a bug report. Never longer than its limit. */
 final class SummaryMarkdown {
     private static final int CHECKS_SHOWN = 10;
     private static final int WHY_BYTES = 16_000;

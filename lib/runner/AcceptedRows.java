@@ -18,13 +18,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kit.Header;
 import kit.KnownAnswer;
-import kit.KnownFailures;
 import kit.Ledger;
 import kit.Options;
 import kit.Repository;
 import kit.Result.CheckResult;
 import kit.Result.Failure;
-import kit.ResultDetails;
 import kit.Symptom;
 import kit.TextFile;
 import kit.Unchecked;
@@ -46,11 +44,10 @@ record AcceptedRows(Repository repository, Options options, PrintStream out) imp
     /** The results of the attempts in which a check failed, the anomalies of its histories, and all symptoms. */
     private record Seen(
             CaseOutcome outcome, List<CheckResult> results, List<String> anomalies, List<Symptom> symptoms) {
-        void add(CheckResult check, CaseOutcome attempt) {
+        void add(CheckResult check) {
             results.add(check);
-            ResultDetails details = ResultDetails.read(attempt.folder());
-            anomalies.addAll(details.historyAnomalies(check));
-            symptoms.addAll(details.symptomsOf(check));
+            anomalies.addAll(check.historyAnomalies());
+            check.failures().forEach(failure -> symptoms.add(failure.symptom()));
         }
 
         /** The lines that tie a row to the symptoms; none if the answers themselves can be listed. */
@@ -102,7 +99,7 @@ record AcceptedRows(Repository repository, Options options, PrintStream out) imp
         attempts.forEach(this::write);
     }
 
-    private static Map<String, Seen> failed(List<CaseOutcome> all, KnownFailures known) {
+    private static Map<String, Seen> failed(List<CaseOutcome> all, Ledger known) {
         Map<String, Seen> failed = new LinkedHashMap<>();
         for (CaseOutcome attempt : all)
             for (CheckResult check : attempt.result().checks())
@@ -112,11 +109,11 @@ record AcceptedRows(Repository repository, Options options, PrintStream out) imp
                     failed.computeIfAbsent(
                                     check.id(),
                                     k -> new Seen(attempt, new ArrayList<>(), new ArrayList<>(), new ArrayList<>()))
-                            .add(check, attempt);
+                            .add(check);
         return failed;
     }
 
-    private static boolean needsOwnRow(List<KnownFailures.Entry> rows) {
+    private static boolean needsOwnRow(List<Ledger.Row> rows) {
         return rows.size() > 1
                 || rows.stream().anyMatch(row -> !row.scope().conditions().isEmpty());
     }
@@ -141,30 +138,30 @@ record AcceptedRows(Repository repository, Options options, PrintStream out) imp
                                             + ". A row is strict: when its check passes, the row is out of date.",
                                     "target: " + target,
                                     "rows:"));
-            KnownFailures known =
-                    Files.exists(file) ? KnownFailures.read(file, target) : new KnownFailures(target, List.of());
-            KnownFailures all = KnownFailures.of(repository, options, target);
-            if (known.entries().isEmpty()) lines.replaceAll(line -> line.equals("rows: []") ? "rows:" : line);
+            Ledger known =
+                    Files.exists(file) ? Ledger.read(file, target) : new Ledger(target, List.of());
+            Ledger all = Ledger.of(repository, options, target);
+            if (known.rows().isEmpty()) lines.replaceAll(line -> line.equals("rows: []") ? "rows:" : line);
             int added = 0;
             int changed = 0;
             for (Seen s : failed(attempted, known).values()) {
                 String id = s.results().getFirst().id();
-                List<KnownFailures.Entry> rows = known.rowsOf(id);
+                List<Ledger.Row> rows = known.rowsOf(id);
                 boolean hasNewSymptom = s.isNew()
                         && !s.symptomLines().isEmpty()
-                        && rows.stream().noneMatch(entry -> entry.row().got().isEmpty());
+                        && rows.stream().noneMatch(entry -> entry.got().isEmpty());
                 if (!rows.isEmpty() && !needsOwnRow(rows) && !hasNewSymptom) {
-                    if (complete(lines, rows.getFirst().row(), s)) changed++;
+                    if (complete(lines, rows.getFirst(), s)) changed++;
                 } else if (s.isNew()) {
                     lines.addAll(row(s, condition(s, rows.isEmpty(), all.rowsOf(id)), isRace(id, attempted)));
                     added++;
                 }
             }
-            for (KnownFailures.Entry entry : known.entries())
-                if (!entry.row().sometimes()
+            for (Ledger.Row entry : known.rows())
+                if (!entry.sometimes()
                         && known.rowsOf(entry.check()).size() == 1
                         && isRace(entry.check(), attempted)
-                        && set(lines, entry.row(), RACE)) changed++;
+                        && set(lines, entry, RACE)) changed++;
             if (added + changed == 0) return;
             byte[] text = (String.join("\n", lines) + "\n").getBytes(StandardCharsets.UTF_8);
             ResultFile.replace(Files.exists(file) ? file.toRealPath() : file, text);
@@ -176,10 +173,10 @@ record AcceptedRows(Repository repository, Options options, PrintStream out) imp
     }
 
     /** The user's first row for a check replaces the bundled ones, so it takes over their untied answers. */
-    private static String condition(Seen s, boolean isFirstRow, List<KnownFailures.Entry> inEffect) {
+    private static String condition(Seen s, boolean isFirstRow, List<Ledger.Row> inEffect) {
         List<KnownAnswer> inherited = inEffect.stream()
                 .filter(entry -> isFirstRow && entry.scope().conditions().isEmpty())
-                .flatMap(entry -> entry.row().got().stream())
+                .flatMap(entry -> entry.got().stream())
                 .toList();
         if (inherited.isEmpty() && s.hasOnlyAnomalies()) return "    anomaly: " + listed(s.anomalies().stream());
         if (inherited.isEmpty() && !s.symptomLines().isEmpty()) return String.join("\n", s.symptomLines());

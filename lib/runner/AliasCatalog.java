@@ -3,6 +3,7 @@ package runner;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -18,16 +19,17 @@ public record AliasCatalog(Repository repository) {
 
     private String text(Predicate<CaseFile> isListed) {
         Map<String, String> aliases = new LinkedHashMap<>();
-        aliases.put("run", "run_all.java");
-        aliases.put("test", "run_tests.java");
-        aliases.put("new", "new_case.java");
-        aliases.put("driver", "new_driver.java");
-        aliases.put("check", "check.java");
+        aliases.put("run", scriptRef("run_all.java"));
+        aliases.put("test", scriptRef("run_tests.java"));
+        for (String command : List.of("new", "driver", "check"))
+            aliases.put(command, scriptRef("run_all.java") + ", \"arguments\": [\"" + command + "\"]");
         CaseFile.all(repository).stream().filter(f -> f.problem().isEmpty()).filter(isListed)
-            .forEach(f -> aliases.put(f.id(), "cases/" + f.file().getFileName()));
-        return aliases.entrySet().stream().map(e -> "    \"" + e.getKey() + "\": {\"script-ref\": \"" + e.getValue() + "\"}")
+            .forEach(f -> aliases.put(f.id(), scriptRef("cases/" + f.file().getFileName())));
+        return aliases.entrySet().stream().map(e -> "    \"" + e.getKey() + "\": {" + e.getValue() + "}")
             .collect(Collectors.joining(",\n", "{\n  \"aliases\": {\n", "\n  }\n}\n"));
     }
+
+    private static String scriptRef(String script) { return "\"script-ref\": \"" + script + "\""; }
 
     public void write() { write(text()); }
 

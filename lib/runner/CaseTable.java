@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 import kit.Header;
 import kit.cli.SystemNames;
 
-/** What {@code --list} shows: one line per case with number, name, system, tags, gate and description. */
+/** What {@code list} shows: one line per case with number, name, system, tags, gate and description. */
 final class CaseTable {
     private static final List<String> HEAD = List.of("NO", "NAME", "SYSTEM", "TAGS", "GATE", "DESCRIPTION");
 

@@ -12,7 +12,6 @@ import kit.Header;
 import kit.Repository;
 import kit.Result;
 import kit.Result.CheckResult;
-import kit.ResultDetails;
 import kit.TestedSystems;
 import kit.Verdict;
 import runner.Contract.Clause;
@@ -56,18 +55,17 @@ public record ClauseScore(
     private static ClauseScore of(Contract contract, List<CaseOutcome> outcomes) {
         var score = new ClauseScore(contract, outcomes.getFirst().result().target(), new TreeMap<>(), new TreeMap<>());
         for (CaseOutcome o : outcomes) {
-            ResultDetails details = ResultDetails.read(o.folder());
             o.file()
                     .header()
                     .map(Header::judged)
                     .orElse(Map.of())
-                    .forEach((clause, checks) -> score.add(clause, checks, o.result(), details));
+                    .forEach((clause, checks) -> score.add(clause, checks, o.result()));
         }
         return score;
     }
 
     /** One that the contract does not have counts nowhere. @param patterns of the checks that are about it; of none, all are */
-    void add(int clause, List<String> patterns, Result result, ResultDetails details) {
+    void add(int clause, List<String> patterns, Result result) {
         if (!contract.clauses().containsKey(clause)) return;
         List<CheckResult> checks = result.checks().stream()
                 .filter(check -> patterns.isEmpty()
@@ -80,7 +78,7 @@ public record ClauseScore(
                 .map(CheckResult::id)
                 .toList();
         boolean open =
-                checks.isEmpty() ? brokenOff(result, details) : checks.stream().anyMatch(check -> check.failed() > 0);
+                checks.isEmpty() ? brokenOff(result) : checks.stream().anyMatch(check -> check.failed() > 0);
         State unbroken = open ? State.UNDECIDED : checks.isEmpty() ? State.SKIPPED : State.KEPT;
         State state = red.isEmpty() ? unbroken : State.BROKEN;
         states.merge(clause, state, (a, b) -> a.compareTo(b) > 0 ? a : b);
@@ -95,8 +93,8 @@ public record ClauseScore(
     }
 
     /** What comes later in such a case is not known. */
-    private static boolean brokenOff(Result result, ResultDetails details) {
-        return result.verdict() == Verdict.ERROR || result.verdict() == Verdict.INCONCLUSIVE || details.cutShort();
+    private static boolean brokenOff(Result result) {
+        return result.verdict() == Verdict.ERROR || result.verdict() == Verdict.INCONCLUSIVE || result.conditions().cutShort();
     }
 
     public long count(State state) {

@@ -22,10 +22,6 @@ public final class CompareCommand implements Subcommand {
 
     @Override
     public int execute(ParseResult parsed, PrintStream out, PrintStream err) {
-        return print(runs, out);
-    }
-
-    static int print(List<String> runs, PrintStream out) {
         ScoreMatrix.lines(runs, Repository.find()).forEach(out::println);
         return 0;
     }

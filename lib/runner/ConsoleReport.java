@@ -11,7 +11,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 import kit.Header;
-import kit.KnownFailures;
+import kit.Ledger;
 import kit.Options;
 import kit.Repository;
 import kit.Result.CheckResult;
@@ -109,10 +109,10 @@ record ConsoleReport(PrintStream out, Ink ink, StatusLine status, Repository rep
     private Stream<String> known(CaseOutcome o) {
         List<CheckResult> expected = o.result().checksWith(Verdict.XFAIL);
         if (expected.isEmpty()) return Stream.empty();
-        KnownFailures rows = KnownFailures.of(repository, options, o.result().target());
+        Ledger rows = Ledger.of(repository, options, o.result().target());
         Map<String, List<String>> checks = new LinkedHashMap<>();
         for (CheckResult c : expected)
-            checks.computeIfAbsent(rows.rowsOf(c.id()).stream().map(KnownFailures.Entry::summary)
+            checks.computeIfAbsent(rows.rowsOf(c.id()).stream().map(Ledger.Row::summary)
                 .reduce((a, b) -> a + " or: " + b).orElse("by the ledger"), k -> new ArrayList<>()).add(c.id());
         return checks.entrySet().stream().map(e -> "    " + ink.yellow("known") + " " + e.getKey() + ": " + String.join(", ", e.getValue()));
     }

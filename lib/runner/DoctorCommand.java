@@ -11,10 +11,12 @@ import java.util.List;
 import java.util.Optional;
 import kit.SetupError;
 import kit.Skipped;
+import kit.cli.Subcommand;
 import kit.os.BootId;
 import kit.os.Namespaces;
 import kit.os.OperatingSystem;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.ParseResult;
 import simulation.Simulation;
 import simulation.machine.OlderKernel;
 import trace.Tracer;
@@ -24,7 +26,7 @@ import trace.Tracer;
         name = "doctor",
         description = "Shows which faults, searches and servers this machine has, and how to get the others.",
         footer = {"  ${ROOT-COMMAND-NAME} doctor"})
-public final class DoctorCommand extends OptionlessCommand {
+public final class DoctorCommand implements Subcommand {
     private static final List<Installable> SERVERS = List.of(
             new Installable("etcd", "--target etcd", "apt-get install etcd-server"),
             new Installable("mariadbd", "--target mariadb", "apt-get install mariadb-server"),
@@ -42,11 +44,7 @@ public final class DoctorCommand extends OptionlessCommand {
     private record Installable(String program, String neededBy, String remedy) {}
 
     @Override
-    int report(PrintStream out) {
-        return print(out);
-    }
-
-    static int print(PrintStream out) {
+    public int execute(ParseResult parsed, PrintStream out, PrintStream err) {
         out.printf(
                 "Java %s on %s %s, %d cores%n%nFaults%n",
                 Runtime.version().feature(),

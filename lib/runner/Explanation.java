@@ -8,12 +8,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kit.Gate;
 import kit.Header;
-import kit.KnownFailures;
+import kit.Ledger;
 import kit.Options;
 import kit.Repository;
 import kit.cli.SystemNames;
 
-/** What {@code --explain} tells of a case: its claim, what it needs, what is known of it, and what it came to before. */
+/** What {@code explain} tells of a case: its claim, what it needs, what is known of it, and what it came to before. */
 record Explanation(Repository repository, Options options, List<PastRuns> pasts, List<Contract> contracts) {
     Explanation(Repository repository, Options options) {
         this(repository, options, PastRuns.ofAllTargets(repository), Contract.all(repository));
@@ -61,7 +61,7 @@ record Explanation(Repository repository, Options options, List<PastRuns> pasts,
     }
 
     private Stream<String> known(Header h) {
-        KnownFailures ledger = KnownFailures.of(repository, options, options.target(h));
+        Ledger ledger = Ledger.of(repository, options, options.target(h));
         return ledger.about(h.id()).stream().map(r -> "%s on %s: %s".formatted(r.check(), ledger.target(), r.summary()));
     }
 }

@@ -52,10 +52,6 @@ public final class HuntCommand extends RunCommand {
         return group != OptionGroup.LOAD && !NOT_FOR_HUNTS.contains(flag);
     }
 
-    /** Released command lines may have any option. The hunt itself reports those that it refuses or ignores. */
-    @Override
-    void refuse(String flag, String command) {}
-
     @Override
     public int execute(ParseResult parsed, PrintStream out, PrintStream err) {
         asked.tags.add(HuntOptions.TAG);

@@ -7,11 +7,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import kit.Result.CheckResult;
 import kit.Result.Failure;
 import kit.Result.NodeState;
-import kit.ResultDetails;
 import kit.Symptom;
 import kit.TextFile;
 import kit.Unchecked;
@@ -74,10 +72,7 @@ final class InCommon {
     /** Where as many cases share several, the first one explains most. */
     private static List<Trait> traits(CaseOutcome o, CheckResult check) {
         if (check.failures().isEmpty()) return List.of();
-        ResultDetails details = ResultDetails.read(o.folder());
-        boolean followers = IntStream.range(0, check.failures().size())
-                .allMatch(i -> isOfFollower(
-                        o, check.failures().get(i), details.symptomsOf(check).get(i)));
+        boolean followers = check.failures().stream().allMatch(failure -> isOfFollower(o, failure, failure.symptom()));
         Failure first = check.failures().getFirst();
         String words = ("expected " + first.expected() + ", got " + first.got()).split(":?\\R")[0];
         List<Trait> traits = new ArrayList<>(List.of(new Trait(Kind.MISMATCH, words)));
@@ -98,7 +93,7 @@ final class InCommon {
                 .distinct()
                 .forEach(text -> traits.add(new Trait(Kind.CIRCUMSTANCE, text)));
         o.result().telling(Verdict.FAIL).stream()
-                .flatMap(failed -> details.historyAnomalies(failed).stream())
+                .flatMap(failed -> failed.historyAnomalies().stream())
                 .limit(1)
                 .forEach(name -> traits.add(new Trait(Kind.ANOMALY, "histories show \"" + name + '"')));
         return traits;

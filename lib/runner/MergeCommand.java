@@ -4,7 +4,6 @@ import hunt.corpus.CorpusMerge;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.List;
-import kit.Options;
 import kit.Repository;
 import kit.cli.OptionGroup;
 import picocli.CommandLine.Command;
@@ -36,10 +35,6 @@ public final class MergeCommand extends RunnerCommand {
 
     @Override
     public int execute(ParseResult parsed, PrintStream out, PrintStream err) {
-        return merge(folders, asked.options, out, err);
-    }
-
-    static int merge(List<Path> folders, Options options, PrintStream out, PrintStream err) {
-        return new CorpusMerge(options.hunt().corpus(Repository.find()), out, err).run(folders);
+        return new CorpusMerge(asked.options.hunt().corpus(Repository.find()), out, err).run(folders);
     }
 }

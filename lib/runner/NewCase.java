@@ -19,16 +19,14 @@ import kit.TestedSystems;
 import kit.TextFile;
 import kit.Unchecked;
 import kit.UsageError;
-import kit.cleanup.CommandEnd;
 import kit.cli.CommandText;
-import kit.cli.Commands;
 import kit.cli.Subcommand;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParseResult;
 
-/** The command behind new_case.java: allots the next number of a system, writes the skeleton, adds the alias. */
+/** {@code casebook new}: allots the next number of a system, writes the skeleton, adds the alias. */
 @Command(name = "new", description = "Writes the skeleton of a new case.",
     footer = {"  ${COMMAND-FULL-NAME} object-store blob_overwrites \"All nodes read the new blob.\"",
         "  ${COMMAND-FULL-NAME} service one_holder", "  ${COMMAND-FULL-NAME} --from 013 my_copy", "",
@@ -50,15 +48,10 @@ public final class NewCase implements Subcommand {
     boolean faults;
     @Option(names = "--load", description = "write a load case, numbered from 601")
     boolean load;
-    @Option(names = {"--api", "--words"}, description = "print the API for cases of this system; write nothing")
+    @Option(names = "--api", description = "print the API for cases of this system; write nothing")
     boolean words;
     @Option(names = "--catalog", description = "only regenerate jbang-catalog.json from the files in cases/")
     boolean catalogOnly;
-
-    /** Runs and ends the JVM. */
-    public static void run(String[] args) {
-        CommandEnd.with(Commands.execute(Commands.parser(new NewCase(), "new_case.java"), args, System.out, System.err));
-    }
 
     @Override
     public int execute(ParseResult parsed, PrintStream out, PrintStream err) {

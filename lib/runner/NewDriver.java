@@ -20,9 +20,7 @@ import kit.TestedSystems;
 import kit.TextFile;
 import kit.Unchecked;
 import kit.UsageError;
-import kit.cleanup.CommandEnd;
 import kit.cli.CommandText;
-import kit.cli.Commands;
 import kit.cli.Subcommand;
 import picocli.CommandLine;
 import picocli.CommandLine.ArgGroup;
@@ -31,7 +29,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParseResult;
 
-/** The command behind new_driver.java: a file to begin with, in which each method says what is missing. */
+/** {@code casebook driver}: a file to begin with, in which each method says what is missing. */
 @Command(
         name = "driver",
         description = "Writes the skeleton of a driver for your own server or storage library.",
@@ -84,15 +82,6 @@ public final class NewDriver implements Subcommand {
             if (sql) return SqlServer.class;
             return queue ? QueueServer.class : locks ? CoordinationServer.class : KeyValueServer.class;
         }
-    }
-
-    /** Runs and ends the JVM. */
-    public static void run(String[] args) {
-        CommandEnd.with(execute(args, System.out, System.err));
-    }
-
-    static int execute(String[] args, PrintStream out, PrintStream err) {
-        return Commands.execute(Commands.parser(new NewDriver(), "new_driver.java"), args, out, err);
     }
 
     @Override

@@ -43,6 +43,7 @@ public class ReplayCommand extends RunnerCommand {
             "--at",
             "--keep-running",
             "--minutes",
+            "--rounds",
             "--faults",
             "--keep-going",
             "--schedule",

@@ -9,7 +9,6 @@ import kit.cli.OptionGroup;
 import kit.cli.OptionList;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParseResult;
 
@@ -27,9 +26,6 @@ import picocli.CommandLine.ParseResult;
 public class RunCommand extends RunnerCommand {
     @Parameters(paramLabel = "CASE", arity = "0..*", description = CASES + " (default: all)")
     List<String> cases = new ArrayList<>();
-
-    @Mixin
-    final CommandFlags aliases = new CommandFlags();
 
     private final List<RunListener> reports;
 
@@ -65,15 +61,13 @@ public class RunCommand extends RunnerCommand {
     @Override
     public void validate(ParseResult parsed) {
         asked.words = new ArrayList<>(cases);
-        aliases.validate(asked);
         super.validate(parsed);
         asked.options.validateSimulation();
     }
 
     @Override
     public int execute(ParseResult parsed, PrintStream out, PrintStream err) {
-        return aliases.execute(asked, out, err)
-                .orElseGet(() -> new RunAll(asked, out, err).execute(parsed.originalArgs(), reports));
+        return new RunAll(asked, out, err).execute(parsed.originalArgs(), reports);
     }
 
     /** With {@code --system} or {@code --tags}, the help shows the options that these cases add. */

@@ -25,12 +25,6 @@ abstract class RunnerCommand implements Subcommand {
     /** Whether an option applies although it is not a main one. */
     abstract boolean alsoTakes(OptionGroup group, String flag);
 
-    /** Called for each given option that does not apply. */
-    void refuse(String flag, String command) {
-        throw new UsageError(
-                flag + " does not apply to " + command + "; see " + CommandText.command("help --all " + command));
-    }
-
     private boolean applies(OptionSpec option) {
         return mainOptions().contains(option.longestName()) || alsoTakes(OptionGroup.of(option), option.longestName());
     }
@@ -44,9 +38,11 @@ abstract class RunnerCommand implements Subcommand {
 
     @Override
     public void validate(ParseResult parsed) {
+        String command = parsed.commandSpec().name();
         for (OptionSpec option : parsed.matchedOptionsSet())
             if (!applies(option))
-                refuse(option.longestName(), parsed.commandSpec().name());
+                throw new UsageError(option.longestName() + " does not apply to " + command + "; see "
+                        + CommandText.command("help --all " + command));
         asked.requireSense();
         asked.options.given(parsed, List.of("--seed", "--run-folder"));
     }

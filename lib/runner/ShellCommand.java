@@ -58,18 +58,14 @@ public final class ShellCommand extends RunnerCommand {
 
     @Override
     public int execute(ParseResult parsed, PrintStream out, PrintStream err) {
-        return open(system, asked.options, out, err);
-    }
-
-    static int open(String system, Options options, PrintStream out, PrintStream err) {
+        Options options = asked.options;
         Signals.handle(() -> err.println("Stopped at once."));
         try {
             return Shell.open(system, options, out);
         } catch (Relaunch e) {
             Path root = Repository.find().root();
-            // the flag accepts all options that either form was given
-            List<String> again = new ArrayList<>(
-                    List.of(root.toString(), root.resolve("run_all.java").toString(), "--shell=" + system));
+            List<String> again = new ArrayList<>(List.of(root.toString(), root.resolve("run_all.java").toString(), "shell"));
+            if (!system.isEmpty()) again.add(system);
             options.seed().ifPresent(seed -> again.add("--seed=" + seed));
             again.addAll(options.flagsGiven());
             return Relaunch.ofScript(ScriptStart.class, again);

@@ -3,7 +3,6 @@ package runner;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -18,7 +17,9 @@ import kit.Workspace;
 import kit.cleanup.RunFolders;
 import kit.cli.CommandText;
 import kit.cli.LoneRun;
+import kit.cli.Subcommand;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParseResult;
 
 /** {@code casebook why}. */
@@ -26,11 +27,13 @@ import picocli.CommandLine.ParseResult;
         name = "why",
         description = "Explains the failures of the last run, or of the run in a folder, in Markdown.",
         footer = {"  ${ROOT-COMMAND-NAME} why", "  ${ROOT-COMMAND-NAME} why runs/20270105-143000"})
-public final class WhyCommand extends OptionlessCommand {
+public final class WhyCommand implements Subcommand {
     private static final String REPORT = "why.md";
 
+    @Parameters(paramLabel = "RUN", arity = "0..1", description = "the folder of a run (default: the last one)")
+    Optional<String> folder = Optional.empty();
+
     private final Function<RunResult, String> explanation;
-    private Optional<String> folder = Optional.empty();
 
     /** The function writes the text for a case that was started alone. */
     public WhyCommand(Function<RunResult, String> explanation) {
@@ -38,19 +41,12 @@ public final class WhyCommand extends OptionlessCommand {
     }
 
     @Override
-    public void validate(ParseResult parsed) {
-        if (cases.size() > 1) throw new UsageError("why takes the folder of one run");
-        folder = cases.stream().findFirst();
-        cases = List.of();
-        aliases.why = true; // the flag's rules apply: no JSON
-        super.validate(parsed);
-    }
-
-    @Override
-    int report(PrintStream out) {
+    public int execute(ParseResult parsed, PrintStream out, PrintStream err) {
         Path run = folder.map(WhyCommand::runAt).orElseGet(WhyCommand::lastRun);
-        if (Files.exists(run.resolve(REPORT))) return print(run, out);
-        out.print(explanation.apply(loneCaseOf(run).orElseThrow(() -> hasNoReports(run))));
+        Path report = run.resolve(REPORT);
+        // only the run knew which secrets to mask in the logs, so its own text is printed
+        if (Files.exists(report)) Unchecked.get(() -> TextFile.lines(report)).forEach(out::println);
+        else out.print(explanation.apply(loneCaseOf(run).orElseThrow(() -> hasNoReports(run))));
         return 0;
     }
 
@@ -65,7 +61,7 @@ public final class WhyCommand extends OptionlessCommand {
                         new UsageError("why takes the folder of a run, such as runs/latest, and " + word + " is none"));
     }
 
-    static Path lastRun() {
+    private static Path lastRun() {
         return Workspace.lastRun(Repository.find()).orElseThrow(() -> new UsageError("there is no run here yet"));
     }
 
@@ -83,10 +79,4 @@ public final class WhyCommand extends OptionlessCommand {
         return new UsageError(CommandText.path(run) + " has no reports: the run has not ended, or its case is gone");
     }
 
-    /** Prints the text that the run wrote, because only the run knew which secrets to mask in the logs. */
-    static int print(Path run, PrintStream out) {
-        if (!Files.exists(run.resolve(REPORT))) throw hasNoReports(run);
-        Unchecked.get(() -> TextFile.lines(run.resolve(REPORT))).forEach(out::println);
-        return 0;
-    }
 }

@@ -11,14 +11,13 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import kit.Case;
-import kit.CaseContext;
 import kit.UsageError;
 
 /**
  * The values of the settings that drivers and workloads declare. A name keeps its value for as long as this object is
  * used, so that all nodes of a cluster agree.
  */
-public final class Choices implements CaseContext.SelfBinding {
+public final class Choices {
     private static final String WORD = "[^\\s=]+";
 
     private final Map<String, String> fixed;

@@ -65,13 +65,13 @@ public final class Search {
         } catch (Skipped | UsageError e) {
             throw e;
         } catch (RuntimeException e) {
-            trial.schedule().ifPresent(brokenOff -> brokenOff.store(c, trial.observedMs()));
+            trial.schedule().store(c, trial.observedMs());
             throw e;
         }
         failed.addAll(c.unexpected());
         before.forEach(failed::remove);
-        if (!failed.isEmpty() && trial.schedule().isPresent()) shrink(trial, failed, body);
-        else if (stopped != null) trial.schedule().ifPresent(undecided -> undecided.store(c, trial.observedMs()));
+        if (!failed.isEmpty()) shrink(trial, failed, body);
+        else if (stopped != null) trial.schedule().store(c, trial.observedMs());
         if (stopped != null) throw stopped;
         if (failed.isEmpty()) report(trial);
         return failed.isEmpty();
@@ -80,16 +80,11 @@ public final class Search {
     private void report(Trial trial) {
         List<ScheduleStep> remaining =
                 trial.remainingSteps().stream().filter(step -> !step.isWait()).toList();
-        if (trial.schedule().isEmpty() || (trial.observedMs().isEmpty() && !remaining.isEmpty()))
+        if (trial.observedMs().isEmpty() && !remaining.isEmpty())
             rule.undecided(trial.name() + " took no step of its schedule");
         else rule.decided();
         if (c.options().log().schedule().isPresent() && !remaining.isEmpty())
             rule.requireFault("the replayed step '" + remaining.getFirst() + "'");
-    }
-
-    /** The rule for its PASS, to which the caller may add the faults that must hit and those that did. */
-    public PassRule passRule() {
-        return rule;
     }
 
     /** Ends a search without a failure. The case is INCONCLUSIVE unless the {@link PassRule} is met. */
@@ -103,7 +98,7 @@ public final class Search {
 
     /** @param failed checks, one of which a smaller schedule must fail, too */
     private void shrink(Trial trial, Set<String> failed, Body body) {
-        FaultSchedule failing = trial.schedule().orElseThrow();
+        FaultSchedule failing = trial.schedule();
         Path file = failing.store(c, trial.observedMs());
         c.note("failed: " + failed + "; again by --schedule " + file);
         if (allowedShrinkTime.isZero()) return;
@@ -155,7 +150,7 @@ public final class Search {
     private void announceOnce(Trial trial, String check, String got) {
         if (!otherFailures.add(check)) return;
         Path file = c.workspace().file("schedule-" + trial.name() + ".json");
-        trial.schedule().orElseThrow().write(file, trial.observedMs());
+        trial.schedule().write(file, trial.observedMs());
         c.announce("a smaller schedule fails " + check + ": " + got);
         c.announce("replay: " + c.again("--schedule", c.repository().shown(file).toString()));
     }

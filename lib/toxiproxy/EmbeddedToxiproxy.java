@@ -135,14 +135,6 @@ public final class EmbeddedToxiproxy implements ProxyCommands, AutoCloseable {
         return wire(proxy).map(Wire::accepted).orElse(0L);
     }
 
-    public long receivedBytesUpstream(String proxy) {
-        return wire(proxy).map(Wire::bytesOfClients).orElse(0L);
-    }
-
-    public long receivedBytesDownstream(String proxy) {
-        return wire(proxy).map(Wire::bytesOfServers).orElse(0L);
-    }
-
     /** Ends all proxies and their connections. */
     @Override
     public synchronized void close() {

@@ -29,7 +29,11 @@ class CasebookCommandTest {
         replay              | help replay
         shrink no-such      | no-such: no such file or folder
         why 013             | why takes the folder of a run
-        why --format json   | this command runs no case
+        why --format json   | Unknown option
+        doctor 013          | Unmatched argument
+        hunt --keep-running | --keep-running does not apply to hunt
+        --list              | Unknown option
+        help nothing        | no command nothing
         crash --check true  | give either a command
         crash --jobs 2 true | --jobs needs --check
         completion fish     | use bash or zsh
@@ -42,30 +46,14 @@ class CasebookCommandTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        --list 013 --jobs 2 | list 013
-        013 --explain       | explain 013
-        hunt --list         | list --tags hunt
-        --merge no-such     | merge no-such
-        --compare no-such   | compare no-such
-        --version --jobs 2  | version
-        """)
-    void aReleasedFormEqualsItsCommand(String released, String command) {
-        assertThat(Invocation.of(released), is(Invocation.of(command)));
-    }
-
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-        why --driver My.java --jobs 2   | WhyCommand
-        doctor 013 --format json        | DoctorCommand
-        hunt --tags hunt --keep-running | HuntCommand
+        why runs/latest                 | WhyCommand
         --tags load --corpus list       | RunCommand
         hunt.java                       | RunCommand
         new service new                 | NewCase
         driver --lang GO                | NewDriver
         load --rate 1 --rate 2          | LoadCommand
-        help hunt --minutes 2           | HelpCommand
         """)
-    void aReleasedCommandLineStillParses(String line, String command) {
+    void aCommandLineSelectsItsCommand(String line, String command) {
         assertThat(
                 parse(StringUtils.split(line))
                         .commandSpec()

@@ -62,7 +62,7 @@ class HelpTest {
     void optionsThatDoNotApplyAndAliasesAreHidden() {
         assertThat(
                 optionsOf("help --all hunt"),
-                allOf(not(hasItem("--at")), not(hasItem("--keep-running")), not(hasItem("--list"))));
+                allOf(not(hasItem("--at")), not(hasItem("--keep-running"))));
         assertThat(optionsOf("help --all why"), is(empty()));
     }
 

@@ -23,7 +23,7 @@ record ShownCommand(String script, List<String> arguments) {
         // the search goes on within the line, whose comment may show another command
         for (int from = 0; found.find(from); from = found.start(2))
             commands.add(
-                    new ShownCommand(found.group(1) == null ? "casebook.java" : found.group(1), words(found.group(2))));
+                    new ShownCommand(found.group(1) == null ? "run_all.java" : found.group(1), words(found.group(2))));
         return commands;
     }
 

@@ -86,12 +86,8 @@ class ShownCommandsTest {
 
     private static void parse(String script, String[] args) {
         switch (script) {
-            case "casebook.java", "run_all.java" ->
+            case "run_all.java" ->
                 requireKnownNames(Commands.parse(CasebookCommand.parserFor(args), args));
-            case "load.java" -> Commands.parse(Commands.parser(CommandName.LOAD.create()), args);
-            case "check.java" -> Commands.parse(Commands.parser(CommandName.CHECK.create()), args);
-            case "new_case.java" -> Commands.parse(Commands.parser(CommandName.NEW.create()), args);
-            case "new_driver.java" -> Commands.parse(Commands.parser(CommandName.DRIVER.create()), args);
             case "install.java" -> new CommandLine(new Install()).parseArgs(args);
             case "run_tests.java" -> new CommandLine(TestCommand.class).parseArgs(args);
             case "tools/find_bugs.java" ->

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import kit.KnownFailures;
 import kit.Ledger;
 import kit.Leftovers;
 import kit.Repository;
@@ -93,9 +92,9 @@ public final class GeneratedTables {
 
     private static String ledger(Path file) {
         String target = file.getFileName().toString().replaceFirst("(\\.ledger)?\\.yaml$", "");
-        var rows = Ledger.read(file, target).rows().values();
-        var scopes = KnownFailures.read(file, "").entries().stream()
-                .map(KnownFailures.Entry::scope)
+        var rows = Ledger.read(file, target).rows();
+        var scopes = Ledger.read(file, "").rows().stream()
+                .map(Ledger.Row::scope)
                 .toList();
         String counts = Stream.of(RowScope.Kind.values())
                 .map(kind ->

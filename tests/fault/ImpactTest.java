@@ -98,7 +98,7 @@ class ImpactTest {
         List<Function<ServiceCluster, Injected>> faults = List.of(
                 service -> service.network().isolate(2),
                 service -> service.network().isolate(CutMode.BLACKHOLE, 2),
-                service -> service.delay(Duration.ofMillis(20), 2));
+                service -> service.network().delay(Duration.ofMillis(20), 2));
         faults.forEach(fault -> assertMiss(reason, c -> {
             var service = running(c, statement).nodes(2).start();
             try (var _ = fault.apply(service)) {

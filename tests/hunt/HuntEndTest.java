@@ -16,7 +16,6 @@ import kit.Options;
 import kit.Result;
 import kit.UsageError;
 import kit.Verdict;
-import nemesis.Nemesis;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
@@ -103,6 +102,5 @@ class HuntEndTest {
             throw new UsageError("no server");
         };
         assertThat(optionsUsedBy(c -> Hunt.run(c, broken)), hasItems("--shrink-minutes", "--keep-going"));
-        assertThat(optionsUsedBy(c -> Nemesis.of(c).each(_ -> {})), hasItems("--shrink-minutes"));
     }
 }

@@ -154,7 +154,7 @@ class HuntTest {
 
     @ParameterizedTest
     @CsvSource({"restart 2, PASS", "promote 2, SKIP"})
-    void theScheduleOfANemesisIsReplayedAndThatOfAnotherSearchIsNot(String step, Verdict verdict) throws IOException {
+    void aScheduleOfPlainFaultsIsReplayedAndThatOfAnotherSearchIsNot(String step, Verdict verdict) throws IOException {
         Path file = Files.writeString(
                 folder.resolve("old.json"), Json.line(Map.of("nodes", 3, "steps", List.of("kill 2", step))));
         assertThat(run("--runs 1 --schedule " + file, HuntTest::passing).verdict(), is(verdict));

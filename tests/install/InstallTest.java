@@ -51,7 +51,7 @@ class InstallTest {
         assertThat(
                 typed(place.command(), folder, "new", "service", "held"),
                 containsString("held.java\nrun it: casebook held.java\nexit 0"));
-        String listed = typed(place.command(), folder, "--list", "001_first.java", "held.java", "001");
+        String listed = typed(place.command(), folder, "list", "001_first.java", "held.java", "001");
         assertThat(
                 listed,
                 allOf(
@@ -90,18 +90,14 @@ class InstallTest {
                     .filter(Files::isRegularFile)
                     .toList())
                 assertThat(file.toString(), TextFile.of(file).contains(CHECKOUT.root() + "/lib/"), is(false));
-            assertThat(Files.exists(inside.getPath(Repository.HOME)), is(false));
             assertThat(Files.exists(inside.getPath("META-INF/jbang-integration.list")), is(true));
         }
         assertThat(
                 Files.readString(jar.resolveSibling(jar.getFileName().toString().replace(".jar", ".pom"))),
                 allOf(containsString("okhttp"), not(containsString("slf4j-nop")), not(containsString("junit"))));
-        Path earlier = temp.resolve("casebook/casebook/1.1.0");
-        assertThat(Files.mismatch(jar, earlier.resolve("casebook-1.1.0.jar")), is(-1L));
-        try (var sources = FileSystems.newFileSystem(earlier.resolve("casebook-1.1.0-sources.jar"))) {
+        try (var sources = FileSystems.newFileSystem(Path.of(jar.toString().replace(".jar", "-sources.jar")))) {
             assertThat(Files.exists(sources.getPath("kit/Case.java")), is(true));
         }
-        assertThat(Files.mismatch(jar, temp.resolve("casebook/casebook/1.2.0/casebook-1.2.0.jar")), is(-1L));
         Path core = temp.resolve("casebook/casebook-core", CHECKOUT.version());
         assertThat(Files.mismatch(jar, core.resolve("casebook-core-" + CHECKOUT.version() + ".jar")), is(-1L));
         Path foreign = Files.createDirectory(temp.resolve("casebook/my-cases"));

@@ -3,7 +3,6 @@ package kit;
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.contains;
 
-import cluster.PowerCut;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,15 +32,4 @@ class CaseContextTest {
         assertThat(seen, contains("inner", "none", "outer", "none"));
     }
 
-    @Test
-    void closeAtEndStillBindsAReleasedType(@TempDir Path folder) {
-        TestCase.run(folder, c -> {
-            c.scoped(() -> {
-                c.closeAtEnd(PowerCut.of("1:end"));
-                look(c, PowerCut.class);
-            });
-            look(c, PowerCut.class);
-        });
-        assertThat(seen, contains("1:end", "none"));
-    }
 }

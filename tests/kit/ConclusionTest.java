@@ -17,14 +17,21 @@ import picocli.CommandLine;
 
 class ConclusionTest {
     private final Header header = Header.parse(Path.of("cases/001_x.java"), List.of("//DESCRIPTION d", "//MAIN X", "//DEPS ../lib/Casebook.java", "//SYSTEM none"));
-    private final List<BiConsumer<Recorder, KnownFailures>> evaluations = new ArrayList<>();
+    private final List<BiConsumer<Recorder, Ledger>> evaluations = new ArrayList<>();
 
     private void evaluate(String id, Result.Failure failure, long atMs, Claim claim) {
         evaluations.add((recorder, rows) -> recorder.record(id,
             failure == null ? null : rows.judge("001/" + id, Symptom.NONE, failure, new Circumstances(Set.of(), Map.of())), atMs, claim));
     }
 
-    private static Ledger knowing(String check) { return new Ledger("t", Map.of(check, new Ledger.Row(check, "1", "seen", "1.0", "x", false, List.of(), ""))); }
+    private static Ledger knowing(String check) { return ledger(row(check, false, List.of(), 0)); }
+
+    private static Ledger ledger(Ledger.Row row) { return new Ledger("t", List.of(row)); }
+
+    private static Ledger.Row row(String check, boolean sometimes, List<KnownAnswer> got, double about) {
+        RowScope always = Unchecked.get(() -> RowScope.read(Map.of()));
+        return new Ledger.Row(check, "1", "seen", "1.0", "x", sometimes, got, "", about, always);
+    }
 
     private void passes(String id) { evaluate(id, null, 1, Claim.MUST); }
 
@@ -34,10 +41,7 @@ class ConclusionTest {
 
     private Result conclude(Ledger ledger, Verdict ended, String... flags) {
         var recorder = new Recorder("001");
-        RowScope always = Unchecked.get(() -> RowScope.read(Map.of()));
-        var rows = new KnownFailures("t", ledger.rows().values().stream()
-            .map(row -> new KnownFailures.Entry(row.check(), row, always)).toList());
-        evaluations.forEach(evaluation -> evaluation.accept(recorder, rows));
+        evaluations.forEach(evaluation -> evaluation.accept(recorder, ledger));
         var options = new Options();
         new CommandLine(CommandLine.Model.CommandSpec.forAnnotatedObject(options)).parseArgs(flags);
         return new Conclusion(header, ledger, recorder).of(options, 1, Instant.now(), 1, 0, List.of(), List.of(), List.of(), ended == null ? null : new Ending(ended, "because"), Set.of());
@@ -101,12 +105,12 @@ class ConclusionTest {
     @Test void aRowExcusesOneDeviationAndNoOther() {
         fails("a.b");
         for (var known : Map.of("was 2", Verdict.XFAIL, "was {number}", Verdict.XFAIL, "was 3", Verdict.FAIL).entrySet()) {
-            var row = new Ledger.Row("001/a.b", "1", "seen", "1.0", "x", false, List.of(new KnownAnswer(known.getKey())), "");
-            assertThat(known.getKey(), verdict(new Ledger("t", Map.of("001/a.b", row)), null), is(known.getValue()));
+            var row = row("001/a.b", false, List.of(new KnownAnswer(known.getKey())), 0);
+            assertThat(known.getKey(), verdict(ledger(row), null), is(known.getValue()));
         }
         evaluate("a.b", new Result.Failure("step", List.of(), "is 1", "was 5"), 1, Claim.MUST);
-        var row = new Ledger.Row("001/a.b", "1", "seen", "1.0", "x", false, List.of(new KnownAnswer("was 2")), "");
-        Result.CheckResult check = conclude(new Ledger("t", Map.of("001/a.b", row)), null).checks().getFirst();
+        var row = row("001/a.b", false, List.of(new KnownAnswer("was 2")), 0);
+        Result.CheckResult check = conclude(ledger(row), null).checks().getFirst();
         assertThat(check.verdict() + " " + check.failures().getFirst().got(), is("FAIL was 5"));
         assertThat(check.failures().getFirst().expected(), is("is 1, or what the ledger t.yaml knows: 'was 2'"));
     }
@@ -136,15 +140,15 @@ class ConclusionTest {
     @Test void aRaceThatIsLostMoreOftenThanItsRowSaysIsNew() {
         for (int i = 0; i < 8; i++) fails("a.b");
         for (var share : Map.of(0.0, Verdict.XFAIL, 0.9, Verdict.XFAIL, 0.1, Verdict.FAIL).entrySet()) {
-            var row = new Ledger.Row("001/a.b", "1", "seen", "1.0", "x", true, List.of(), "", share.getKey());
-            assertThat(verdict(new Ledger("t", Map.of("001/a.b", row)), null), is(share.getValue()));
+            var row = row("001/a.b", true, List.of(), share.getKey());
+            assertThat(verdict(ledger(row), null), is(share.getValue()));
         }
     }
 
     @Test void onlyARaceMayPassAgainstItsRow() {
         passes("a.b");
-        var row = new Ledger.Row("001/a.b", "1", "seen", "1.0", "x", true, List.of(), "");
-        assertThat(verdict(new Ledger("t", Map.of("001/a.b", row)), null), is(Verdict.PASS));
+        var row = row("001/a.b", true, List.of(), 0);
+        assertThat(verdict(ledger(row), null), is(Verdict.PASS));
         assertThat(verdict(knowing("001/a.b"), null), is(Verdict.FAIL));
     }
 }

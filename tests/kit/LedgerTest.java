@@ -46,7 +46,7 @@ class LedgerTest {
     /** Rows as they were written at the first releases excuse any answer, any number of times. */
     @Test void aLedgerOfOldOpensAsBefore() throws Exception {
         var row = read("# ours\ntarget: rimio\nrows:\n" + ROW.replace("curl}", "curl, sometimes: true}")).find("001/a.b").orElseThrow();
-        assertThat(row, is(new Ledger.Row("001/a.b", "12", "answers 500", "1.0", "curl", true, List.of(), "")));
+        assertThat(row, is(new Ledger.Row("001/a.b", "12", "answers 500", "1.0", "curl", true, List.of(), "", 0, row.scope())));
         assertThat(row.allows(100, 100), is(true));
         assertThat(row.excuses(new Result.Failure("", List.of(), "is 1", "was 2")), is(true));
     }

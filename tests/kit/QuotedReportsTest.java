@@ -31,7 +31,7 @@ class QuotedReportsTest {
         var failure = new Result.Failure("", List.of(), "no panic", "n1 logged: " + lines.replace(";", "\n    | "));
         var anyTime = new Circumstances(Set.of(), Map.of());
         assertThat(
-                KnownFailures.read(file, "mine").excuses("802/server.reports-no-bug", Symptom.NONE, failure, anyTime),
+                Ledger.read(file, "mine").excuses("802/server.reports-no-bug", Symptom.NONE, failure, anyTime),
                 is(excused));
     }
 }

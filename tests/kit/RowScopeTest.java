@@ -39,13 +39,13 @@ class RowScopeTest {
             })
     void aRowCountsOnlyForItsReleases(String releases, String version, int rows) throws IOException {
         Path file = ledger(", releases: '" + releases + "'");
-        assertThat(KnownFailures.read(file, "a").forRelease(version).entries().size(), is(rows));
+        assertThat(Ledger.read(file, "a").forRelease(version).rows().size(), is(rows));
     }
 
     @Test
     void anOldRowIsAboutEveryRelease() throws IOException {
         RowScope scope =
-                KnownFailures.read(ledger(""), "a").entries().getFirst().scope();
+                Ledger.read(ledger(""), "a").rows().getFirst().scope();
         assertThat(scope.releases().include("9.9"), is(true));
         assertThat(scope.kind(), is(RowScope.Kind.UNCLASSIFIED));
     }

@@ -114,7 +114,7 @@ class ArchitectureTest {
                         belongToAnyOf(Breakable.class, LinkFaults.class, NodeView.class))
                 // the entry points Hunt and Round are released in one package with Target, which their parts use
                 .ignoreDependency(
-                        nameMatching("hunt\\.(Hunt|Replay|Round|StandaloneSteps|WorkloadRound)"),
+                        nameMatching("hunt\\.(Hunt|Replay|Round|WorkloadRound)"),
                         resideInAPackage("hunt.."))
                 // a kind registers its released builder, which is in the package above
                 .ignoreDependency(nameMatching("systems\\..*\\.ThisSystem"), alwaysTrue())

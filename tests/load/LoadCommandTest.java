@@ -10,11 +10,12 @@ import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import kit.cli.Commands;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import suite.Measures;
 
-/** The command line of load.java and its exit codes. */
+/** The command line of load and its exit codes. */
 @Measures("a generator that gets no processor makes a load invalid")
 class LoadCommandTest {
     private final ByteArrayOutputStream text = new ByteArrayOutputStream();
@@ -24,7 +25,7 @@ class LoadCommandTest {
     private int run(String address, String... words) {
         var line = new ArrayList<>(List.of("http://" + address + "/x", "--duration-seconds", "1", "--warm-up-seconds", "0", "--max-lag-ms", "60000"));
         line.addAll(List.of(words));
-        return LoadCommand.execute(line.toArray(String[]::new), pages::add, new PrintStream(text, true), new PrintStream(text, true));
+        return Commands.execute(Commands.parser(new LoadCommand(pages::add)), line.toArray(String[]::new), new PrintStream(text, true), new PrintStream(text, true));
     }
 
     @Test void goalsDecide() throws Exception {
@@ -61,18 +62,18 @@ class LoadCommandTest {
             assertThat(run(server.address(), "--out", folder.toString(), "--name", "a"), is(0));
             assertThat(pages, contains(folder));
             String file = folder.resolve("load-a.json").toString();
-            assertThat(LoadCommand.execute(new String[] {"--compare", file, file, file, file}, pages::add, new PrintStream(text, true), System.err), is(0));
+            assertThat(Commands.execute(Commands.parser(new LoadCommand(pages::add)), new String[] {"--compare", file, file, file, file}, new PrintStream(text, true), System.err), is(0));
             assertThat(text.toString(), containsString("same"));
         }
     }
 
     @Test void wrongLinesAreTold() {
         for (String[] line : new String[][] {{}, {"https://127.0.0.1/"}, {"http://127.0.0.1:1/", "--slo", "p99"}, {"http://127.0.0.1:1/", "--find-max"}, {"http://127.0.0.1:1/", "--find-max", "--slo", "p99<1s", "--closed"}, {"http://127.0.0.1:1/", "--slo", "put:p99<1s"}, {"--nonsense"}, {"--compare", "one"}})
-            assertThat(List.of(line).toString(), LoadCommand.execute(line, pages::add, new PrintStream(text, true), new PrintStream(text, true)), is(LoadCommand.USAGE));
+            assertThat(List.of(line).toString(), Commands.execute(Commands.parser(new LoadCommand(pages::add)), line, new PrintStream(text, true), new PrintStream(text, true)), is(LoadCommand.USAGE));
     }
 
     @Test void whatCannotBeReadIsTold() {
-        assertThat(LoadCommand.execute(new String[] {"--compare", "/none/a.json", "/none/b.json"}, pages::add, new PrintStream(text, true), new PrintStream(text, true)), is(LoadCommand.INVALID));
+        assertThat(Commands.execute(Commands.parser(new LoadCommand(pages::add)), new String[] {"--compare", "/none/a.json", "/none/b.json"}, new PrintStream(text, true), new PrintStream(text, true)), is(LoadCommand.INVALID));
         assertThat(text.toString(), containsString("/none/a.json"));
     }
 

@@ -6,13 +6,13 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import deploy.Deployed;
 import deploy.Deployment;
+import hunt.StandaloneSteps;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 import kit.Case;
 import kit.Result;
 import kit.Verdict;
@@ -20,9 +20,8 @@ import nemesis.kinds.FaultDraws;
 import nemesis.kinds.FaultKind;
 import nemesis.kinds.FaultKinds;
 import nemesis.kinds.Trait;
-import search.FaultSchedule;
+import search.Dice;
 import search.ScheduleStep;
-import search.Trial;
 
 /** Applies each kind of fault of the list to a deployment, until it has hit the server. */
 final class EveryFault {
@@ -54,13 +53,16 @@ final class EveryFault {
         for (int round = 0; round < ROUNDS; round++)
             for (int id : deployment.ids()) {
                 List<Integer> targets = kind.name().equals("power-loss") ? deployment.ids() : List.of(id);
-                var generator = new ScheduleGenerator(deployment, targets);
-                new FaultDraws(deployment, targets).unavailable(kind).ifPresent(reasons::add);
-                FaultSchedule drawn = generator.draw(10L * round + id, List.of(kind), 1);
-                var steps = Stream.concat(PendingSteps.faultsOf(drawn), Stream.of(ScheduleStep.waiting(WAIT_MS)))
-                        .toList();
+                var draws = new FaultDraws(deployment, targets);
+                draws.unavailable(kind).ifPresent(reasons::add);
+                List<ScheduleStep> steps = new ArrayList<>(
+                        draws.draw(kind, new Dice(10L * round + id), _ -> true).orElse(List.of()));
+                steps.add(ScheduleStep.waiting(WAIT_MS));
                 int before = c.faults().size();
-                var outcome = new PendingSteps(c, deployment, new Trial("run", drawn.with(steps))).runToEnd();
+                StandaloneSteps.Outcome outcome;
+                try (var interpreter = new StandaloneSteps(c, deployment)) {
+                    outcome = interpreter.takeAll(steps);
+                }
                 outcome.lastMiss().ifPresent(reasons::add);
                 if (outcome.hits().contains(kind.name())
                         && c.faults().stream()

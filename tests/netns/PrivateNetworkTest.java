@@ -121,7 +121,7 @@ class PrivateNetworkTest {
                 Files.writeString(folder.resolve("unshare"), "#!/bin/sh\necho Operation not permitted; exit 1\n");
         Files.setPosixFilePermissions(refusing, PosixFilePermissions.fromString("rwx------"));
         ProcessBuilder run = alone("idleCut");
-        ProcessBuilder doctor = jvm("runner.RunAllProcess", "--doctor");
+        ProcessBuilder doctor = jvm("runner.RunAllProcess", "doctor");
         for (ProcessBuilder command : List.of(run, doctor))
             command.environment().put("PATH", folder + ":" + System.getenv("PATH"));
         ends(run, Verdict.SKIP, "no private network: Operation not permitted");

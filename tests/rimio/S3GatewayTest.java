@@ -21,7 +21,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import systems.rimio.S3Xml;
+import systems.s3.S3Document;
 
 /** What the gateway of the reference server makes of checksums and of bodies in chunks. Whatever is wrong has the answer of S3, and nothing is stored. */
 class S3GatewayTest {
@@ -259,7 +259,7 @@ class S3GatewayTest {
     }
 
     private static String told(Reply reply) {
-        return (reply.status() + " " + S3Xml.errorCode(reply)).strip();
+        return (reply.status() + " " + S3Document.errorCode(reply)).strip();
     }
 
     /** Values and nothing else. */

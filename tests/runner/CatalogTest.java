@@ -29,7 +29,7 @@ class CatalogTest {
 
     @Test void theCatalogIsWhatNewCaseWouldWrite() throws Exception {
         var catalog = new AliasCatalog(repository);
-        assertThat("run ./jbang new_case.java --catalog", Files.readString(catalog.file()), is(catalog.text()));
+        assertThat("run ./jbang run_all.java new --catalog", Files.readString(catalog.file()), is(catalog.text()));
     }
 
     @Test void everyAliasNamesAFile() throws Exception {

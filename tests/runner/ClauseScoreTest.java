@@ -10,7 +10,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import kit.Repository;
 import kit.Result;
-import kit.ResultDetails;
 import kit.Verdict;
 import org.junit.jupiter.api.Test;
 import runner.ClauseScore.State;
@@ -42,7 +41,7 @@ class ClauseScoreTest {
     @Test
     void aClauseThatTheContractDoesNotHaveCountsNowhere() {
         var score = new ClauseScore(contract, "mine", new TreeMap<>(Map.of(1, State.KEPT)), Map.of());
-        score.add(9999, List.of(), null, ResultDetails.NONE);
+        score.add(9999, List.of(), null);
         assertThat(score.headline(), is("mine keeps 1 of 1 clauses"));
     }
 
@@ -68,8 +67,7 @@ class ClauseScoreTest {
                             checks,
                             List.of(),
                             List.of(),
-                            List.of()),
-                    ResultDetails.NONE);
+                            List.of()));
         });
         assertThat(score.states(), is(Map.of(1, State.UNDECIDED, 2, State.BROKEN)));
     }

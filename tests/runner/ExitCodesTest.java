@@ -97,7 +97,7 @@ class ExitCodesTest {
             //SYSTEM service
             class Merge {}
             """);
-        assertThat(repository.run("merge", "--explain").output(), startsWith("merge: Branches are merged."));
+        assertThat(repository.run("explain", "merge").output(), startsWith("merge: Branches are merged."));
     }
 
     @Test void aBinaryLeavesOutCasesOfOtherSystems() throws Exception {
@@ -108,27 +108,27 @@ class ExitCodesTest {
             //SYSTEM kafka
             class C101 {}
             """);
-        var binary = repository.run("--list", "--binary", "/bin/true", "--case-prefix", "1");
+        var binary = repository.run("list", "--binary", "/bin/true", "--case-prefix", "1");
         assertThat(binary.output(), is("1 cases of other systems do not test this binary and are left out.\nNo integration cases matched.\n"));
-        assertThat("but it can be named", repository.run("--list", "--binary", "/bin/true", "101").output(), containsString("101  log"));
-        assertThat(repository.run("--list", "--system", "kafka,other").output().lines().toList(), contains(startsWith("NO"), startsWith("101  log")));
+        assertThat("but it can be named", repository.run("list", "--binary", "/bin/true", "101").output(), containsString("101  log"));
+        assertThat(repository.run("list", "--system", "kafka,other").output().lines().toList(), contains(startsWith("NO"), startsWith("101  log")));
     }
 
     @Test void explainTellsAllThatIsKnownAndRunsNothing() throws Exception {
         repository.with("020_heavy", "//GATE slow\n//NEEDS redis\n//CLAUSES 7 31\n//TIMEOUT 40\n//WEIGHT 2\n//MEMORY_MIB 700", PASS).known("020/it.holds").known("021/other");
-        var before = repository.run("--explain", "20");
+        var before = repository.run("explain", "20");
         assertThat(before.output().lines().toList(), contains("020_heavy: 020_heavy is a synthetic case.", "  system   none, needs redis",
             "  gate     slow is shut: it takes longer than a minute; give --slow or RIMIO_ENABLE_SLOW_IT=1", "  clause   7", "  clause   31", "  limits   40 s, 2 lanes, 700 MiB",
             "  known    020/it.holds on reference: it does otherwise (since 1.0)", "  run it   ./jbang cases/020_heavy.java"));
         assertThat(Files.exists(repository.root.resolve("runs")), is(false));
         repository.run("13");
         repository.run("13");
-        assertThat(repository.run("--explain", "13").output(), matchesPattern("(?s).*\n  before   reference, \\d\\.\\d s, newest last: FAIL FAIL\n.*"));
+        assertThat(repository.run("explain", "13").output(), matchesPattern("(?s).*\n  before   reference, \\d\\.\\d s, newest last: FAIL FAIL\n.*"));
     }
 
     @Test void listRunsNothing() throws Exception {
         repository.withFile("099_broken.java", "class X {}");
-        var ended = repository.run("--list", "--case-prefix", "0");
+        var ended = repository.run("list", "--case-prefix", "0");
         assertThat(ended.exitCode(), is(0));
         assertThat(ended.output().lines().toList(), hasItem(matchesPattern("001 +passes +none +quick +001_passes is a synthetic case\\.")));
         assertThat(ended.output(), containsString("ERROR broken header: 099_broken.java: no line //DEPS"));

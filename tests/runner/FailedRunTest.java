@@ -21,7 +21,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A failed run explains itself: by --why, by events, against the last run, and in a file to attach. */
+/** A failed run explains itself: by why, by events, against the last run, and in a file to attach. */
 @Tag("long")
 class FailedRunTest {
     private static final String FAILS = """
@@ -60,7 +60,7 @@ class FailedRunTest {
     @Test
     void whyExplainsEachCauseOnce() throws Exception {
         repository.with("002_alike", "", FAILS).run("--seed", "5", "--s3-secret-key", "Fl4gSecret");
-        var why = repository.run("--why");
+        var why = repository.run("why");
         assertThat(why.exitCode(), is(0));
         assertThat(
                 why.output(),
@@ -93,12 +93,12 @@ class FailedRunTest {
 
     @Test
     void wrongUseIsRefused() throws Exception {
-        for (String line : List.of("--why", "--format xml", "--format json --list"))
+        for (String line : List.of("why", "--format xml", "list --format json"))
             assertThat(line, repository.run(line.split(" ")).exitCode(), is(2));
         repository.run();
-        assertThat(repository.run("--why", "001").exitCode(), is(2));
+        assertThat(repository.run("why", "001").exitCode(), is(2));
         repository.await(repository.startAlone("001_stale"));
-        assertThat("an older run is not shown", repository.run("--why").output(), containsString("has no reports"));
+        assertThat("an older run is not shown", repository.run("why").output(), containsString("has no reports"));
     }
 
     @Test

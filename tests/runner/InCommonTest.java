@@ -16,9 +16,9 @@ import kit.Result.FaultResult;
 import kit.Result.NodeResult;
 import kit.Result.NodeState;
 import kit.Result.StateChange;
-import kit.ResultDetails;
 import kit.Symptom;
 import kit.Verdict;
+import kit.text.Json;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -71,9 +71,11 @@ class InCommonTest {
                 List.of());
         Path folder = Files.createDirectories(temp.resolve(name));
         Files.writeString(folder.resolve("leaders.txt"), "5 1 no - -\n800 1 yes 1 1\n800 2 yes 1 1\n9500 2 yes 2 2\n");
-        new ResultDetails(false, Map.of(id, List.of(symptom))).write(folder);
+        // the symptom is stored as earlier releases did
+        Files.write(folder.resolve("details.json"), Json.indented(Map.of("cutShort", false, "symptoms", Map.of(id, List.of(symptom)))));
+        result.write(folder.resolve("result.json"));
         var turn = new Turn(new CaseFile(Path.of(name + ".java"), Optional.empty(), Optional.empty()), 1);
-        return new CaseOutcome(turn, result, folder, "", List.of(), null);
+        return new CaseOutcome(turn, Result.read(folder.resolve("result.json")), folder, "", List.of(), null);
     }
 
     private static FaultResult kill(long atMs, Long untilMs) {

@@ -76,7 +76,7 @@ class NewCaseTest {
     }
 
     @Test void theWordsOfASystemArePrinted() {
-        var asked = picocli.CommandLine.populateCommand(new NewCase(), "etcd", "--words");
+        var asked = picocli.CommandLine.populateCommand(new NewCase(), "etcd", "--api");
         assertThat(asked.write(Repository.find()), containsString("KeyValue.cluster(c)"));
     }
 }

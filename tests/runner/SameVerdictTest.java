@@ -105,10 +105,9 @@ class SameVerdictTest {
         List<String> files = writeCases();
         try {
             for (String file : files) assertPasses("yes", Stream.of(file));
-            for (String runner : List.of("/run_all.java", "/casebook.java"))
                 assertPasses(
                         "yes",
-                        Stream.concat(Stream.of(ROOT + runner, "--jobs=1", "--min=" + files.size()), files.stream()));
+                        Stream.concat(Stream.of(ROOT + "/run_all.java", "--jobs=1", "--min=" + files.size()), files.stream()));
         } finally {
             assertPasses("no", Stream.of(files.getFirst()));
         }

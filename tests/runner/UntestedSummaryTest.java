@@ -14,7 +14,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import kit.Result;
 import kit.Verdict;
 import org.junit.jupiter.api.Test;
@@ -90,7 +89,7 @@ class UntestedSummaryTest {
             {"name": "001_a", "verdict": "FAIL", "checks": [{"id": "001/a.b", "verdict": "FAIL", "failed": 1,
              "failures": [{"step": "", "asked": [], "expected": "1", "got": "2"}]}]}\
             """));
-        assertThat(old.conditions(), is(new Result.Conditions(false, Set.of(), Set.of())));
+        assertThat(old.conditions(), is(Result.Conditions.NONE));
         assertThat(old.checks().getFirst().failures().getFirst().got(), is("2"));
     }
 }

@@ -14,6 +14,7 @@ import java.util.Map;
 import kit.ChildProcess;
 import kit.ChildProcess.Said;
 import kit.Repository;
+import kit.cli.Commands;
 import org.apache.commons.lang3.ArrayUtils;
 import org.apache.commons.lang3.StringUtils;
 
@@ -43,7 +44,7 @@ public sealed class UserFolder permits WarmUserFolder {
 
     public void newDriver(String file, String... flags) {
         var quiet = new PrintStream(OutputStream.nullOutputStream());
-        assertThat(NewDriver.execute(ArrayUtils.add(flags, path.resolve(file).toString()), quiet, System.err), is(0));
+        assertThat(Commands.execute(Commands.parser(new NewDriver()), ArrayUtils.add(flags, path.resolve(file).toString()), quiet, System.err), is(0));
     }
 
     /** The runner with these arguments. */

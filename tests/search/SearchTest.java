@@ -36,7 +36,7 @@ class SearchTest {
                                 "run",
                                 new Trial("run", BOTH),
                                 trial -> body.accept(
-                                        c, trial.schedule().orElseThrow().steps())));
+                                        c, trial.schedule().steps())));
     }
 
     private List<ScheduleStep> stored(String name) {

@@ -20,7 +20,7 @@ import runner.SyntheticRepository;
 import systems.own.TinyDriver;
 import systems.own.TinyLogDriver;
 
-/** (Linux: it reads /proc.) run_all --shell with lines on its standard input, as a script would give them. */
+/** (Linux: it reads /proc.) run_all shell with lines on its standard input, as a script would give them. */
 @Tag("long")
 class ShellTest {
     private static final int LIMIT_SECONDS = 300;
@@ -31,7 +31,7 @@ class ShellTest {
 
     /** @param lines for the shell; null kills the JVM once its servers are up */
     private Ended shell(String lines, String... arguments) throws Exception {
-        List<String> line = SyntheticRepository.line(List.of(), "runner.RunAllProcess", "--shell");
+        List<String> line = SyntheticRepository.line(List.of(), "runner.RunAllProcess", "shell");
         line.addAll(List.of(arguments));
         Path output = temp.resolve("output");
         var builder = new ProcessBuilder(line).directory(Repository.find().root().toFile()).redirectErrorStream(true).redirectOutput(output.toFile());

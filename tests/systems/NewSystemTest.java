@@ -50,9 +50,9 @@ class NewSystemTest {
     @Test
     void itIsListedAndExplained() throws Exception {
         assertThat(
-                repository.run("--list", "--system", "pond").output().lines().toList(),
+                repository.run("list", "--system", "pond").output().lines().toList(),
                 contains(startsWith("NO"), startsWith("801  deep")));
-        assertThat(repository.run("--explain", "801").output(), containsString("  system   pond\n"));
+        assertThat(repository.run("explain", "801").output(), containsString("  system   pond\n"));
     }
 
     @Test
@@ -87,7 +87,7 @@ class NewSystemTest {
         repository.withFile(
                 "102_log.java",
                 "//DESCRIPTION A log.\n//MAIN C102\n//DEPS ../lib/Casebook.java\n//SYSTEM kafka\nclass C102 {}\n");
-        var ended = repository.run("--list", "--target", "lake", "102,801");
+        var ended = repository.run("list", "--target", "lake", "102,801");
         assertThat(
                 ended.output().lines().toList(),
                 contains(

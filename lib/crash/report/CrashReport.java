@@ -99,9 +99,9 @@ public final class CrashReport {
     /** Whether the ledger excuses a finding. It records nothing, and any thread may ask. */
     public boolean isKnown(CrashFinding<?> finding) {
         String check = c.header().id() + "/" + finding.violation().check();
-        if (c.knownFailures().rowsOf(check).isEmpty()) return false;
+        if (c.ledger().rowsOf(check).isEmpty()) return false;
         var failure = new Result.Failure("", List.of(), EXPECTED, FindingText.of(finding));
-        return c.knownFailures().excuses(check, symptom(finding), failure, circumstances(finding));
+        return c.ledger().excuses(check, symptom(finding), failure, circumstances(finding));
     }
 
     /** As {@link #isKnown(CrashFinding)}, by the rows that name no fault and no calls. */
@@ -109,7 +109,7 @@ public final class CrashReport {
         String check = c.header().id() + "/" + violation.check();
         Counterexample shown = violation.counterexample();
         var failure = new Result.Failure("", List.of(), EXPECTED, shown.text());
-        return c.knownFailures().excuses(check, shown.symptom(), failure, new Circumstances(Set.of(), Map.of()));
+        return c.ledger().excuses(check, shown.symptom(), failure, new Circumstances(Set.of(), Map.of()));
     }
 
     /** Reports failures that did not recur, and saves the first few. The case then cannot pass. */

@@ -16,11 +16,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import kit.Surroundings;
 import kit.Unchecked;
 import kit.UsageError;
 import kit.Verdict;
-import kit.cleanup.CommandEnd;
 import kit.cli.Commands;
 import kit.cli.Subcommand;
 import picocli.CommandLine;
@@ -29,7 +27,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParseResult;
 
-/** The command behind check.java. */
+/** {@code casebook check}. */
 @Command(
         name = "check",
         description = "Checks histories in Jepsen's EDN or JSON format, or the history.jsonl of a case.",
@@ -94,16 +92,6 @@ public final class CheckCommand implements Subcommand {
 
     @Option(names = "--key", paramLabel = "KEY", description = "export only this key, as a single register")
     String key;
-
-    /** Runs and ends the JVM. */
-    public static void run(String[] args) {
-        Surroundings.settle();
-        CommandEnd.with(execute(args, System.out, System.err));
-    }
-
-    static int execute(String[] args, PrintStream out, PrintStream err) {
-        return Commands.execute(Commands.parser(new CheckCommand(), "check.java"), args, out, err);
-    }
 
     @Override
     public int execute(ParseResult parsed, PrintStream out, PrintStream err) {

@@ -89,8 +89,7 @@ public final class Invocations<A, R> {
             writes.addAll(h.acknowledgedWrites());
         });
         if (violated.isEmpty() && undecided != null) return new Judgement.Inconclusive(undecided);
-        if (violated.isEmpty())
-            return evidence(model, all, writes).attachTo(new Judgement.Legal(parts.size(), all.size()));
+        if (violated.isEmpty()) return new Judgement.Legal(parts.size(), all.size(), evidence(model, all, writes));
         var shortest = violated.pollFirstEntry();
         String object = shortest.getKey();
         String name = "contradictory answers";

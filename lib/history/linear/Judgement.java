@@ -1,6 +1,7 @@
 package history.linear;
 
 import java.util.List;
+import kit.Evidence;
 import kit.Pictured;
 import kit.Symptom;
 
@@ -8,7 +9,7 @@ import kit.Symptom;
 public sealed interface Judgement {
 
     /** There is such an order for every key. */
-    record Legal(int keys, int operations) implements Judgement {
+    record Legal(int keys, int operations, Evidence evidence) implements Judgement, Evidence.Source {
         @Override public String toString() { return "linearizable: " + operations + " operations on " + keys + " keys"; }
     }
 

@@ -35,8 +35,7 @@ public final class Linearizability {
      * A key on which two algorithms disagree stays undecided.
      */
     public static Judgement judge(History history, Budget budget) {
-        Judgement judgement = CheckerGuard.run(new Linearizability(history, budget)::judge, Judgement.Inconclusive::new);
-        return evidence(history.operations()).attachTo(judgement);
+        return CheckerGuard.run(new Linearizability(history, budget)::judge, Judgement.Inconclusive::new);
     }
 
     private static Evidence evidence(List<Operation> all) {
@@ -53,7 +52,8 @@ public final class Linearizability {
         if (worst != null) return violation();
         Finding finding = finding();
         if (finding != null) return violation(finding);
-        return undecided != null ? new Judgement.Inconclusive(undecided) : new Judgement.Legal(keys.size(), history.operations().size());
+        if (undecided != null) return new Judgement.Inconclusive(undecided);
+        return new Judgement.Legal(keys.size(), history.operations().size(), evidence(history.operations()));
     }
 
     /** What only first sight shows: a torn batch, which no key shows alone, and anything wrong with a key that stayed undecided. */

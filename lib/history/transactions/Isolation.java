@@ -22,6 +22,7 @@ public final class Isolation {
     private static final int MAX_FINDINGS_PER_KIND = 100;
 
     private final IndexedHistory book;
+    private final Evidence evidence;
     private final Level level;
     private final Order order;
     private final Meter meter;
@@ -37,6 +38,7 @@ public final class Isolation {
     private Isolation(List<Transaction> history, Level level, Order order, Budget budget) {
         meter = new Meter(budget);
         book = new IndexedHistory(history);
+        evidence = evidence(history);
         this.level = level;
         this.order = order;
         anomalies = new Anomalies(book);
@@ -54,8 +56,7 @@ public final class Isolation {
      */
     public static Judgement judge(List<Transaction> history, Level level, Order order, Budget budget) {
         var isolation = new Isolation(history, level, order, budget);
-        return evidence(history)
-                .attachTo(CheckerGuard.run(isolation::judge, why -> new Judgement.Undecided(why, List.of())));
+        return CheckerGuard.run(isolation::judge, why -> new Judgement.Undecided(why, List.of()));
     }
 
     private static Evidence evidence(List<Transaction> history) {
@@ -86,7 +87,7 @@ public final class Isolation {
         found.sort(Comparator.comparing(Anomaly::refuted));
         return broken()
                 ? new Judgement.Broken(level, order(level), found)
-                : new Judgement.Kept(level, order(level), book.size(), found);
+                : new Judgement.Kept(level, order(level), book.size(), found, evidence);
     }
 
     private boolean broken() {

@@ -1,6 +1,7 @@
 package history.transactions;
 
 import java.util.List;
+import kit.Evidence;
 import kit.Pictured;
 import kit.Symptom;
 
@@ -16,7 +17,8 @@ public sealed interface Judgement {
     }
 
     /** There is an order that explains all that was read, as the level has it. */
-    record Kept(Level level, Order order, int transactions, List<Anomaly> anomalies) implements Judgement {
+    record Kept(Level level, Order order, int transactions, List<Anomaly> anomalies, Evidence evidence)
+            implements Judgement, Evidence.Source {
         @Override
         public String toString() {
             return level + " " + order + ": " + transactions + " transactions";

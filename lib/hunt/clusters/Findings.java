@@ -78,7 +78,8 @@ public final class Findings {
 
     /** Whether the failures of a round have a new finding, or can give an earlier one its case. */
     public synchronized boolean isNews(List<Finding> ofRound) {
-        return !ofRound.stream().map(Signature::title).allMatch(groups::containsKey) || awaitingCase(ofRound).isPresent();
+        return !ofRound.stream().map(Signature::title).allMatch(groups::containsKey)
+                || awaitingCase(ofRound).isPresent();
     }
 
     /** A finding that has only followed others so far, and now leads a round, is a bug of its own. */
@@ -112,7 +113,9 @@ public final class Findings {
                 .sorted(Comparator.comparing(Finding::known))
                 .forEach(finding -> distinct.putIfAbsent(Signature.title(finding), finding));
         if (receiver.isEmpty()) {
-            boolean gotCase = awaitingCase(ofRound).map(it -> giveCase(it, describe, cluster)).orElse(false);
+            boolean gotCase = awaitingCase(ofRound)
+                    .map(it -> giveCase(it, describe, cluster))
+                    .orElse(false);
             return addToGroups(distinct, describe, cluster, countsRepeats) || gotCase;
         }
         for (Finding finding : distinct.values())

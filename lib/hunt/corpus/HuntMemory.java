@@ -118,9 +118,7 @@ public final class HuntMemory {
                 signature.title(),
                 signature,
                 new KeptFinding.Origin(
-                        files,
-                        group.occurrence().orElseThrow().story().nodes().size(),
-                        isSimulated()),
+                        files, group.occurrence().orElseThrow().story().nodes().size(), isSimulated()),
                 Secrets.mask(group.first().failure().counterexample()),
                 script.steps().stream()
                         .map(step -> Secrets.maskIdentifier(step.toString()))

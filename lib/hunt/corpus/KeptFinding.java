@@ -62,7 +62,8 @@ public record KeptFinding(
         json.putIfAbsent("origin", Json.MAPPER.valueToTree(Origin.UNKNOWN));
         json.putIfAbsent("inLedger", json.booleanNode(false));
         json.putIfAbsent("rate", Json.MAPPER.valueToTree(Rate.UNKNOWN));
-        if (json.path("origin").path("seeds").asInt() > 0) json.withObjectProperty("origin").put("simulated", true);
+        if (json.path("origin").path("seeds").asInt() > 0)
+            json.withObjectProperty("origin").put("simulated", true);
     }
 
     boolean simulated() {

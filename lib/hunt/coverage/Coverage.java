@@ -199,10 +199,6 @@ public final class Coverage {
         assertions.merge(message, satisfied, Boolean::logicalOr);
     }
 
-    public synchronized List<String> satisfiedAssertions() {
-        return assertions.keySet().stream().filter(assertions::get).toList();
-    }
-
     public synchronized <S extends Enum<S>> void situationsSeen(List<S> possible, List<S> witnessed) {
         possible.forEach(it -> situations.merge(it.toString(), witnessed.contains(it) ? 1L : 0L, Long::sum));
     }

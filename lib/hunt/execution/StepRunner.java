@@ -279,6 +279,7 @@ public final class StepRunner implements AutoCloseable {
         List<Integer> aimed = words.stream()
                 .limit(group ? words.size() : 1)
                 .flatMap(word -> resolve(word).stream())
+                .filter(target.faultTargets()::contains)
                 .distinct()
                 .toList();
         List<Integer> nodes = DownLimit.counts(kind) ? admit(aimed) : aimed;

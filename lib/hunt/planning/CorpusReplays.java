@@ -75,7 +75,7 @@ public record CorpusReplays(Case c, HuntMemory memory, Replayer replayer) {
         return Unchecked.orElse(
                 false,
                 UsageError.class,
-                () -> c.knownFailures()
+                () -> c.ledger()
                         .excuses(signature.check(), signature.symptom(), failure, circumstancesOf(scriptOf(finding))));
     }
 

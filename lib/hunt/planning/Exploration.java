@@ -52,6 +52,8 @@ public final class Exploration {
     /** The clusters and rounds of earlier hunts, after which the settings go on taking turns. */
     private final Map<String, Integer> earlierTurns;
 
+    private final int maxRounds;
+
     private long limitMs;
     private int turn;
 
@@ -61,6 +63,7 @@ public final class Exploration {
         this.coverage = coverage;
         this.memory = memory;
         this.foundEnough = foundEnough;
+        maxRounds = c.options().hunt().rounds();
         dice = new Dice(c.seed());
         Explored earlier = memory.explored();
         earlierTurns = earlier.counts(TURNS);
@@ -84,12 +87,16 @@ public final class Exploration {
 
     private boolean goesOn() {
         if (coverage.cannotHaveFaults() || foundEnough.getAsBoolean()) return false;
-        return coverage.huntedMs() < limitMs || !overdueFaults().isEmpty();
+        return !isOver() || !overdueFaults().isEmpty();
+    }
+
+    private boolean isOver() {
+        return coverage.huntedMs() >= limitMs || coverage.rounds() >= maxRounds;
     }
 
     private List<String> overdueFaults() {
         return coverage.untested(Repertoire.named(c.options().hunt().faults())).stream()
-                .filter(name -> coverage.huntedMs() >= limitMs && overtime.getOrDefault(name, 0) < OVERTIME_ROUNDS)
+                .filter(name -> isOver() && overtime.getOrDefault(name, 0) < OVERTIME_ROUNDS)
                 .toList();
     }
 

@@ -111,7 +111,7 @@ public final class StepWriter {
         List<String> arguments =
                 new ArrayList<>(kind.draw(dice, deployment, anyNode).getFirst().arguments());
         for (int i = 0; i < kind.syntax().aim().nodeCount(arguments.size()); i++)
-            arguments.set(i, aim(i == 0 ? role : otherEnd(role)));
+            arguments.set(i, i == 0 ? aim(role) : aim(otherEnd(role), deployment.ids()));
         var step = new ScheduleStep(kind.name(), arguments);
         return kind.has(Trait.CHOOSES_POINT) ? FaultSyntax.withPoint(step, NodeProbe.ANY) : step;
     }
@@ -123,9 +123,13 @@ public final class StepWriter {
     }
 
     String aim(Role role) {
+        return aim(role, scene.target().faultTargets());
+    }
+
+    private String aim(Role role, List<Integer> nodes) {
         boolean meaningful = scene.target().hasLeader() || role == Role.ALL || role == Role.SAME;
         return String.valueOf(
-                meaningful ? role : dice.oneOf(scene.target().deployment().ids()));
+                meaningful ? role : dice.oneOf(nodes));
     }
 
     /** In percent of the failover time. Most waits are short, since bugs show at changes and not in between. */

@@ -42,6 +42,7 @@ public record FoundCase(
         Case c, Findings.Group group, int number, HuntMemory memory, String huntId, WithoutProbes withoutProbes) {
     private static final Set<String> FLAGS_OF_THE_SEARCH = Set.of(
             "--minutes",
+            "--rounds",
             "--shrink-minutes",
             "--faults",
             "--choose",

@@ -53,7 +53,7 @@ public record Script(Map<String, String> settings, List<Part> rounds, Repetition
         return new Script(settings, rounds, repetition);
     }
 
-    /** Whether the steps are those of a hunt or of a nemesis. Other searches have steps of their own. */
+    /** Whether the steps are those of a hunt, or plain faults and waits. Other searches have steps of their own. */
     public static boolean canRead(List<ScheduleStep> steps) {
         return steps.stream().anyMatch(step -> step.name().equals(ROUND))
                 || steps.stream()

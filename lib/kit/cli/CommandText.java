@@ -1,7 +1,6 @@
 package kit.cli;
 
 import java.nio.file.Path;
-import java.util.Map;
 import kit.Header;
 import kit.Repository;
 import kit.Unchecked;
@@ -10,26 +9,14 @@ import org.apache.commons.lang3.StringUtils;
 
 /** Commands as the user types them where he stands, so that what a message names can be pasted. */
 public final class CommandText {
-    /** Words of the installed command. */
-    private static final Map<String, String> VERBS = Map.of(
-            "run_all.java",
-            "",
-            "new_case.java",
-            " new",
-            "new_driver.java",
-            " driver",
-            "check.java",
-            " check",
-            "load.java",
-            " load");
-
+    private static final String RUNNER = "run_all.java";
     private static final String INSTALLED = System.getenv("CASEBOOK_COMMAND");
 
     private CommandText() {}
 
     /** A script of the collection, such as {@code run_all.java}. */
     public static String script(String name) {
-        if (INSTALLED != null && VERBS.containsKey(name)) return INSTALLED + VERBS.get(name);
+        if (INSTALLED != null && name.equals(RUNNER)) return INSTALLED;
         Repository repository = Unchecked.orElse(null, UsageError.class, Repository::find);
         if (repository == null || !repository.isElsewhere()) return "./jbang " + quoted(name);
         return quoted(repository.jbang().toString()) + " "
@@ -38,13 +25,13 @@ public final class CommandText {
 
     /** A subcommand with its arguments, such as {@code why}. */
     public static String command(String words) {
-        return script("run_all.java") + " " + words;
+        return script(RUNNER) + " " + words;
     }
 
     /** One case alone. */
     public static String aCase(Path file, boolean isOwn) {
         if (isOwn || (file.isAbsolute() && !file.getParent().endsWith("cases")))
-            return script("run_all.java") + " "
+            return script(RUNNER) + " "
                     + quoted(Repository.find().shown(file.toAbsolutePath()).toString());
         return INSTALLED == null ? script("cases/" + file.getFileName()) : INSTALLED + " " + Header.nameOf(file);
     }

@@ -35,7 +35,7 @@ public final class Commands {
         return parser;
     }
 
-    /** The parser of a command that has a script of its own, such as {@code check.java}. */
+    /** The parser of a command that a script runs without naming it, as {@code run_all.java} does {@code run}. */
     public static CommandLine parser(Subcommand command, String script) {
         return parser(command).setCommandName(CommandText.script(script));
     }

@@ -58,7 +58,7 @@ public record TargetValidator(Options options, Repository repository) {
         if (!system.takesAt(options))
             throw new UsageError("--at " + options.at().getFirst() + ": " + system.kind()
                     + " cases start and configure their own servers; use"
-                    + " ./jbang load.java URL to load-test a running one");
+                    + " ./jbang run_all.java load URL to load-test a running one");
         if (options.binary().isPresent())
             throw new UsageError("--binary " + options.binary().get() + ": the server of --at is already running");
     }

@@ -37,7 +37,7 @@ daemon_may_run() { # ARGUMENT...; the daemon itself also declines a script that 
   [ "${CI:-}" != true ] && [ -n "$suits_daemon" ] && [ -z "$libraries$override_home" ] || return 1
   for word in ${1+"$@"}; do
     case $word in
-      --keep-running | --stop-at* | --watch | --shell* | shell | @* | new | driver | edit | load | uninstall) return 1 ;;
+      --keep-running | --stop-at* | --watch | shell | @* | new | driver | edit | load | uninstall) return 1 ;;
     esac
   done
   for word in $jvm_options; do

@@ -51,7 +51,7 @@ read_directives() {
   set +f
   case $jvm_options in *[!A-Za-z0-9\ _.,:=/+@%-]*) kit_starts_it= ;; esac # such as quotes
   [ -n "$uses_kit" ] || kit_starts_it=
-  if [ "$script" -ef "$root/run_all.java" ] || [ "$script" -ef "$root/casebook.java" ]; then suits_daemon=yes; fi
+  if [ "$script" -ef "$root/run_all.java" ]; then suits_daemon=yes; fi
 }
 
 needs_kit() ( # WORD, which may be a script or an alias of this checkout

@@ -112,5 +112,4 @@ final class RunReplay {
         Script script = Script.parse(steps.stream().map(ScheduleStep::parse).toList());
         return Order.of(script.withSettings(c.options().hunt().choices()), 0);
     }
-
 }

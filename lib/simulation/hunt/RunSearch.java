@@ -56,7 +56,8 @@ final class RunSearch {
 
     private Optional<Order> nextOrder(long endMs) {
         if (results.coverage.cannotHaveFaults()) return Optional.empty();
-        if (turn == 0 || c.elapsedMs() < endMs) return Optional.of(draw(List.of()));
+        boolean isOver = c.elapsedMs() >= endMs || turn >= c.options().hunt().rounds();
+        if (turn == 0 || !isOver) return Optional.of(draw(List.of()));
         Optional<String> overdue = results
                 .coverage
                 .untested(Repertoire.named(c.options().hunt().faults()))

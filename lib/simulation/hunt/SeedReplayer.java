@@ -21,10 +21,15 @@ import kit.Skipped;
 record SeedReplayer(Case c, RunPool pool, RunResults results, int nodes) implements CorpusReplays.Replayer {
     @Override
     public Rate replay(
-            KeptFinding finding, Script script, int attempts, Predicate<List<Finding>> cameAgain, BooleanSupplier isOver) {
+            KeptFinding finding,
+            Script script,
+            int attempts,
+            Predicate<List<Finding>> cameAgain,
+            BooleanSupplier isOver) {
         requireFit(finding, script);
         var trials = new SeedTrials(c, pool, results, Order.of(script, 0));
-        if (trials.run(attempts, run -> cameAgain.test(run.findings()), isOver)) return new Rate(1, trials.passed() + 1);
+        if (trials.run(attempts, run -> cameAgain.test(run.findings()), isOver))
+            return new Rate(1, trials.passed() + 1);
         Optional<String> gap = trials.gap(1);
         if (gap.isPresent()) throw new Skipped(gap.get());
         return new Rate(0, trials.passed());

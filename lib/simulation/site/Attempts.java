@@ -136,7 +136,7 @@ final class Attempts implements AutoCloseable {
                 failed,
                 SavedRun.startOf(box),
                 machine.inputs(),
- Rate.UNKNOWN,
+                Rate.UNKNOWN,
                 List.of(),
                 false);
         return new Attempt(result, Optional.of(saved));

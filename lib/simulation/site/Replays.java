@@ -52,7 +52,8 @@ public final class Replays {
             note("not simulated: " + String.join(", ", attempts.absentFeatures()));
         if (last.result().verdict().good() && !c.options().keepArtifacts()) deleteCallLog();
         Result result = last.result().with(c.seed(), notes);
-        return gap.map(why -> result.judged(Verdict.INCONCLUSIVE, why, result.durationMs())).orElse(result);
+        return gap.map(why -> result.judged(Verdict.INCONCLUSIVE, why, result.durationMs()))
+                .orElse(result);
     }
 
     private Attempt shown(long schedulerSeed) throws IOException {

@@ -209,7 +209,8 @@ final class RunSimulation {
                         failed,
                         SavedRun.startOf(box),
                         inputs,
- Rate.UNKNOWN, ofHunt,
+                        Rate.UNKNOWN,
+                        ofHunt,
                         false)
                 .write(SavedRun.fileIn(c.folder(), run.name()));
     }

@@ -61,8 +61,10 @@ public final class Story implements AutoCloseable {
         long commits = all.stream()
                 .filter(transaction -> transaction.ending() == Ending.COMMITTED)
                 .count();
-        return Evidence.ofFinalRead(all.size(), commits, true)
-                .attachTo(SavedTransactions.judge(c, all, promised, order));
+        Judgement judgement = SavedTransactions.judge(c, all, promised, order);
+        if (!(judgement instanceof Judgement.Kept kept)) return judgement;
+        Evidence evidence = Evidence.ofFinalRead(all.size(), commits, true);
+        return new Judgement.Kept(kept.level(), kept.order(), kept.transactions(), kept.anomalies(), evidence);
     }
 
     /** The same, as the level of the story has it. */

@@ -72,8 +72,6 @@ public final class Pipeline extends JudgedCluster {
 
     public URI apiAddr() { return URI.create("http://" + own.apiAddress()); }
 
-    public URI operatorAddr() { return apiAddr(); }
-
     public MessageLog log() { return log; }
 
     /** The name of the default bucket. */

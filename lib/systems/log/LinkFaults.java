@@ -66,18 +66,6 @@ public class LinkFaults extends Network {
         replicatedRequest = request;
     }
 
-    /** @deprecated use {@link #cutBetween}: a service's {@code cut(1, 2)} means something else */
-    @Deprecated
-    public Injected cut(int a, int b) {
-        return cutBetween(a, b);
-    }
-
-    /** @deprecated use {@link #delay} */
-    @Deprecated
-    public Injected addLatency(int node, int latencyMs) {
-        return delay(Duration.ofMillis(latencyMs), node);
-    }
-
     /** Links of clients are not among them. */
     @Override
     public List<Link> linksAround(Collection<Integer> nodes) {

@@ -46,7 +46,7 @@ public abstract class DrivenCluster<T extends SessionServer, S extends Session<?
         LINKS,
         LOSSY_DISKS,
         TWO_RELEASES,
-        /** Links and lossy disks as far as the server and the machine allow, for a nemesis. */
+        /** Links and lossy disks as far as the server and the machine allow, for a hunt. */
         AVAILABLE_FAULTS,
         /** As {@link #AVAILABLE_FAULTS}, without lossy disks. */
         AVAILABLE_LINKS

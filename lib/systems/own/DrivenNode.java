@@ -1,7 +1,5 @@
 package systems.own;
 
-import fault.CutMode;
-import fault.Injected;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -56,12 +54,6 @@ public final class DrivenNode extends Machine {
 
     private List<Path> files() {
         return Leftovers.tree(cluster.own.place(id()).folder()).toList();
-    }
-
-    /** @deprecated use {@code network().isolate(mode, node.id())} */
-    @Deprecated
-    public Injected cut(CutMode mode) {
-        return cluster.network().isolate(mode, id());
     }
 
     @Override

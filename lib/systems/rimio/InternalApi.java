@@ -32,9 +32,6 @@ public record InternalApi(Http http, Profile profile, String prefix) {
     /** @param prefixLength 1 to 8 hex digits */
     public Reply slotlets(int slot, int prefixLength) { return http.get(slot(slot) + "/heal/slotlets?prefix_len=" + prefixLength).send(); }
 
-    /** The prefixes that {@link #slotlets} lists. */
-    public List<String> slotletPrefixes(int slot, int prefixLength) { return slotlets(slot, prefixLength).json().path("slotlets").findValuesAsText("prefix"); }
-
     public Reply healHeads(int slot, Collection<String> prefixes) {
         return json("POST", slot(slot) + "/heal/heads", Json.MAPPER.valueToTree(Map.of("prefixes", prefixes)));
     }

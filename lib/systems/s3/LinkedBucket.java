@@ -4,9 +4,6 @@ import cluster.Port;
 import deploy.Deployed;
 import deploy.Deployment;
 import deploy.Network;
-import fault.Cut;
-import fault.CutMode;
-import fault.Injected;
 import java.net.URI;
 import java.util.List;
 import kit.Case;
@@ -37,11 +34,5 @@ public record LinkedBucket(Case c, JudgedBucket bucket, Links links) implements 
     @Override
     public Deployment deployment() {
         return bucket.deployment();
-    }
-
-    /** @deprecated use {@code network().isolate(CutMode.BLACKHOLE, 1)} */
-    @Deprecated
-    public Injected cut() {
-        return new Cut(links, links.all(), CutMode.BLACKHOLE).in(c);
     }
 }

@@ -9,8 +9,6 @@ import deploy.Addresses;
 import deploy.Deployed;
 import deploy.Deployment;
 import fault.BreakableNode;
-import fault.CutMode;
-import fault.Injected;
 import http.Http;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -114,17 +112,5 @@ public final class SpreadBucket implements Deployed {
     @Override
     public Deployment deployment() {
         return deployment;
-    }
-
-    /** @deprecated use {@link #node} */
-    @Deprecated
-    public BreakableNode other(int id) {
-        return node(id);
-    }
-
-    /** @deprecated use {@code network().isolate(CutMode.BLACKHOLE, id)}; the node still reaches the first one */
-    @Deprecated
-    public Injected hide(int id) {
-        return network().isolate(CutMode.BLACKHOLE, id);
     }
 }

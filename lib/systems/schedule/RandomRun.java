@@ -12,7 +12,7 @@ public final class RandomRun {
 
     RandomRun(Trial trial) {
         this.trial = trial;
-        schedule = Schedule.of(trial.schedule().orElseThrow());
+        schedule = Schedule.of(trial.schedule());
     }
 
     /** For its cluster. */

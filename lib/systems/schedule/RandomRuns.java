@@ -17,7 +17,7 @@ import search.Trial;
 
 /**
  * Random runs for clusters with a quorum, which are judged after each step (docs/reference/runner.md#random-runs). The
- * first that fails is the last one. {@link nemesis.Nemesis} has more faults, for every kind of server.
+ * first that fails is the last one. A hunt has more faults, for every kind of server.
  */
 public final class RandomRuns {
     private static final String SEED_PROFILE = "seed";

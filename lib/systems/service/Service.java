@@ -46,6 +46,7 @@ public final class Service {
     boolean onLossyDisks;
     boolean upgradable;
     FaultModel faultModel = FaultModel.STANDARD;
+    Optional<String> targetedRole = Optional.empty();
     Optional<Status> status = Optional.empty();
     final Map<String, Action> actions = new LinkedHashMap<>();
 
@@ -242,6 +243,12 @@ public final class Service {
             throw new UsageError("the action " + problem);
         });
         actions.put(stepName, action);
+        return this;
+    }
+
+    /** A hunt aims its faults only at the nodes with this role. */
+    public Service targeting(String role) {
+        targetedRole = Optional.of(role);
         return this;
     }
 

@@ -10,13 +10,10 @@ import deploy.NodeGroup;
 import deploy.NodeGroup.Member;
 import deploy.ServerSpec;
 import deploy.remote.RemoteSite;
-import fault.CutMode;
-import fault.Injected;
 import history.linear.Model;
 import java.net.ConnectException;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -209,24 +206,6 @@ public final class ServiceCluster extends JudgedCluster {
         all.forEach(ServiceClients::close);
         traffic.forgetOperations();
         all.forEach(ServiceClients::requireAnswers);
-    }
-
-    /** @deprecated use {@code network().isolate(ids)}: on other clusters, {@code cut(1, 2)} is the link between two */
-    @Deprecated
-    public Injected cut(int... ids) {
-        return network().isolate(boxed(ids));
-    }
-
-    /** @deprecated use {@code network().isolate(mode, ids)} */
-    @Deprecated
-    public Injected cut(CutMode mode, int... ids) {
-        return network().isolate(mode, boxed(ids));
-    }
-
-    /** @deprecated use {@code network().delay(latency, ids)} */
-    @Deprecated
-    public Injected delay(Duration latency, int... ids) {
-        return network().delay(latency, boxed(ids));
     }
 
     /** The links of all services of the case, for other faults: {@code new Bandwidth(cluster.links(), …).in(c)}. */

@@ -5,8 +5,10 @@ import driver.Told;
 import hunt.AdminAction;
 import hunt.Round;
 import hunt.Target;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import kit.UsageError;
 import workload.OpHistory;
 
 /** A service's cluster in a hunt. */
@@ -24,6 +26,13 @@ record ServiceTarget(Service service, ServiceCluster cluster, boolean isReusable
         // the workloads of a reusable cluster have a history of their own
         if (!isReusable) round.refusals().add(requests);
         cluster.requireEvidence();
+    }
+
+    @Override
+    public List<Integer> faultTargets() {
+        List<Integer> ids = service.targetedRole.map(deployment()::ids).orElseGet(deployment()::ids);
+        if (ids.isEmpty()) throw new UsageError("no node has the role '" + service.targetedRole.orElse("") + "'");
+        return ids;
     }
 
     @Override

@@ -89,7 +89,7 @@ final class Lab implements AutoCloseable {
         Files.copy(ROOT.resolve("tests/nemesis/journal.py"), folder.resolve("journal.py"));
         return sh(Host.script(SyntheticRepository.line(
                         List.of("-Djava.io.tmpdir=" + folder), "runner.RunAllProcess", "899_service.java"))
-                + " " + flags);
+                + " --faults kill,stop,pause,cut --rounds 1 --no-corpus " + flags);
     }
 
     String run(String flags) throws IOException {

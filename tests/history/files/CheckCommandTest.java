@@ -33,6 +33,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import kit.ChildProcess;
+import kit.cli.Commands;
 import kit.text.Json;
 import org.apache.commons.lang3.ArrayUtils;
 import org.apache.commons.lang3.StringUtils;
@@ -61,7 +62,7 @@ class CheckCommandTest {
     private String run(String flags, Path file) {
         var printed = new ByteArrayOutputStream();
         var out = new PrintStream(printed, true, StandardCharsets.UTF_8);
-        int exitCode = CheckCommand.execute(
+        int exitCode = Commands.execute(Commands.parser(new CheckCommand()), 
                 ArrayUtils.addAll(StringUtils.split(flags), "--pictures=" + folder, file.toString()), out, out);
         return exitCode + " " + printed.toString(StandardCharsets.UTF_8);
     }
@@ -235,7 +236,7 @@ class CheckCommandTest {
 
     /** The command, for a JVM with a small heap. */
     static void main(String[] args) {
-        CheckCommand.execute(args, System.out, System.out);
+        Commands.execute(Commands.parser(new CheckCommand()), args, System.out, System.out);
     }
 
     @Test

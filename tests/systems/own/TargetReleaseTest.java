@@ -74,7 +74,7 @@ class TargetReleaseTest {
     void theReleasedNameOfZooKeeperStillSelectsOnlyCoordination() {
         assertThat(systemsOf("zookeeper@3.9.4"), contains("coordination"));
         assertThat(systemsOf("zookeeper-kv@3.9.4"), contains("ferrium"));
-        assertThat(ledgerOf("zookeeper-kv@3.9.4").rows(), hasKey("222/big-value.acked"));
+        assertThat(ledgerOf("zookeeper-kv@3.9.4").rowsOf("222/big-value.acked").size(), is(1));
     }
 
     @Test

@@ -26,7 +26,7 @@ class ArtemisPagingTest {
     private long excusedLossesAfter(String line) throws IOException {
         Path log = Files.writeString(folder.resolve("n1.log"), "INFO using " + folder + "/n1\n" + line + "\n");
         List<String> losses = List.of("lost message of backlog: m1", "lost message of backlog: m2");
-        Ledger.Row row = Ledger.of(Repository.find(), "Artemis").rows().get("717/history.none-lost");
+        Ledger.Row row = Ledger.of(Repository.find(), "Artemis").find("717/history.none-lost").orElseThrow();
         return FileWarnings.appendTo(losses, List.of(log), folder).stream()
                 .filter(got -> row.got().stream().anyMatch(known -> known.is(got)))
                 .count();
@@ -64,7 +64,7 @@ class ArtemisPagingTest {
     void theFirstClusterOfAHuntPagesASmallBacklog() {
         List<String> files = new ArrayList<>();
         var result = TestCase.runOn("queue", folder, List.of("--nodes", "1", "--timeout", "600"), c -> {
-            c.closeAtEnd(Choices.drawn(Map.of(), 1, 0));
+            c.context().bind(Choices.class, Choices.drawn(Map.of(), 1, 0));
             try (Queues queues = Queues.start(c)) {
                 queues.client().send(queues.declare(Queues.BACKLOG), 60);
                 Leftovers.tree(c.workspace().dataFolder()).forEach(file -> files.add("" + file.getFileName()));

@@ -59,7 +59,7 @@ class ServiceTest {
     void aNodeThatIsCutOffFindsNoOther() {
         Result result = run(c -> {
             var locks = locks(c).start();
-            try (var cut = locks.cut(2)) {
+            try (var cut = locks.network().isolate(2)) {
                 c.check("cut.node-2-finds-no-keeper", status(locks.node(2)), is(503));
                 c.check("cut.node-3-does", status(locks.node(3)), is(200));
             }
@@ -80,7 +80,7 @@ class ServiceTest {
                     .command(n -> n.java(LOCKS, n.address(), n.to(keeper)))
                     .start();
             c.check("whole.is-kept", status(api.node(1)), is(200));
-            try (var cut = api.cut(1)) {
+            try (var cut = api.network().isolate(1)) {
                 c.check("cut.is-unknown", status(api.node(1)), is(503));
             }
         });
@@ -232,7 +232,7 @@ class ServiceTest {
             locks(c).start().close();
             var locks = locks(c).start();
             c.check("whole.node-2-finds-the-keeper", status(locks.node(2)), is(200));
-            try (var cut = locks.cut(2)) {
+            try (var cut = locks.network().isolate(2)) {
                 c.check("cut.node-2-finds-none", status(locks.node(2)), is(503));
             }
             c.check("links.lead-to-running-nodes", locks.links().all().size(), is(2));

@@ -10,7 +10,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import kit.Repository;
 import kit.Result;
-import kit.ResultDetails;
 import kit.Symptom;
 import kit.TestCase;
 import org.junit.jupiter.api.Test;
@@ -18,13 +17,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class ResultDetailsTest {
+class ResultSymptomsTest {
     @TempDir
     private Path folder;
-
-    private ResultDetails details() {
-        return ResultDetails.read(folder.resolve("999_test"));
-    }
 
     @ParameterizedTest
     @CsvSource({"true, UNDECIDED", "false, SKIPPED"})
@@ -34,7 +29,7 @@ class ResultDetailsTest {
             if (endsEarly) throw new IllegalStateException("a consequence");
         });
         var score = new ClauseScore(Contract.all(Repository.find()).getFirst(), "mine", new TreeMap<>(), Map.of());
-        score.add(1, List.of("later.holds"), result, details());
+        score.add(1, List.of("later.holds"), result);
         assertThat(score.states(), is(Map.of(1, state)));
     }
 
@@ -48,7 +43,7 @@ class ResultDetailsTest {
             c.check("read.is-new", "old", is("new"));
         });
         assertThat(
-                details().symptomsOf(result.checks().getFirst()),
+                result.checks().getFirst().failures().stream().map(Result.Failure::symptom).toList(),
                 contains(Symptom.NONE.onNode("n2"), Symptom.NONE, Symptom.NONE));
     }
 }

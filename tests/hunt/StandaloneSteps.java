@@ -41,7 +41,7 @@ public final class StandaloneSteps implements AutoCloseable {
 
     /** Takes a step. The case is skipped if the cluster turns out to be unable to have its fault. */
     public void take(ScheduleStep step) {
-        c.trail().note("nemesis: " + step);
+        c.trail().note("step: " + step);
         var current = new TakenStep(step);
         taken.add(current);
         runner.take(current);
@@ -51,6 +51,13 @@ public final class StandaloneSteps implements AutoCloseable {
         if (!runner.isHealed()) return;
         recovering.forEach(id -> deployment.node(id).awaitReady());
         recovering.clear();
+    }
+
+    /** Takes these steps, and then undoes their faults. */
+    public Outcome takeAll(List<ScheduleStep> steps) {
+        steps.forEach(this::take);
+        take(ScheduleStep.parse("recover"));
+        return finish();
     }
 
     /** Waits until the copies of a healed cluster are restored, if its fault model asks for that. */
