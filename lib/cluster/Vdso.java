@@ -4,11 +4,14 @@ import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.OptionalInt;
+import java.util.stream.IntStream;
 import kit.os.OperatingSystem;
+import net.fornwall.jelf.ElfFile;
+import net.fornwall.jelf.ElfSegment;
+import net.fornwall.jelf.ElfSymbol;
 
 /**
  * The small library that Linux maps into each process, by which programs read the time without a system call. Each
@@ -18,11 +21,6 @@ import kit.os.OperatingSystem;
 final class Vdso {
     private static final int PLACE_OF_LIBRARY = 33;
     private static final int PAGE = 4096;
-    private static final int LOADED = 1;
-    private static final int DYNAMIC = 2;
-    private static final int NAMES = 5;
-    private static final int SYMBOLS = 6;
-    private static final int SYMBOL_BYTES = 24;
     private static final int SECTION_TABLE = 40;
     private static final int SECTION_COUNT = 60;
     private static final int SECTION_BYTES = 64;
@@ -76,35 +74,23 @@ final class Vdso {
 
     /** How many bytes a program uses. Behind them stand zeros, or tables that only a debugger reads. */
     static int used(ByteBuffer image) {
-        return (int) image.getLong(header(image, LOADED) + 40);
-    }
-
-    private static int header(ByteBuffer image, int type) {
-        int at = (int) image.getLong(32);
-        while (image.getInt(at) != type) at += 56;
-        return at;
+        return (int) loaded(ElfFile.from(image.array())).p_memsz;
     }
 
     /** Where a function begins in an {@link #image}. */
     static OptionalInt function(ByteBuffer image, String name) {
-        int loaded = header(image, LOADED);
-        long base = image.getLong(loaded + 16) - image.getLong(loaded + 8);
-        int names = (int) (dynamic(image, NAMES) - base);
-        for (int at = (int) (dynamic(image, SYMBOLS) - base); at < names; at += SYMBOL_BYTES)
-            if (text(image, names + image.getInt(at)).equals(name))
-                return OptionalInt.of((int) (image.getLong(at + 8) - base));
-        return OptionalInt.empty();
+        ElfFile elf = ElfFile.from(image.array());
+        ElfSymbol symbol = elf.getELFSymbol(name);
+        if (symbol == null) return OptionalInt.empty();
+        ElfSegment code = loaded(elf);
+        return OptionalInt.of((int) (symbol.st_value - code.p_vaddr + code.p_offset));
     }
 
-    private static long dynamic(ByteBuffer image, long tag) {
-        int at = (int) image.getLong(header(image, DYNAMIC) + 8);
-        while (image.getLong(at) != tag) at += 16;
-        return image.getLong(at + 8);
-    }
-
-    private static String text(ByteBuffer image, int from) {
-        int to = from;
-        while (image.get(to) != 0) to++;
-        return StandardCharsets.US_ASCII.decode(image.slice(from, to - from)).toString();
+    private static ElfSegment loaded(ElfFile elf) {
+        return IntStream.range(0, elf.e_phnum)
+                .mapToObj(elf::getProgramHeader)
+                .filter(it -> it.p_type == ElfSegment.PT_LOAD)
+                .findFirst()
+                .orElseThrow();
     }
 }

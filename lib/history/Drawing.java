@@ -1,5 +1,6 @@
 package history;
 
+import com.google.common.html.HtmlEscapers;
 import kit.TextFile;
 
 /** What pictures of contradictions have in common: their style, and texts that HTML leaves as they are. */
@@ -10,9 +11,6 @@ public final class Drawing {
     private Drawing() {}
 
     public static String escaped(String text) {
-        return text.replace("&", "&amp;")
-                .replace("<", "&lt;")
-                .replace(">", "&gt;")
-                .replace("\"", "&quot;");
+        return HtmlEscapers.htmlEscaper().escape(text);
     }
 }

@@ -1,19 +1,17 @@
 package kit;
 
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
-import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.yaml.snakeyaml.reader.UnicodeReader;
 
 /** Texts of others: what programs write is read whatever its bytes, what people write must be text. */
 public final class TextFile {
-    private static final String MARK = "\ufeff";
     private static final Pattern COLOUR = Pattern.compile("\u001b\\[[0-9;]*m");
 
     private TextFile() {}
@@ -57,15 +55,14 @@ public final class TextFile {
 
     /** What a person saved: in UTF-8, or as its byte-order mark says, which is no part of it. @throws IOException that names the line which is neither */
     public static String typed(Path file) throws IOException {
-        byte[] bytes = Files.readAllBytes(file);
-        try {
-            String text =
-                    encoding(bytes).newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
+        try (var in = new UnicodeReader(Files.newInputStream(file))) {
+            String text = in.readAllAsString();
             if (text.indexOf('\0') >= 0)
                 throw new IOException("it is binary, or UTF-16 without a byte-order mark: save it as UTF-8");
-            return text.startsWith(MARK) ? text.substring(1) : text;
+            return text;
         } catch (CharacterCodingException e) {
-            throw new IOException("line " + firstBroken(bytes) + " is not valid UTF-8: save the file as UTF-8", e);
+            throw new IOException(
+                    "line " + firstBrokenLine(of(file)) + " is not valid UTF-8: save the file as UTF-8", e);
         }
     }
 
@@ -79,27 +76,10 @@ public final class TextFile {
 
     /** Whether it begins with a byte-order mark, which compilers refuse. */
     public static boolean isMarked(Path file) throws IOException {
-        try (var in = Files.newInputStream(file)) {
-            byte[] first = in.readNBytes(3);
-            return !encoding(first).equals(StandardCharsets.UTF_8)
-                    || new String(first, StandardCharsets.UTF_8).startsWith(MARK);
-        }
+        return !typed(file).equals(of(file));
     }
 
-    private static Charset encoding(byte[] bytes) {
-        if (bytes.length < 2) return StandardCharsets.UTF_8;
-        int mark = (bytes[0] & 0xff) << 8 | bytes[1] & 0xff;
-        return mark == 0xfeff
-                ? StandardCharsets.UTF_16BE
-                : mark == 0xfffe ? StandardCharsets.UTF_16LE : StandardCharsets.UTF_8;
-    }
-
-    private static int firstBroken(byte[] bytes) {
-        String readable = new String(bytes, StandardCharsets.UTF_8);
-        return 1
-                + (int) readable.substring(0, Math.max(0, readable.indexOf('\ufffd')))
-                        .chars()
-                        .filter(c -> c == '\n')
-                        .count();
+    private static long firstBrokenLine(String text) {
+        return text.lines().takeWhile(line -> !line.contains("\ufffd")).count() + 1;
     }
 }

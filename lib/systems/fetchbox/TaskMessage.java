@@ -1,8 +1,10 @@
 package systems.fetchbox;
 
+import systems.protobuf.Proto;
+
 /** The message of a task in the making, by a producer other than the API (docs/contracts/pipeline.md#messages): what it must have, and what it hints at. */
 public final class TaskMessage {
-    private final Proto.Writer out = new Proto.Writer();
+    private final Proto.Builder out = Proto.with();
 
     private TaskMessage() {}
 
@@ -13,26 +15,26 @@ public final class TaskMessage {
     }
 
     public TaskMessage header(String name, String value) {
-        return with(5, new Proto.Writer().text(1, name).text(2, value));
+        return with(5, Proto.with().text(1, name).text(2, value));
     }
 
     /** By this pool of proxies. */
-    public TaskMessage by(String pool) { return with(6, new Proto.Writer().text(1, pool)); }
+    public TaskMessage by(String pool) { return with(6, Proto.with().text(1, pool)); }
 
     public TaskMessage storedIn(String bucket, String keyPrefix) {
-        return with(7, new Proto.Writer().text(1, bucket).text(2, keyPrefix));
+        return with(7, Proto.with().text(1, bucket).text(2, keyPrefix));
     }
 
     /** As a tag, and as the hint that is there for it. */
     public TaskMessage contentType(String type) {
-        byte[] tag = new Proto.Writer().text(1, "content_type").text(2, type).done();
-        return with(8, new Proto.Writer().bytes(1, tag).text(3, type));
+        var tag = Proto.with().text(1, "content_type").text(2, type);
+        return with(8, Proto.with().message(1, tag).text(3, type));
     }
 
-    private TaskMessage with(int field, Proto.Writer message) {
-        out.bytes(field, message.done());
+    private TaskMessage with(int field, Proto.Builder message) {
+        out.message(field, message);
         return this;
     }
 
-    public byte[] bytes() { return out.done(); }
+    public byte[] bytes() { return out.toBytes(); }
 }

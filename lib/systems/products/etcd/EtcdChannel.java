@@ -14,6 +14,7 @@ import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.net.ConnectException;
 import kit.Unchecked;
+import systems.protobuf.Proto;
 
 /** One gRPC connection to a node, which clients can share. It never retries a call. */
 record EtcdChannel(ManagedChannel channel) implements AutoCloseable {

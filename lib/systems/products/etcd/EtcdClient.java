@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import systems.protobuf.Proto;
 
 /**
  * The requests of a hunt to one node, by gRPC. The field numbers are those of etcd's rpc.proto and kv.proto.

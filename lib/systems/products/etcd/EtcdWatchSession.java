@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import systems.protobuf.Proto;
 
 /** One watch stream on a connection of its own. It reads only when polled, so flow control holds the server back. */
 final class EtcdWatchSession implements WatchSession {
