@@ -7,6 +7,6 @@
 
 class install_command {
     static void main(String[] args) {
-        install.Install.run(args);
+        runner.install.Install.run(args);
     }
 }

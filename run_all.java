@@ -5,5 +5,5 @@
 //DEPS lib/Casebook.java
 
 class run_all {
-    static void main(String[] args) { commands.CasebookCommand.main(args); }
+    static void main(String[] args) { runner.commands.CasebookCommand.main(args); }
 }

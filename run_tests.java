@@ -11,7 +11,6 @@
 //SOURCES reference/rimio/*.java
 //SOURCES reference/ferrium/*.java
 //SOURCES servers/lossydisk/*.java
-//SOURCES tools/benchmark/*.java
 //DEPS io.netty:netty-bom:4.2.7.Final@pom
 //DEPS lib/Casebook.java
 //DEPS com.fasterxml.jackson.dataformat:jackson-dataformat-toml:2.22.1

@@ -14,7 +14,7 @@ import org.h2.mvstore.MVMap;
 import org.h2.mvstore.MVStore;
 
 /**
- * The storage engine of H2. Its claims are in docs/reference/library-targets.md.
+ * The storage engine of H2. Its claims are in docs/systems/library.md.
  *
  * <p>MVStore assumes that unsynced data reaches the disk within its retention time. That time is short here, so that
  * space is reused soon. Each commit is therefore synced, and an unsynced write stays in memory until the next one.

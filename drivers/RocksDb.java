@@ -24,7 +24,7 @@ import org.rocksdb.RocksObject;
 import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteOptions;
 
-/** RocksDB with tiny memtables, files and levels. Its claims are in docs/reference/library-targets.md. */
+/** RocksDB with tiny memtables, files and levels. Its claims are in docs/systems/library.md. */
 public class RocksDb implements Engine {
     private final List<ColumnFamilyHandle> families = new ArrayList<>();
     private DBOptions databaseOptions;

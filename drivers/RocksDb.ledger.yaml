@@ -1,4 +1,4 @@
-# Known deviations of RocksDB from docs/contracts/engine.md. All rows are one bug: see docs/reference/library-targets.md.
+# Known deviations of RocksDB from docs/contracts/engine.md. All rows are one bug: see docs/systems/library.md.
 target: RocksDb
 rows:
   - check: 802/recovery.keeps-synced-writes

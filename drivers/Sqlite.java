@@ -9,7 +9,7 @@ import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.Map;
 
-/** SQLite in each journal mode that is safe in a crash. Its claims are in docs/reference/library-targets.md. */
+/** SQLite in each journal mode that is safe in a crash. Its claims are in docs/systems/library.md. */
 public class Sqlite extends JdbcEngine {
     private volatile boolean usesWal;
     private volatile boolean fileConfigured;

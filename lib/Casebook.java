@@ -13,7 +13,7 @@
 //FILES crash/report/calls.css=crash/report/calls.css
 //FILES history/TraceReplay.tla=history/TraceReplay.tla history/pictures.css=history/pictures.css
 //FILES probe/agent-sources/=probe/agent/*.java
-//FILES report/=report/report.*
+//FILES runner/report/=runner/report/report.*
 //FILES deploy/remote/host.sh=deploy/remote/host.sh
 //FILES systems/names.properties=systems/names.properties
 //FILES runner/=runner/*.txt

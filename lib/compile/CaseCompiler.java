@@ -1,6 +1,6 @@
 package compile;
 
-import incremental.Build;
+import compile.incremental.Build;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
 package compile;
 
-import incremental.BuildError;
-import incremental.ScriptSources;
+import compile.incremental.BuildError;
+import compile.incremental.ScriptSources;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;

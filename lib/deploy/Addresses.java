@@ -17,7 +17,7 @@ import kit.SetupError;
 import kit.Unchecked;
 import links.Link;
 import links.Question;
-import netns.Fabric;
+import links.netns.Fabric;
 
 /**
  * The ports of a cluster, and the links between them. Nodes listen at 127.0.0.1. With links, node d listens for its

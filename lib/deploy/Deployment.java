@@ -33,7 +33,7 @@ import kit.UsageError;
 import kit.os.Sockets;
 import kit.simulated.Simulator;
 import links.Links;
-import netns.Fabric;
+import links.netns.Fabric;
 import search.Choices;
 
 /**

@@ -19,9 +19,9 @@ import kit.simulated.Simulator;
 import links.Link;
 import links.Links;
 import links.Question;
+import links.wire.Wire;
 import probe.Probes;
 import search.Choices;
-import wire.Wire;
 
 /** Runs the nodes of one deployment as child processes, on loopback or on a private network. */
 public final class LocalSite implements Site {

@@ -6,9 +6,9 @@ import fault.Witness;
 import java.util.List;
 import java.util.Optional;
 import links.TrafficWatch;
-import netns.AppliedRule;
-import netns.Fabric;
-import netns.PacketRule;
+import links.netns.AppliedRule;
+import links.netns.Fabric;
+import links.netns.PacketRule;
 
 /** Rules of the private network. Witnesses: its router confirms them, and they count the packets that they affect. */
 final class PacketFault implements Fault {

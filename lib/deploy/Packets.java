@@ -11,12 +11,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kit.Case;
 import kit.UsageError;
-import netns.PacketAction;
-import netns.PacketRule;
+import links.netns.PacketAction;
+import links.netns.PacketRule;
 
 /**
  * A selection of packets on a private network, and the faults that act on it
- * (docs/reference/private-network.md#packet-faults). At first it has all packets between nodes. Each fault lasts until
+ * (docs/reference/network-faults.md#packet-faults). At first it has all packets between nodes. Each fault lasts until
  * the end of its block, or {@link Network#heal}.
  *
  * <pre>

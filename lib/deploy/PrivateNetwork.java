@@ -18,13 +18,13 @@ import kit.os.Sockets;
 import links.Link;
 import links.Links;
 import links.Question;
-import netns.Endpoint;
-import netns.Fabric;
-import netns.PacketCarrier;
-import netns.VirtualHost;
-import wire.Wire;
+import links.netns.Endpoint;
+import links.netns.Fabric;
+import links.netns.PacketCarrier;
+import links.netns.VirtualHost;
+import links.wire.Wire;
 
-/** The hosts that the nodes of one deployment have on the private network (docs/reference/private-network.md). */
+/** The hosts that the nodes of one deployment have on the private network (docs/reference/network-faults.md#the-private-network). */
 final class PrivateNetwork implements AutoCloseable {
     /** Options that name a server outside, to which no route would lead. */
     private static final String OUTSIDE = "--(at|on|redis-url|s3-endpoint|etcd-endpoints|iggy)(=.*)?";

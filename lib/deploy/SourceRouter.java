@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import kit.os.Sockets;
-import wire.Wire;
+import links.wire.Wire;
 
 /**
  * Stands at the one address that a node advertises, and leads each connection over the link of the node that opened

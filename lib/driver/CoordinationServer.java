@@ -8,7 +8,7 @@ import java.util.function.Consumer;
 
 /**
  * A lock service of your own: {@code ./jbang run_all.java 751-799 --driver MyLocks.java}
- * (docs/reference/coordination.md).
+ * (docs/systems/coordination.md).
  */
 public interface CoordinationServer extends SessionServer {
     /** Optional promises; docs/contracts/coordination.md has the clauses of each. */

@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A message queue of your own: {@code ./jbang run_all.java 701-749 --driver MyQueue.java} (docs/reference/queues.md).
+ * A message queue of your own: {@code ./jbang run_all.java 701-749 --driver MyQueue.java} (docs/systems/queue.md).
  */
 public interface QueueServer extends SessionServer {
     /** A consumer may keep a message this long. Set the server's visibility time-out to it, if it has one. */

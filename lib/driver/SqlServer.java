@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
 
-/** A replicated database that speaks the SQL of PostgreSQL or MySQL (docs/reference/replicated-sql.md). */
+/** A replicated database that speaks the SQL of PostgreSQL or MySQL (docs/systems/replicated-sql.md). */
 public interface SqlServer extends Server {
     /** Isolation levels across all nodes that take writes. Repeatable read stands for snapshot isolation. */
     enum Isolation {

@@ -19,8 +19,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import kit.Case;
+import links.wire.Wire;
 import search.Choices;
-import wire.Wire;
 
 /**
  * Records and breaks the exchanges of the services that a case starts from now on, wherever they use {@code n.to(…)}.

@@ -13,7 +13,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
 import kit.Unchecked;
-import wire.ProxyErrors;
+import links.wire.ProxyErrors;
 
 /** Carries one connection of a caller, reports each exchange, and applies the fault of a trap that catches it. */
 final class TappedConnection {

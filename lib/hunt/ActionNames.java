@@ -1,8 +1,8 @@
 package hunt;
 
+import fault.kinds.FaultKinds;
 import java.util.Optional;
 import java.util.Set;
-import nemesis.kinds.FaultKinds;
 import search.ScheduleStep;
 
 /**

@@ -21,8 +21,8 @@ import kit.cli.TargetValidator;
 import kit.text.Secrets;
 import kit.verdict.MissingLibrary;
 import org.apache.commons.lang3.ArrayUtils;
-import report.Reports;
 import runner.RunResult;
+import runner.report.Reports;
 
 /** One test method as a run of one case, with the usual reports. */
 final class MethodRun implements SharedJvmHost {

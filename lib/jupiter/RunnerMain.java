@@ -4,8 +4,8 @@ import java.util.Optional;
 import kit.cleanup.CommandEnd;
 import kit.cli.Commands;
 import kit.verdict.MissingLibrary;
-import report.Reports;
 import runner.RunAll;
+import runner.report.Reports;
 
 /** The runner in a JVM of its own, with the class path of the tests. */
 final class RunnerMain {

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Option;
 
-/** Options for servers that run already, and for those of which there are two releases (docs/reference/java-drivers.md#servers-that-run-already, docs/reference/s3-servers.md). */
+/** Options for servers that run already, and for those of which there are two releases (docs/reference/java-drivers.md#servers-that-run-already, docs/systems/s3.md). */
 public final class AtOptions {
     @Option(
             names = "--at",

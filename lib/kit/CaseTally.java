@@ -18,8 +18,8 @@ public record CaseTally(
         List<Ending> clientErrors,
         Result.Conditions conditions,
         String release) {
-    public static final CaseTally EMPTY = new CaseTally(
-            List.of(), List.of(), List.of(), List.of(), Result.Conditions.NONE, "");
+    public static final CaseTally EMPTY =
+            new CaseTally(List.of(), List.of(), List.of(), List.of(), Result.Conditions.NONE, "");
 
     record Passed(String check, int count, boolean recommended) {}
 

@@ -47,7 +47,10 @@ public final class HuntOptions {
             description = "pin a setting that a hunt would choose at random")
     Map<String, String> choices = new LinkedHashMap<>();
 
-    @Option(names = "--rounds", paramLabel = "N", description = "end a hunt after N rounds, or N simulated runs, if time is left")
+    @Option(
+            names = "--rounds",
+            paramLabel = "N",
+            description = "end a hunt after N rounds, or N simulated runs, if time is left")
     int rounds = Integer.MAX_VALUE;
 
     @Option(names = "--keep-going", description = "continue the hunt after a finding, and group duplicates")

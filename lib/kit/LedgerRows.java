@@ -20,8 +20,9 @@ final class LedgerRows {
     private static final String UNLESS = "unless";
     private static final String ABOUT = "about";
     private static final Set<String> ALL_KEYS = new LinkedHashSet<>(
-        Stream.of(KEYS, List.of(SOMETIMES, GOT, UNLESS, ABOUT), RowScope.KEYS, RowConditions.KEYS)
-            .flatMap(List::stream).toList());
+            Stream.of(KEYS, List.of(SOMETIMES, GOT, UNLESS, ABOUT), RowScope.KEYS, RowConditions.KEYS)
+                    .flatMap(List::stream)
+                    .toList());
     private static final Set<String> GROUPS = new LinkedHashSet<>(List.of("target", "rows"));
 
     private LedgerRows() {}
@@ -43,18 +44,38 @@ final class LedgerRows {
 
     private static Row row(Path file, ConfigNode entry) throws IOException {
         Set<String> keys = entry.keys();
-        for (String key : KEYS) if (!keys.contains(key)) throw new SetupError(file.getFileName() + ": a row has no " + key + ", but " + String.join(", ", keys) + ", in line " + entry.line());
+        for (String key : KEYS)
+            if (!keys.contains(key))
+                throw new SetupError(file.getFileName() + ": a row has no " + key + ", but " + String.join(", ", keys)
+                        + ", in line " + entry.line());
         Map<String, ConfigNode> given = entry.members(ALL_KEYS);
-        for (String key : KEYS) if (given.get(key).text().isBlank()) throw new SetupError(file.getFileName() + ": a row has no " + key + ", in line " + given.get(key).line());
-        Row row = new Row(given.get("check").text(), given.get("clause").text(), given.get("seen").text(), given.get("since").text(), given.get("reproduce").text(),
-            given.containsKey(SOMETIMES) && given.get(SOMETIMES).flag(), given.containsKey(GOT) ? known(given.get(GOT)) : List.of(), given.containsKey(UNLESS) ? given.get(UNLESS).text() : "", given.containsKey(ABOUT) ? share(given.get(ABOUT)) : 0, RowScope.read(given));
-        if (row.about() > 0 && !row.sometimes()) throw new SetupError(file.getFileName() + ": " + row.check() + " has a failure rate, so it must be 'sometimes'");
-        if (row.check().startsWith(Ledger.ANY_CASE) && !row.sometimes()) throw new SetupError(file.getFileName() + ": " + row.check() + " applies to every case, so it must be 'sometimes'");
+        for (String key : KEYS)
+            if (given.get(key).text().isBlank())
+                throw new SetupError(file.getFileName() + ": a row has no " + key + ", in line "
+                        + given.get(key).line());
+        Row row = new Row(
+                given.get("check").text(),
+                given.get("clause").text(),
+                given.get("seen").text(),
+                given.get("since").text(),
+                given.get("reproduce").text(),
+                given.containsKey(SOMETIMES) && given.get(SOMETIMES).flag(),
+                given.containsKey(GOT) ? known(given.get(GOT)) : List.of(),
+                given.containsKey(UNLESS) ? given.get(UNLESS).text() : "",
+                given.containsKey(ABOUT) ? share(given.get(ABOUT)) : 0,
+                RowScope.read(given));
+        if (row.about() > 0 && !row.sometimes())
+            throw new SetupError(
+                    file.getFileName() + ": " + row.check() + " has a failure rate, so it must be 'sometimes'");
+        if (row.check().startsWith(Ledger.ANY_CASE) && !row.sometimes())
+            throw new SetupError(
+                    file.getFileName() + ": " + row.check() + " applies to every case, so it must be 'sometimes'");
         return row;
     }
 
     private static double share(ConfigNode about) throws IOException {
-        if (!about.text().matches("0?\\.\\d+")) throw about.wrong(" is '" + about.text() + "', expected a fraction such as 0.1");
+        if (!about.text().matches("0?\\.\\d+"))
+            throw about.wrong(" is '" + about.text() + "', expected a fraction such as 0.1");
         return Double.parseDouble(about.text());
     }
 

@@ -29,7 +29,9 @@ public final class Relaunch extends Inconclusive {
 
     /** Runs a main class in a JVM like this one, but with further options, and returns its exit code. */
     public static int withOptions(Class<?> main, List<String> options, List<String> arguments) {
-        return Unchecked.get("cannot start a JVM", () -> await(jvmOf(main, options, arguments).inheritIO().start()));
+        return Unchecked.get(
+                "cannot start a JVM",
+                () -> await(jvmOf(main, options, arguments).inheritIO().start()));
     }
 
     private static ProcessBuilder jvmOf(Class<?> main, List<String> options, List<String> arguments) {

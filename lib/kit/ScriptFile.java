@@ -1,6 +1,6 @@
 package kit;
 
-import incremental.Builder;
+import compile.incremental.Builder;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

@@ -55,7 +55,8 @@ public final class SimulationOptions {
     @Option(
             names = "--scheduler-seeds",
             paramLabel = "N",
-            description = "schedules that a replay tries if it cannot be exact (default: " + USUAL_SCHEDULER_SEEDS + ")")
+            description =
+                    "schedules that a replay tries if it cannot be exact (default: " + USUAL_SCHEDULER_SEEDS + ")")
     Integer schedulerSeeds;
 
     @Option(names = REPLAY_OF, hidden = true, description = "a saved simulation, given by the command replay")

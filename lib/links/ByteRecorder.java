@@ -7,7 +7,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import kit.verdict.KitFailure;
-import wire.Wire;
+import links.wire.Wire;
 
 /** Stands before a server, passes on what comes from either side as it is, and keeps it. */
 public final class ByteRecorder implements AutoCloseable {

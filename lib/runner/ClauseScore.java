@@ -77,8 +77,7 @@ public record ClauseScore(
                 .filter(check -> check.failed() > 0 && check.verdict() != Verdict.INCONCLUSIVE)
                 .map(CheckResult::id)
                 .toList();
-        boolean open =
-                checks.isEmpty() ? brokenOff(result) : checks.stream().anyMatch(check -> check.failed() > 0);
+        boolean open = checks.isEmpty() ? brokenOff(result) : checks.stream().anyMatch(check -> check.failed() > 0);
         State unbroken = open ? State.UNDECIDED : checks.isEmpty() ? State.SKIPPED : State.KEPT;
         State state = red.isEmpty() ? unbroken : State.BROKEN;
         states.merge(clause, state, (a, b) -> a.compareTo(b) > 0 ? a : b);
@@ -94,7 +93,9 @@ public record ClauseScore(
 
     /** What comes later in such a case is not known. */
     private static boolean brokenOff(Result result) {
-        return result.verdict() == Verdict.ERROR || result.verdict() == Verdict.INCONCLUSIVE || result.conditions().cutShort();
+        return result.verdict() == Verdict.ERROR
+                || result.verdict() == Verdict.INCONCLUSIVE
+                || result.conditions().cutShort();
     }
 
     public long count(State state) {

@@ -1,5 +1,6 @@
 package runner;
 
+import fault.kinds.FaultKinds;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -10,7 +11,6 @@ import java.util.stream.Collectors;
 import kit.Result;
 import kit.TestedSystem;
 import kit.TestedSystems;
-import nemesis.kinds.FaultKinds;
 import org.apache.commons.lang3.StringUtils;
 
 /**

@@ -21,6 +21,7 @@ import kit.Unchecked;
 import kit.UsageError;
 import kit.cli.CommandText;
 import kit.cli.Subcommand;
+import kit.cli.SystemNames;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -32,6 +33,8 @@ import picocli.CommandLine.ParseResult;
         "  ${COMMAND-FULL-NAME} service one_holder", "  ${COMMAND-FULL-NAME} --from 013 my_copy", "",
         "For any server of your own, see docs/application.md."})
 public final class NewCase implements Subcommand {
+    private static final String API_HEADING = "\n## API\n";
+
     /** Whichever the system. */
     static final NumberRange FAULTS = new NumberRange(521, 550);
     static final NumberRange LOAD = new NumberRange(601, 699);
@@ -68,8 +71,10 @@ public final class NewCase implements Subcommand {
             return "jbang-catalog.json is written";
         }
         if (words && system != null) {
-            Path page = repository.root().resolve("docs/words/" + TestedSystems.called(system).name() + ".md");
-            return Unchecked.orElse("See docs/writing-cases.md and the cases of " + system, () -> TextFile.of(page));
+            String kind = SystemNames.documented(TestedSystems.called(system).name());
+            String page = Unchecked.orElse("", () -> TextFile.of(repository.root().resolve("docs/systems/" + kind + ".md")));
+            if (!page.contains(API_HEADING)) return "See docs/writing-cases.md and the cases of " + system;
+            return page.substring(page.indexOf(API_HEADING)).strip();
         }
         if (from != null && name != null) throw new UsageError("--from takes the name of the copy, and no system");
         if (from != null) return new CaseCopy(repository).write(from, Optional.ofNullable(system));

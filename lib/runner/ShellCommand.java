@@ -11,7 +11,7 @@ import kit.cli.OptionGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParseResult;
-import shell.Shell;
+import runner.shell.Shell;
 
 /** {@code casebook shell}. */
 @Command(
@@ -64,7 +64,8 @@ public final class ShellCommand extends RunnerCommand {
             return Shell.open(system, options, out);
         } catch (Relaunch e) {
             Path root = Repository.find().root();
-            List<String> again = new ArrayList<>(List.of(root.toString(), root.resolve("run_all.java").toString(), "shell"));
+            List<String> again = new ArrayList<>(
+                    List.of(root.toString(), root.resolve("run_all.java").toString(), "shell"));
             if (!system.isEmpty()) again.add(system);
             options.seed().ifPresent(seed -> again.add("--seed=" + seed));
             again.addAll(options.flagsGiven());

@@ -2,9 +2,9 @@ package runner;
 
 import compile.CaseCompiler;
 import compile.CompileError;
-import incremental.Build;
-import incremental.BuildError;
-import incremental.Builder;
+import compile.incremental.Build;
+import compile.incremental.BuildError;
+import compile.incremental.Builder;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashSet;

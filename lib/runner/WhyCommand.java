@@ -78,5 +78,4 @@ public final class WhyCommand implements Subcommand {
     private static UsageError hasNoReports(Path run) {
         return new UsageError(CommandText.path(run) + " has no reports: the run has not ended, or its case is gone");
     }
-
 }

@@ -36,8 +36,6 @@ public final class Trial {
 
     /** The steps of its schedule that have not begun. */
     List<ScheduleStep> remainingSteps() {
-        return schedule.steps().stream()
-                .skip(stepNanos.size())
-                .toList();
+        return schedule.steps().stream().skip(stepNanos.size()).toList();
     }
 }

@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
-import wire.Effects;
-import wire.Wire;
+import links.wire.Effects;
+import links.wire.Wire;
 
 /** Proxies in this JVM, a {@link Wire} each, for machines without a Toxiproxy; {@link ProxyApi} commands them. */
 public final class EmbeddedToxiproxy implements ProxyCommands, AutoCloseable {

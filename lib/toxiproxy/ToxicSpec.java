@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import eu.rekawek.toxiproxy.model.ToxicDirection;
 import java.util.Locale;
 import java.util.Map;
-import wire.Effects;
+import links.wire.Effects;
 
 /**
  * A toxic as Toxiproxy's API tells it.

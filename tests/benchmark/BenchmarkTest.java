@@ -66,7 +66,7 @@ class BenchmarkTest {
 
     @BeforeEach
     void writeBugs() {
-        write("tools/real-bugs.yaml", BUGS);
+        write("tests/tools/real-bugs.yaml", BUGS);
     }
 
     private void write(String name, String text) {
@@ -218,7 +218,7 @@ class BenchmarkTest {
         assertThat(run(2, "--minutes", "2"), stringContainsInOrder("120.0 s", "60.0 s"));
         run(0, "--only", "log", "--minutes", "2", "--results", path("long"));
         assertThat(run(2, "--report", path("long") + "," + path("runs/benchmark")), containsString("cannot mix"));
-        write("tools/real-bugs.yaml", BUGS.replace("248", "802"));
+        write("tests/tools/real-bugs.yaml", BUGS.replace("248", "802"));
         assertThat(run(2), containsString("is from the hunt [248"));
     }
 

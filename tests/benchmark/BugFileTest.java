@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class BugFileTest {
     @Test
     void theCommittedFileIsBroadAndFitsItsTime() {
-        List<Bug> bugs = BugFile.read(Repository.find().root().resolve("tools/real-bugs.yaml"));
+        List<Bug> bugs = BugFile.read(Repository.find().root().resolve("tests/tools/real-bugs.yaml"));
         List<Release> releases = bugs.stream().flatMap(Bug::releases).distinct().toList();
         assertThat(bugs.stream().filter(Bug::confirmed).count(), greaterThanOrEqualTo(25L));
         assertThat(releases.stream().map(Release::product).distinct().count(), greaterThanOrEqualTo(8L));

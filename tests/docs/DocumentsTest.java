@@ -9,9 +9,7 @@ import static org.hamcrest.Matchers.hasItem;
 import static org.hamcrest.Matchers.is;
 
 import benchmark.Benchmark;
-import commands.CrashCommand;
 import history.files.CheckCommand;
-import install.Install;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,6 +30,8 @@ import runner.NewCase;
 import runner.NewDriver;
 import runner.RunCommand;
 import runner.bisect.BisectCommand;
+import runner.commands.CrashCommand;
+import runner.install.Install;
 import suite.TestCommand;
 
 /** The documents say what is so: the example compiles, links lead somewhere, flags exist, and the rules of size hold. */

@@ -1,5 +1,9 @@
 package docs;
 
+import fault.kinds.FaultKind;
+import fault.kinds.FaultKinds;
+import fault.kinds.FaultMatrix;
+import fault.kinds.Trait;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -15,10 +19,6 @@ import kit.TestedSystem;
 import kit.TestedSystems;
 import kit.Unchecked;
 import kit.cli.SystemNames;
-import nemesis.FaultMatrix;
-import nemesis.kinds.FaultKind;
-import nemesis.kinds.FaultKinds;
-import nemesis.kinds.Trait;
 
 /** The tables of docs/ that are made from the command line's options, the ledgers and the kinds of fault. */
 public final class GeneratedTables {
@@ -93,9 +93,8 @@ public final class GeneratedTables {
     private static String ledger(Path file) {
         String target = file.getFileName().toString().replaceFirst("(\\.ledger)?\\.yaml$", "");
         var rows = Ledger.read(file, target).rows();
-        var scopes = Ledger.read(file, "").rows().stream()
-                .map(Ledger.Row::scope)
-                .toList();
+        var scopes =
+                Ledger.read(file, "").rows().stream().map(Ledger.Row::scope).toList();
         String counts = Stream.of(RowScope.Kind.values())
                 .map(kind ->
                         "" + scopes.stream().filter(it -> it.kind() == kind).count())

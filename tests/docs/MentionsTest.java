@@ -22,7 +22,7 @@ class MentionsTest {
             "(?<!\\w)(?:docs/(?:(?:contracts|reference|results|internals)/)?|contracts/)[\\w-]+\\.md";
     private static final String HEADINGS = "(?:#[\\w-]+(?:, #[\\w-]+)*)?";
     private static final List<String> FOLDERS =
-            List.of("cases", "docs", "drivers", "expected", "lib", "reference", "servers", "tests", "tools");
+            List.of("cases", "docs", "drivers", "expected", "lib", "reference", "servers", "tests");
 
     private final Repository repository = Repository.find();
 

@@ -17,12 +17,12 @@ import kit.Result;
 import kit.TestCase;
 import kit.Verdict;
 import kit.os.Sockets;
+import links.wire.Wire;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import toxiproxy.ToxiproxyServer;
-import wire.Wire;
 
 /** What a server suffers from a broken disk process or proxy is not held against it. */
 @Tag("long")

@@ -13,8 +13,8 @@ import java.net.ServerSocket;
 import java.time.Duration;
 import kit.Unchecked;
 import kit.verdict.RequestOutcome;
+import links.wire.Wire;
 import org.junit.jupiter.api.Test;
-import wire.Wire;
 
 /** A server ends while a GET waits on a kept connection. */
 class GoneServerTest {

@@ -155,8 +155,7 @@ class HuntCorpusTest {
             for (int shard = 1; shard <= 2; shard++)
                 user.run(command + "--shard " + shard + "/2 --corpus shards/" + shard, 1);
             assertThat(
-                    user.run("merge shards", 1),
-                    stringContainsInOrder("merged: 2", "### New", "orders.are-all-there"));
+                    user.run("merge shards", 1), stringContainsInOrder("merged: 2", "### New", "orders.are-all-there"));
             assertThat(user.run(command, 1), stringContainsInOrder("found before the search", ": known"));
             assertThat(user.run("merge nowhere", 2), containsString("no corpus"));
         }

@@ -16,6 +16,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import cluster.LossyDisks;
 import com.fasterxml.jackson.databind.JsonNode;
+import fault.kinds.Journal;
 import hunt.finding.SavedFinding;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -31,7 +32,6 @@ import kit.TestCase;
 import kit.Verdict;
 import kit.cli.Minutes;
 import kit.text.Json;
-import nemesis.Journal;
 import org.apache.commons.lang3.StringUtils;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -259,7 +259,8 @@ class HuntTest {
             c.check("second.holds", false, is(true));
         }));
         List<SavedFinding> saved = SavedFinding.allIn(hunt.file(""));
-        assertThat(saved.stream().map(SavedFinding::title).toList(), is(List.of("999/first.holds", "999/second.holds")));
+        assertThat(
+                saved.stream().map(SavedFinding::title).toList(), is(List.of("999/first.holds", "999/second.holds")));
         assertThat(SavedFinding.filesOf(saved.getLast().sighting().cluster(), hunt.file("")), is(not(empty())));
     }
 

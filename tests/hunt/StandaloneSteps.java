@@ -1,6 +1,7 @@
 package hunt;
 
 import deploy.Deployment;
+import fault.kinds.FaultKinds;
 import hunt.coverage.Coverage;
 import hunt.coverage.Pace;
 import hunt.execution.StepRunner;
@@ -14,7 +15,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import kit.Case;
-import nemesis.kinds.FaultKinds;
 import search.ScheduleStep;
 
 /**

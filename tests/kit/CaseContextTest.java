@@ -31,5 +31,4 @@ class CaseContextTest {
         });
         assertThat(seen, contains("inner", "none", "outer", "none"));
     }
-
 }

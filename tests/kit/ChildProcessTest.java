@@ -110,7 +110,7 @@ class ChildProcessTest {
                 with("lib", "new ProcessBuilder("),
                 containsInAnyOrder(
                         root.resolve("lib/kit/ChildProcess.java"),
-                        root.resolve("lib/incremental/JbangResolver.java"))); // it runs before the kit exists
+                        root.resolve("lib/compile/incremental/JbangResolver.java"))); // it runs before the kit exists
     }
 
     /** Turkish has another i, Arabic other digits: a JVM that people start by a script is told not to mind, and so is each case. */

@@ -3,7 +3,7 @@ package kit;
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.*;
 
-import incremental.Builder;
+import compile.incremental.Builder;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

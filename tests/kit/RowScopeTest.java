@@ -44,8 +44,7 @@ class RowScopeTest {
 
     @Test
     void anOldRowIsAboutEveryRelease() throws IOException {
-        RowScope scope =
-                Ledger.read(ledger(""), "a").rows().getFirst().scope();
+        RowScope scope = Ledger.read(ledger(""), "a").rows().getFirst().scope();
         assertThat(scope.releases().include("9.9"), is(true));
         assertThat(scope.kind(), is(RowScope.Kind.UNCLASSIFIED));
     }

@@ -27,9 +27,6 @@ import kit.TestedSystems;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import systems.log.Breakable;
-import systems.log.LinkFaults;
-import systems.log.NodeView;
 
 /** The layers and packages of docs/internals/architecture.md. */
 @Tag("long")
@@ -37,45 +34,40 @@ import systems.log.NodeView;
 class ArchitectureTest {
     /** The highest first. */
     private static final List<List<String>> LAYERS = List.of(
-            List.of("commands", "install", "jupiter"),
-            List.of("runner", "report", "shell"),
-            List.of("simulation"),
-            List.of("systems"),
-            List.of("exchange", "nemesis"),
-            List.of("hunt"),
-            List.of("workload"),
-            List.of("history", "load"),
-            List.of("nemesis.kinds"),
-            List.of("deploy", "driver"),
+            List.of("runner.commands", "runner.install", "jupiter"),
+            List.of("runner", "runner.bisect", "runner.inputs", "runner.report", "runner.shell", "runner.wrapper"),
+            List.of("simulation.."),
+            List.of("systems.."),
+            List.of("exchange.."),
+            List.of("hunt.."),
+            List.of("workload.."),
+            List.of("history..", "load.."),
+            List.of("fault.kinds"),
+            List.of("deploy..", "driver.."),
             List.of(
                     "fault",
-                    "search",
-                    "netns",
-                    "links",
-                    "toxiproxy",
-                    "wire",
+                    "fault.states",
+                    "search..",
+                    "links..",
+                    "toxiproxy..",
                     "crash",
                     "crash.cause",
                     "crash.command",
                     "crash.report",
                     "crash.search",
                     "crash.state"),
-            List.of("cluster"),
+            List.of("cluster.."),
             List.of("crash.live", "crash.record"),
-            List.of("probe"),
-            List.of("trace"),
+            List.of("probe.."),
+            List.of("trace.."),
             List.of("compile"),
-            List.of("kit", "http", "tls"),
-            List.of("incremental", "disk"));
+            List.of("kit..", "http..", "tls.."),
+            List.of("compile.incremental", "disk.."));
 
     private final JavaClasses kit = Bytecode.of(TestedSystems.kit());
 
-    /** Subpackages share the layer of their parent, except for those of these two. */
     private static String[] packages(List<List<String>> layers) {
-        return layers.stream()
-                .flatMap(List::stream)
-                .map(name -> name.equals("nemesis") || name.equals("crash") ? name : name + "..")
-                .toArray(String[]::new);
+        return layers.stream().flatMap(List::stream).toArray(String[]::new);
     }
 
     @Test
@@ -96,27 +88,21 @@ class ArchitectureTest {
                     .check(kit);
     }
 
-    /** The exceptions come from released types, which cannot move. */
+    /** The exceptions come from types that cases import, and that therefore keep their package. */
     @Test
     void packagesHaveNoCycles() {
         slices().matching("(**)")
                 .should()
                 .beFreeOfCycles()
-                // both Case and the utilities below it are released in kit
+                // both Case and the utilities below it are in kit
                 .ignoreDependency(resideInAPackage("kit.."), resideInAPackage("kit.."))
                 // Trail is an http.Listener
                 .ignoreDependency(
                         resideInAPackage("kit.."),
                         belongToAnyOf(Listener.class, Reply.class, Tamper.class, NoAnswer.class, Percent.class))
-                // ElectingCluster is a Breakable
-                .ignoreDependency(
-                        resideInAPackage("systems.quorum"),
-                        belongToAnyOf(Breakable.class, LinkFaults.class, NodeView.class))
-                // the entry points Hunt and Round are released in one package with Target, which their parts use
-                .ignoreDependency(
-                        nameMatching("hunt\\.(Hunt|Replay|Round|WorkloadRound)"),
-                        resideInAPackage("hunt.."))
-                // a kind registers its released builder, which is in the package above
+                // the entry points Hunt and Round are in one package with Target, which their parts use
+                .ignoreDependency(nameMatching("hunt\\.(Hunt|Replay|Round|WorkloadRound)"), resideInAPackage("hunt.."))
+                // a kind registers its builder, which is in the package above
                 .ignoreDependency(nameMatching("systems\\..*\\.ThisSystem"), alwaysTrue())
                 .check(kit);
     }

@@ -14,7 +14,7 @@ import suite.Changes;
 final class SourceFiles {
     static final Path ROOT = Repository.find().root();
     private static final List<String> FOLDERS =
-            List.of("lib", "tests", "reference", "cases", "servers", "drivers", "tools", "docs/discoveries");
+            List.of("lib", "tests", "reference", "cases", "servers", "drivers", "docs/discoveries");
 
     private SourceFiles() {}
 
@@ -36,7 +36,7 @@ final class SourceFiles {
     static List<Path> toCheck() throws IOException {
         Changes changes = Changes.ofCheckout();
         boolean newRules = changes.touch(
-                "tests/lint/ErrorProne.java", "tests/lint/older-files.txt", "tools/format.java", "run_tests.java");
+                "tests/lint/ErrorProne.java", "tests/lint/older-files.txt", ".ci/format.java", "run_tests.java");
         return linted().stream()
                 .filter(file -> newRules || changes.touch(file.toString()))
                 .toList();

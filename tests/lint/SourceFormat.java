@@ -9,7 +9,7 @@ import java.util.Map;
 import kit.ChildProcess;
 import kit.Repository;
 
-/** Runs {@code tools/format.java}. */
+/** Runs {@code .ci/format.java}. */
 public final class SourceFormat {
 
     private SourceFormat() {}
@@ -23,7 +23,7 @@ public final class SourceFormat {
     static List<String> run(List<Path> files, boolean write) {
         if (files.isEmpty()) return List.of();
         List<String> command = new ArrayList<>(
-                Script.of("tools/format.java", Repository.find(), Map.of()).command());
+                Script.of(".ci/format.java", Repository.find(), Map.of()).command());
         command.add(write ? "--write" : "--check");
         files.forEach(file -> command.add(file.toString()));
         return ChildProcess.output(ChildProcess.of(command).directory(SourceFiles.ROOT.toFile()), Map.of())

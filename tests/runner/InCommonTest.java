@@ -72,7 +72,9 @@ class InCommonTest {
         Path folder = Files.createDirectories(temp.resolve(name));
         Files.writeString(folder.resolve("leaders.txt"), "5 1 no - -\n800 1 yes 1 1\n800 2 yes 1 1\n9500 2 yes 2 2\n");
         // the symptom is stored as earlier releases did
-        Files.write(folder.resolve("details.json"), Json.indented(Map.of("cutShort", false, "symptoms", Map.of(id, List.of(symptom)))));
+        Files.write(
+                folder.resolve("details.json"),
+                Json.indented(Map.of("cutShort", false, "symptoms", Map.of(id, List.of(symptom)))));
         result.write(folder.resolve("result.json"));
         var turn = new Turn(new CaseFile(Path.of(name + ".java"), Optional.empty(), Optional.empty()), 1);
         return new CaseOutcome(turn, Result.read(folder.resolve("result.json")), folder, "", List.of(), null);

@@ -10,7 +10,8 @@ public final class NewDriverProcess {
 
     /** Returns the exit code. */
     public static int write(Path file, String... flags) {
-        return Commands.execute(Commands.parser(new NewDriver()), 
+        return Commands.execute(
+                Commands.parser(new NewDriver()),
                 Stream.concat(Stream.of(flags), Stream.of(file.toString())).toArray(String[]::new),
                 System.out,
                 System.err);

@@ -43,7 +43,9 @@ class ResultSymptomsTest {
             c.check("read.is-new", "old", is("new"));
         });
         assertThat(
-                result.checks().getFirst().failures().stream().map(Result.Failure::symptom).toList(),
+                result.checks().getFirst().failures().stream()
+                        .map(Result.Failure::symptom)
+                        .toList(),
                 contains(Symptom.NONE.onNode("n2"), Symptom.NONE, Symptom.NONE));
     }
 }

@@ -1,7 +1,6 @@
 package runner;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import commands.CasebookCommand;
 import java.io.BufferedReader;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -12,6 +11,7 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import kit.Surroundings;
 import kit.cleanup.CommandEnd;
+import runner.commands.CasebookCommand;
 
 /** Runs run_all again and again, as lines of its standard input ask, each time as a process of its own would; see {@link Premises}. */
 final class RunAllAgain {

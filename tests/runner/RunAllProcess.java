@@ -4,5 +4,5 @@ package runner;
 final class RunAllProcess {
     private RunAllProcess() {}
 
-    public static void main(String[] args) { commands.CasebookCommand.main(args); }
+    public static void main(String[] args) { runner.commands.CasebookCommand.main(args); }
 }

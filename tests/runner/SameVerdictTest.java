@@ -105,9 +105,10 @@ class SameVerdictTest {
         List<String> files = writeCases();
         try {
             for (String file : files) assertPasses("yes", Stream.of(file));
-                assertPasses(
-                        "yes",
-                        Stream.concat(Stream.of(ROOT + "/run_all.java", "--jobs=1", "--min=" + files.size()), files.stream()));
+            assertPasses(
+                    "yes",
+                    Stream.concat(
+                            Stream.of(ROOT + "/run_all.java", "--jobs=1", "--min=" + files.size()), files.stream()));
         } finally {
             assertPasses("no", Stream.of(files.getFirst()));
         }

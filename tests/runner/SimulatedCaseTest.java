@@ -55,9 +55,7 @@ class SimulatedCaseTest {
 
             Files.writeString(server, "good");
             var fixed = repository.run(replayArguments(saved.toString(), "--scheduler-seeds", "2"));
-            assertThat(
-                    fixed.output(),
-                    stringContainsInOrder("not exact", server.toString(), "0 of 2 attempts failed"));
+            assertThat(fixed.output(), stringContainsInOrder("not exact", server.toString(), "0 of 2 attempts failed"));
             assertThat(fixed.exitCode(), is(0));
 
             Path failedByChance = repository.caseFolder(NAME).toRealPath().resolve("simulation.json");

@@ -44,7 +44,13 @@ public sealed class UserFolder permits WarmUserFolder {
 
     public void newDriver(String file, String... flags) {
         var quiet = new PrintStream(OutputStream.nullOutputStream());
-        assertThat(Commands.execute(Commands.parser(new NewDriver()), ArrayUtils.add(flags, path.resolve(file).toString()), quiet, System.err), is(0));
+        assertThat(
+                Commands.execute(
+                        Commands.parser(new NewDriver()),
+                        ArrayUtils.add(flags, path.resolve(file).toString()),
+                        quiet,
+                        System.err),
+                is(0));
     }
 
     /** The runner with these arguments. */

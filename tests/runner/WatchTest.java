@@ -114,9 +114,9 @@ class WatchTest {
         awaitRound();
         assertThat(lastRound(), containsString("[001] PASS"));
 
-        Files.writeString(repository.root.resolve("lib/report/report.css"), "");
+        Files.writeString(repository.root.resolve("lib/runner/report/report.css"), "");
         awaitRound();
-        assertThat(lastRound(), containsString("lib/report/report.css saved\nlib/ compiled in "));
+        assertThat(lastRound(), containsString("lib/runner/report/report.css saved\nlib/ compiled in "));
     }
 
     /** The program of the driver is that of --binary. */

@@ -39,7 +39,7 @@ class WrapperKitTest {
     @BeforeEach
     void kitAndScript() throws Exception {
         checkout = WrapperCheckout.apart(root.toRealPath());
-        WrapperCheckout.copy("lib/incremental", root);
+        WrapperCheckout.copy("lib/compile/incremental", root);
         checkout.write(
                 "lib/Casebook.java",
                 WrapperCheckout.QUICK_COMPILER

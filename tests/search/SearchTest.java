@@ -35,8 +35,7 @@ class SearchTest {
                         .run(
                                 "run",
                                 new Trial("run", BOTH),
-                                trial -> body.accept(
-                                        c, trial.schedule().steps())));
+                                trial -> body.accept(c, trial.schedule().steps())));
     }
 
     private List<ScheduleStep> stored(String name) {

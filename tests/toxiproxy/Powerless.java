@@ -3,8 +3,8 @@ package toxiproxy;
 import http.Http;
 import http.Listener;
 import java.time.Duration;
-import wire.Effects;
-import wire.Wire;
+import links.wire.Effects;
+import links.wire.Wire;
 
 /** Takes the effect from toxics and leaves them where they are: a fault that is only told, and does nothing. */
 public final class Powerless {

@@ -18,9 +18,9 @@ import java.util.stream.Stream;
 import kit.Result;
 import kit.TestCase;
 import kit.Verdict;
+import links.wire.Wire;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import wire.Wire;
 
 /** Which Toxiproxy a case gets, and that it says so. */
 class ToxiproxyServerTest {

@@ -37,7 +37,7 @@ import kit.Observation;
 import kit.SetupError;
 import kit.Skipped;
 import kit.UsageError;
-import netns.Fabric;
+import links.netns.Fabric;
 import org.apache.commons.lang3.StringUtils;
 import probe.Probes;
 import search.Choices;

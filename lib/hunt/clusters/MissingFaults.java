@@ -1,5 +1,6 @@
 package hunt.clusters;
 
+import fault.kinds.Trait;
 import hunt.Target;
 import hunt.steps.DiskSetting;
 import hunt.steps.Repertoire;
@@ -7,7 +8,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import kit.Case;
-import nemesis.kinds.Trait;
 
 /** A hunt cannot pass without the faults that its server claims to survive, if only the machine stands in their way. */
 final class MissingFaults {

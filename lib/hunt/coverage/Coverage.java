@@ -1,6 +1,7 @@
 package hunt.coverage;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import fault.kinds.Trait;
 import hunt.Target;
 import hunt.steps.FaultTraits;
 import hunt.steps.Repertoire;
@@ -18,7 +19,6 @@ import java.util.stream.Collectors;
 import kit.UsageError;
 import kit.text.Json;
 import kit.verdict.PassRule;
-import nemesis.kinds.Trait;
 import probe.FunctionCoverage;
 import search.Choices;
 

@@ -1,13 +1,13 @@
 package hunt.coverage;
 
+import fault.kinds.FaultKind;
+import fault.kinds.Trait;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
-import nemesis.kinds.FaultKind;
-import nemesis.kinds.Trait;
 
 /** The measured failover time, from which the waits of a hunt are drawn. */
 public final class Pace {

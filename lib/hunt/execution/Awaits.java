@@ -1,6 +1,8 @@
 package hunt.execution;
 
 import fault.BreakableNode;
+import fault.kinds.FaultKind;
+import fault.kinds.Trait;
 import hunt.coverage.Pace;
 import hunt.coverage.Requests;
 import hunt.steps.FaultTraits;
@@ -9,8 +11,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import kit.WaitObserver;
-import nemesis.kinds.FaultKind;
-import nemesis.kinds.Trait;
 import search.ScheduleStep;
 
 /** The steps that wait for an event. None fails when its time is over. They also measure the failover time. */

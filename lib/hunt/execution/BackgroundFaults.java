@@ -1,6 +1,9 @@
 package hunt.execution;
 
 import deploy.Deployment;
+import fault.kinds.FaultHandle;
+import fault.kinds.FaultKind;
+import fault.kinds.Trait;
 import hunt.coverage.Coverage;
 import hunt.finding.StoryEvent;
 import hunt.steps.TakenStep;
@@ -11,9 +14,6 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import kit.Case;
-import nemesis.kinds.FaultHandle;
-import nemesis.kinds.FaultKind;
-import nemesis.kinds.Trait;
 import search.ScheduleStep;
 
 /**

@@ -2,6 +2,8 @@ package hunt.execution;
 
 import cluster.Node;
 import deploy.Deployment;
+import fault.kinds.FaultKind;
+import fault.kinds.Trait;
 import hunt.ActionNames;
 import hunt.Target;
 import hunt.coverage.Coverage;
@@ -13,8 +15,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import kit.Case;
-import nemesis.kinds.FaultKind;
-import nemesis.kinds.Trait;
 import workload.LeanClients;
 import workload.LoadShape;
 

@@ -6,6 +6,8 @@ import cluster.Wait.Seen;
 import deploy.Deployment;
 import driver.FaultModel;
 import fault.BreakableNode;
+import fault.kinds.FaultKind;
+import fault.kinds.Trait;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -14,8 +16,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import kit.Patience;
-import nemesis.kinds.FaultKind;
-import nemesis.kinds.Trait;
 
 /** Keeps the faults of one cluster within {@link FaultModel#atMostDown}. */
 final class DownLimit {

@@ -1,5 +1,6 @@
 package hunt.execution;
 
+import fault.kinds.SimulatedKind;
 import hunt.finding.StoryEvent;
 import hunt.steps.TakenStep;
 import hunt.steps.Trigger;
@@ -14,7 +15,6 @@ import java.util.stream.Collectors;
 import kit.Case;
 import kit.simulated.NodeEvent;
 import kit.simulated.Simulator;
-import nemesis.kinds.SimulatedKind;
 import org.apache.commons.lang3.StringUtils;
 import search.Choices;
 

@@ -1,10 +1,10 @@
 package hunt.execution;
 
+import fault.kinds.FaultKind;
+import fault.kinds.Trait;
 import hunt.steps.FaultTraits;
 import java.util.List;
 import java.util.Set;
-import nemesis.kinds.FaultKind;
-import nemesis.kinds.Trait;
 
 /** A fault that has hit the server, with the states just before it struck and just before it was undone. */
 public record Hit(FaultKind kind, List<Integer> nodes, ClusterState before, ClusterState after) {

@@ -2,6 +2,9 @@ package hunt.execution;
 
 import deploy.Deployment;
 import fault.MissedFaults;
+import fault.kinds.FaultHandle;
+import fault.kinds.FaultKind;
+import fault.kinds.Trait;
 import hunt.coverage.Coverage;
 import hunt.finding.StoryEvent;
 import hunt.steps.Role;
@@ -24,9 +27,6 @@ import java.util.stream.Stream;
 import kit.Case;
 import kit.Skipped;
 import kit.Together;
-import nemesis.kinds.FaultHandle;
-import nemesis.kinds.FaultKind;
-import nemesis.kinds.Trait;
 import search.ScheduleStep;
 
 /** The faults that a hunt has active on one cluster. A fault that does nothing where it stands is left out. */

@@ -1,11 +1,11 @@
 package hunt.execution;
 
 import deploy.Deployment;
+import fault.kinds.SimulatedKind;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import kit.simulated.Simulator;
-import nemesis.kinds.SimulatedKind;
 import search.Choices;
 
 /** The delay between simulated nodes during the steps of a round. With it, faults meet messages that are under way. */

@@ -2,6 +2,7 @@ package hunt.execution;
 
 import cluster.Wait;
 import cluster.Wait.Seen;
+import fault.kinds.Trait;
 import hunt.Target;
 import hunt.coverage.Requests;
 import java.time.Duration;
@@ -11,7 +12,6 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicLong;
 import kit.Case;
 import kit.SetupError;
-import nemesis.kinds.Trait;
 
 /**
  * Checks that a cluster makes progress without a restart (docs/reference/liveness.md). An expectation does nothing

@@ -1,5 +1,7 @@
 package hunt.execution;
 
+import fault.kinds.FaultKind;
+import fault.kinds.Trait;
 import hunt.steps.Role;
 import java.time.Duration;
 import java.util.Collection;
@@ -8,8 +10,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
-import nemesis.kinds.FaultKind;
-import nemesis.kinds.Trait;
 import search.Dice;
 import workload.LeanClients;
 import workload.LeanClients.Mode;

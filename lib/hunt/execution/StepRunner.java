@@ -3,6 +3,10 @@ package hunt.execution;
 import cluster.FaultLeaks;
 import deploy.Deployment;
 import fault.BreakableNode;
+import fault.kinds.FaultKind;
+import fault.kinds.FaultKinds;
+import fault.kinds.FaultSyntax;
+import fault.kinds.Trait;
 import hunt.AdminAction;
 import hunt.Target;
 import hunt.coverage.Coverage;
@@ -25,10 +29,6 @@ import kit.Case;
 import kit.Inconclusive;
 import kit.NoWitness;
 import kit.SetupError;
-import nemesis.kinds.FaultKind;
-import nemesis.kinds.FaultKinds;
-import nemesis.kinds.FaultSyntax;
-import nemesis.kinds.Trait;
 import search.ScheduleStep;
 
 /** Interprets steps on one cluster. It waits for recovery only where a step says so, and at the end of a round. */

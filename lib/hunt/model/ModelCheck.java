@@ -32,7 +32,7 @@ public final class ModelCheck {
                 .filter(it -> name.equals(String.valueOf(model.part(it.action()))))
                 .toList());
         Judgement judgement = judge.apply(invocations);
-        if (judgement instanceof Judgement.Legal(int objects, int operations, _)) {
+        if (judgement instanceof Judgement.Legal(int objects, int operations, var _)) {
             round.checked("operations against the model", operations);
             round.checked("objects against the model", objects);
         }

@@ -1,11 +1,11 @@
 package hunt.planning;
 
+import fault.kinds.PreemptKind;
+import fault.kinds.Trait;
 import hunt.steps.FaultTraits;
 import hunt.steps.Role;
 import hunt.steps.Trigger;
 import kit.simulated.NodeEvent;
-import nemesis.kinds.PreemptKind;
-import nemesis.kinds.Trait;
 import search.Dice;
 
 /** Adds the triggers and the faults on threads that the {@link Style} of a simulated round asks for. */

@@ -24,7 +24,11 @@ public record ClusterReplayer(Case c, Clusters clusters, StateReplays states, Co
         implements CorpusReplays.Replayer {
     @Override
     public Rate replay(
-            KeptFinding finding, Script script, int attempts, Predicate<List<Finding>> cameAgain, BooleanSupplier isOver) {
+            KeptFinding finding,
+            Script script,
+            int attempts,
+            Predicate<List<Finding>> cameAgain,
+            BooleanSupplier isOver) {
         if (!StateScript.matches(script)) return replayRounds(finding, script, attempts, cameAgain, isOver);
         int passes = 0;
         do {
@@ -37,7 +41,11 @@ public record ClusterReplayer(Case c, Clusters clusters, StateReplays states, Co
     }
 
     private Rate replayRounds(
-            KeptFinding finding, Script script, int attempts, Predicate<List<Finding>> cameAgain, BooleanSupplier isOver) {
+            KeptFinding finding,
+            Script script,
+            int attempts,
+            Predicate<List<Finding>> cameAgain,
+            BooleanSupplier isOver) {
         var faults = new ReplayedFaults(script);
         Coverage own = Coverage.ofShrinking(coverage.pace);
         int perAttempt = script.repetition().clusters();

@@ -3,10 +3,10 @@ package hunt.planning;
 import hunt.corpus.HuntMemory;
 import hunt.corpus.KeptFinding;
 import hunt.finding.Rate;
+import hunt.finding.Recurrence;
 import hunt.finding.Recurrence.Attempts;
 import hunt.finding.Recurrence.Decision;
 import hunt.finding.Recurrence.Outcome;
-import hunt.finding.Recurrence;
 import hunt.finding.Signature;
 import hunt.steps.DiskSetting;
 import hunt.steps.Repertoire;
@@ -40,7 +40,12 @@ public record CorpusReplays(Case c, HuntMemory memory, Replayer replayer) {
          * Returns the attempts that it made, up to the first that shows the finding. Throws {@link Skipped} if they say
          * nothing. The predicate gets the findings of each.
          */
-        Rate replay(KeptFinding finding, Script script, int attempts, Predicate<List<Finding>> cameAgain, BooleanSupplier isOver);
+        Rate replay(
+                KeptFinding finding,
+                Script script,
+                int attempts,
+                Predicate<List<Finding>> cameAgain,
+                BooleanSupplier isOver);
     }
 
     /** Begins no attempt once the supplier says so, except for the first. */
@@ -103,13 +108,15 @@ public record CorpusReplays(Case c, HuntMemory memory, Replayer replayer) {
         String phase = StateScript.matches(script) ? Repertoire.CRASH_STATES : Repertoire.LIVE_CRASHES;
         if (!Repertoire.includesPhase(c.options().hunt().faults(), phase))
             throw new Skipped("this hunt has no " + phase);
-        Recurrence recurrence = Recurrence.of(finding.rate()).accepting(c.options().log().runs());
+        Recurrence recurrence =
+                Recurrence.of(finding.rate()).accepting(c.options().log().runs());
         List<Finding> sightings = new ArrayList<>();
         Predicate<List<Finding>> cameAgain = found -> sightings.addAll(sightingsOf(finding, found));
         Rate seen = replayer.replay(finding, script, attemptsFor(finding, recurrence), cameAgain, isOver);
         long now = System.currentTimeMillis();
         if (seen.failures() > 0) {
-            memory.keep(finding.recurred(seen.attempts(), now).listed(sightings.stream().allMatch(Finding::known)));
+            memory.keep(finding.recurred(seen.attempts(), now)
+                    .listed(sightings.stream().allMatch(Finding::known)));
             return;
         }
         Decision decision = recurrence.afterPasses(finding.passes() + seen.attempts(), "--runs");

@@ -1,12 +1,12 @@
 package hunt.planning;
 
 import deploy.Deployment;
+import fault.kinds.FaultKind;
+import fault.kinds.FaultKinds;
+import fault.kinds.FaultSyntax;
+import fault.kinds.Trait;
 import java.util.ArrayList;
 import java.util.List;
-import nemesis.kinds.FaultKind;
-import nemesis.kinds.FaultKinds;
-import nemesis.kinds.FaultSyntax;
-import nemesis.kinds.Trait;
 import probe.NodeProbe;
 import search.Dice;
 import search.ScheduleStep;

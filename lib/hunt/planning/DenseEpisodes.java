@@ -1,5 +1,6 @@
 package hunt.planning;
 
+import fault.kinds.Trait;
 import hunt.ActionNames;
 import hunt.steps.FaultTraits;
 import hunt.steps.Role;
@@ -7,7 +8,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import kit.simulated.NodeEvent;
-import nemesis.kinds.Trait;
 import search.Dice;
 
 /** The episodes that need the rate or the precision of a simulation: many short faults, with few waits. */

@@ -1,13 +1,13 @@
 package hunt.planning;
 
+import fault.kinds.FaultKind;
+import fault.kinds.Trait;
 import hunt.ActionNames;
 import hunt.steps.FaultTraits;
 import hunt.steps.Role;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
-import nemesis.kinds.FaultKind;
-import nemesis.kinds.Trait;
 import org.apache.commons.lang3.StringUtils;
 import search.Dice;
 import search.ScheduleStep;

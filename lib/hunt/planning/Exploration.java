@@ -1,5 +1,6 @@
 package hunt.planning;
 
+import fault.kinds.Trait;
 import hunt.clusters.ClusterRun;
 import hunt.clusters.Clusters;
 import hunt.clusters.HuntedCluster;
@@ -15,7 +16,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import kit.Case;
-import nemesis.kinds.Trait;
 import search.Choices;
 import search.Dice;
 import search.ScheduleStep;

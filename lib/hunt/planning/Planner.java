@@ -1,5 +1,6 @@
 package hunt.planning;
 
+import fault.kinds.Trait;
 import hunt.clusters.HuntedCluster;
 import hunt.execution.RoundPlan;
 import hunt.steps.FaultTraits;
@@ -9,7 +10,6 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import kit.Case;
-import nemesis.kinds.Trait;
 import search.Dice;
 import search.ScheduleStep;
 

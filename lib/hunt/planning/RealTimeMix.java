@@ -1,5 +1,7 @@
 package hunt.planning;
 
+import fault.kinds.FaultKinds;
+import fault.kinds.Trait;
 import hunt.planning.Situation.Family;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -12,8 +14,6 @@ import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import nemesis.kinds.FaultKinds;
-import nemesis.kinds.Trait;
 import search.Dice;
 
 /**

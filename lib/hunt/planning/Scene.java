@@ -1,13 +1,13 @@
 package hunt.planning;
 
+import fault.kinds.FaultKind;
+import fault.kinds.Trait;
 import hunt.Target;
 import hunt.coverage.Pace;
 import hunt.execution.ClusterControl;
 import hunt.steps.FaultTraits;
 import java.util.List;
 import java.util.function.Predicate;
-import nemesis.kinds.FaultKind;
-import nemesis.kinds.Trait;
 
 /**
  * The cluster and the faults that the episodes of a round can use.

@@ -1,5 +1,7 @@
 package hunt.planning;
 
+import fault.kinds.FaultKinds;
+import fault.kinds.Trait;
 import hunt.planning.Situation.Family;
 import hunt.steps.FaultTraits;
 import java.util.ArrayList;
@@ -9,8 +11,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import nemesis.kinds.FaultKinds;
-import nemesis.kinds.Trait;
 import search.Dice;
 
 /** The mix of one simulated run. Each round has its own subset of the faults and aims, and its own tempo. */

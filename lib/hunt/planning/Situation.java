@@ -1,5 +1,7 @@
 package hunt.planning;
 
+import fault.kinds.FaultKind;
+import fault.kinds.Trait;
 import hunt.ActionNames;
 import hunt.execution.Hit;
 import hunt.execution.Trace;
@@ -10,8 +12,6 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import nemesis.kinds.FaultKind;
-import nemesis.kinds.Trait;
 import search.Choices;
 import search.Dice;
 import search.ScheduleStep;

@@ -1,16 +1,16 @@
 package hunt.planning;
 
 import deploy.Deployment;
+import fault.kinds.FaultKind;
+import fault.kinds.FaultKinds;
+import fault.kinds.FaultSyntax;
+import fault.kinds.Trait;
 import hunt.steps.FaultTraits;
 import hunt.steps.Role;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import nemesis.kinds.FaultKind;
-import nemesis.kinds.FaultKinds;
-import nemesis.kinds.FaultSyntax;
-import nemesis.kinds.Trait;
 import probe.NodeProbe;
 import search.Dice;
 import search.ScheduleStep;
@@ -128,8 +128,7 @@ public final class StepWriter {
 
     private String aim(Role role, List<Integer> nodes) {
         boolean meaningful = scene.target().hasLeader() || role == Role.ALL || role == Role.SAME;
-        return String.valueOf(
-                meaningful ? role : dice.oneOf(nodes));
+        return String.valueOf(meaningful ? role : dice.oneOf(nodes));
     }
 
     /** In percent of the failover time. Most waits are short, since bugs show at changes and not in between. */

@@ -1,5 +1,6 @@
 package hunt.planning;
 
+import fault.kinds.Trait;
 import hunt.ActionNames;
 import hunt.steps.FaultTraits;
 import java.util.ArrayList;
@@ -7,7 +8,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import nemesis.kinds.Trait;
 import search.Dice;
 
 /** Draws the kinds of fault of rounds and episodes. With all kinds at once, each would undo the state that another needs. */

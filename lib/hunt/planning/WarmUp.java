@@ -1,5 +1,6 @@
 package hunt.planning;
 
+import fault.kinds.Trait;
 import hunt.clusters.HuntedCluster;
 import hunt.execution.RoundPlan;
 import hunt.planning.SimulatedMix.StartCost;
@@ -8,7 +9,6 @@ import hunt.steps.Role;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
-import nemesis.kinds.Trait;
 import probe.NodeProbe;
 import search.ScheduleStep;
 

@@ -1,5 +1,6 @@
 package hunt.shrinking;
 
+import fault.kinds.PreemptKind;
 import hunt.steps.Expectation;
 import hunt.steps.OptionalSteps;
 import hunt.steps.Script;
@@ -10,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
-import nemesis.kinds.PreemptKind;
 import search.ScheduleStep;
 
 /** Short scripts for a fresh cluster, from the steps around a moment of a long one. */

@@ -15,7 +15,7 @@ import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import search.Choices;
 
-/** Shrinks, measures and explains the finding of a simulated run (docs/reference/simulated-hunts.md). */
+/** Shrinks, measures and explains the finding of a simulated run (docs/reference/simulated-runs.md#simulated-hunts). */
 public final class RunShrinker {
     private static final int FEW_FAULTS = 5;
     private static final int FIRST_SEEDS = 2;

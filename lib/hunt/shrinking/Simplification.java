@@ -1,6 +1,10 @@
 package hunt.shrinking;
 
 import com.google.common.collect.Maps;
+import fault.kinds.FaultKind;
+import fault.kinds.FaultKinds;
+import fault.kinds.PreemptKind;
+import fault.kinds.Trait;
 import hunt.clusters.Occurrence;
 import hunt.steps.FaultTraits;
 import hunt.steps.OptionalSteps;
@@ -18,10 +22,6 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import nemesis.kinds.FaultKind;
-import nemesis.kinds.FaultKinds;
-import nemesis.kinds.PreemptKind;
-import nemesis.kinds.Trait;
 import org.apache.commons.lang3.StringUtils;
 import org.apache.commons.lang3.math.NumberUtils;
 import search.ScheduleStep;

@@ -1,5 +1,7 @@
 package hunt.shrinking;
 
+import fault.kinds.FaultKinds;
+import fault.kinds.Trait;
 import hunt.clusters.Occurrence;
 import hunt.steps.Expectation;
 import hunt.steps.FaultTraits;
@@ -9,8 +11,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import nemesis.kinds.FaultKinds;
-import nemesis.kinds.Trait;
 import probe.NodeProbe;
 import search.ScheduleStep;
 

@@ -1,9 +1,9 @@
 package hunt.signals;
 
+import fault.kinds.FaultKind;
+import fault.kinds.Trait;
 import java.util.regex.Pattern;
 import kit.Counterexample;
-import nemesis.kinds.FaultKind;
-import nemesis.kinds.Trait;
 
 /** The kinds of crash that a disk fault explains. */
 public enum DiskExcuse {

@@ -2,6 +2,8 @@ package hunt.steps;
 
 import cluster.DiskMode;
 import disk.Rules;
+import fault.kinds.FaultKinds;
+import fault.kinds.Trait;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -9,8 +11,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import kit.Case;
-import nemesis.kinds.FaultKinds;
-import nemesis.kinds.Trait;
 import search.Choices;
 import trace.Tracer;
 

@@ -1,10 +1,10 @@
 package hunt.steps;
 
+import fault.kinds.FaultKind;
+import fault.kinds.FaultKinds;
+import fault.kinds.FaultSyntax;
+import fault.kinds.Trait;
 import java.util.function.Predicate;
-import nemesis.kinds.FaultKind;
-import nemesis.kinds.FaultKinds;
-import nemesis.kinds.FaultSyntax;
-import nemesis.kinds.Trait;
 import search.ScheduleStep;
 
 /** The classes of fault that situations ask for. */

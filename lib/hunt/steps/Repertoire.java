@@ -2,6 +2,10 @@ package hunt.steps;
 
 import deploy.Deployment;
 import driver.FaultModel;
+import fault.kinds.FaultDraws;
+import fault.kinds.FaultKind;
+import fault.kinds.FaultKinds;
+import fault.kinds.Trait;
 import hunt.ActionNames;
 import hunt.Target;
 import hunt.UnavailableAction;
@@ -16,10 +20,6 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import kit.Skipped;
 import kit.simulated.Simulator;
-import nemesis.kinds.FaultDraws;
-import nemesis.kinds.FaultKind;
-import nemesis.kinds.FaultKinds;
-import nemesis.kinds.Trait;
 
 /**
  * The faults and actions that a hunt may draw for one cluster.

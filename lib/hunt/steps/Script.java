@@ -1,12 +1,12 @@
 package hunt.steps;
 
+import fault.kinds.FaultKinds;
+import fault.kinds.PreemptKind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import kit.UsageError;
-import nemesis.kinds.FaultKinds;
-import nemesis.kinds.PreemptKind;
 import search.ScheduleStep;
 
 /**

@@ -1,5 +1,10 @@
 package hunt.steps;
 
+import fault.kinds.FaultDraws;
+import fault.kinds.FaultKind;
+import fault.kinds.FaultKinds;
+import fault.kinds.SimulatedKind;
+import fault.kinds.Trait;
 import hunt.Target;
 import java.util.ArrayList;
 import java.util.List;
@@ -9,11 +14,6 @@ import java.util.stream.Collectors;
 import kit.Skipped;
 import kit.UsageError;
 import kit.simulated.Simulator;
-import nemesis.kinds.FaultDraws;
-import nemesis.kinds.FaultKind;
-import nemesis.kinds.FaultKinds;
-import nemesis.kinds.SimulatedKind;
-import nemesis.kinds.Trait;
 import search.ScheduleStep;
 
 /** Rejects handwritten steps that make no sense, before anything is broken. */

@@ -1,13 +1,13 @@
 package hunt.steps;
 
+import fault.kinds.FaultHandle;
+import fault.kinds.FaultKinds;
+import fault.kinds.FaultSyntax;
+import fault.kinds.Trait;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import kit.Skipped;
-import nemesis.kinds.FaultHandle;
-import nemesis.kinds.FaultKinds;
-import nemesis.kinds.FaultSyntax;
-import nemesis.kinds.Trait;
 import search.ScheduleStep;
 
 /** A step of a round, and whether it hit the server. A step on several nodes has hit if it hit one of them. */

@@ -22,7 +22,9 @@ public enum OptionGroup {
     TARGET("Target", "target driver binary old-binary build-if-missing nodes max-nodes"),
     DEPLOYMENT("Deployment", "at on yes network toxiproxy-bin"),
     SIMULATION("Simulation", "simulate pass-env pcap file-ops stop-at scheduler-seeds"),
-    SEARCH("Hunts, random runs", "minutes rounds faults choose keep-going no-probes seed runs schedule shrink-minutes moment"),
+    SEARCH(
+            "Hunts, random runs",
+            "minutes rounds faults choose keep-going no-probes seed runs schedule shrink-minutes moment"),
     STEERING("Steering and corpus", "blind corpus no-corpus"),
     LOAD("Load", "rate duration slo find-max resources size concurrency warmup max-error-rate json"),
     OBJECT_STORE(

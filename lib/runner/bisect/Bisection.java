@@ -2,8 +2,8 @@ package runner.bisect;
 
 import com.google.common.math.IntMath;
 import hunt.finding.Rate;
-import hunt.finding.Recurrence.Attempts;
 import hunt.finding.Recurrence;
+import hunt.finding.Recurrence.Attempts;
 import java.io.PrintStream;
 import java.math.RoundingMode;
 import java.util.List;

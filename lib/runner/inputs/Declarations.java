@@ -1,6 +1,6 @@
 package runner.inputs;
 
-import incremental.ScriptSources;
+import compile.incremental.ScriptSources;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,11 +1,11 @@
 # Builds a script, and saves the command line that starts it. Sourced by start.sh.
-# The kit and its tests are compiled by lib/incremental, into a cache that all checkouts of this user share.
+# The kit and its tests are compiled by lib/compile/incremental, into a cache that all checkouts of this user share.
 
 compile_builder() { # JAR, which appears atomically
   local classes=$1.$$ code
   mkdir -p "$classes" &&
     build_tool "$JAVA_HOME/bin/javac" -J-XX:TieredStopAtLevel=1 -J-XX:+UseSerialGC -g -parameters -proc:none \
-      -cp "$classes" -d "$classes" "$root"/lib/incremental/*.java &&
+      -cp "$classes" -d "$classes" "$root"/lib/compile/incremental/*.java &&
     build_tool "$JAVA_HOME/bin/jar" cfM "$classes.jar" -C "$classes" . &&
     { [ -s "$1" ] || mv "$classes.jar" "$1"; }
   code=$?
@@ -13,9 +13,9 @@ compile_builder() { # JAR, which appears atomically
   return $code
 }
 
-build_incrementally() { # SCRIPT [DEPENDENT]; prints the class path. See incremental.BuildCommand.
+build_incrementally() { # SCRIPT [DEPENDENT]; prints the class path. See compile.incremental.BuildCommand.
   local digest builder archive code
-  digest=$(cat "$JAVA_HOME/release" "$root"/lib/incremental/*.java | cksum)
+  digest=$(cat "$JAVA_HOME/release" "$root"/lib/compile/incremental/*.java | cksum)
   builder=$builds_dir/builder-${digest// /-}.jar
   [ -s "$builder" ] || compile_builder "$builder" >&2 || return
   archive=-XX:SharedArchiveFile=$builder.jsa # of javac's classes; the first build writes it, if the JDK has a base for it
@@ -24,7 +24,7 @@ build_incrementally() { # SCRIPT [DEPENDENT]; prints the class path. See increme
   fi
   build_tool "$JAVA_HOME/bin/java" -XX:TieredStopAtLevel=1 -XX:+UseParallelGC -Xms600m -XX:-UsePerfData -Xlog:disable \
     -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Duser.language=en -Duser.country=US \
-    "$archive" -cp "$builder" incremental.BuildCommand "$self" "$builds_dir" "$@" </dev/null
+    "$archive" -cp "$builder" compile.incremental.BuildCommand "$self" "$builds_dir" "$@" </dev/null
   code=$?
   if [ -f "$builder.$$.jsa" ]; then
     if [ $code -eq 0 ]; then mv -f "$builder.$$.jsa" "$builder.jsa"; else rm -f "$builder.$$.jsa"; fi

@@ -79,7 +79,7 @@ final class RunResults {
         if (isNews && run.log().endedWithSlowedLink())
             c.announce(run.name() + ": two nodes kept answering each other, so their link was slowed. If that was no"
                     + " livelock, --time-scale extends the deadlines"
-                    + " (docs/reference/simulated-hunts.md#runs)");
+                    + " (docs/reference/simulated-runs.md#runs)");
         run.report().problem().ifPresent(problem -> unfinished.add(run.name() + ": " + problem.reason()));
         if (run.gap().isPresent() && gaps.getAndIncrement() < MAX_KEPT_GAPS)
             c.announce(run.name() + (run.report().problem().isPresent() ? " did not finish: " : " is undecided: ")

@@ -13,7 +13,7 @@ import kit.ScriptFile;
 import kit.os.ClassPath;
 import kit.text.Json;
 import kit.text.Secrets;
-import netns.SimulatedFabric;
+import links.netns.SimulatedFabric;
 
 /** The main class of the simulated JVM. Its arguments are the case's file, its classes and its command line. */
 public record InnerCase(Header header) implements Case.Host {

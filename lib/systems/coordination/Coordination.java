@@ -13,7 +13,7 @@ import workload.Anomalies;
 
 /**
  * A running coordination service, its clients, and the judge of what they were granted
- * (docs/reference/coordination.md).
+ * (docs/systems/coordination.md).
  */
 public final class Coordination extends DrivenCluster<CoordinationServer, Participant> {
     private static final Duration LONG_LEASE = Duration.ofMinutes(10);

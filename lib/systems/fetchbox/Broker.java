@@ -17,7 +17,7 @@ import systems.products.iggy.IggyServer;
 import systems.products.iggy.IggySession;
 
 /**
- * The server of a pipeline's log (docs/reference/targets.md#crawl-pipelines-301399-fetchbox): a Kafka that cases use one after the other, the Iggy that {@code --iggy-binary} names as a
+ * The server of a pipeline's log (docs/systems/pipeline.md): a Kafka that cases use one after the other, the Iggy that {@code --iggy-binary} names as a
  * process of the case, or a stream of the case on the Iggy that {@code --iggy} names.
  */
 final class Broker implements AutoCloseable {

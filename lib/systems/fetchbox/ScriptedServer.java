@@ -15,7 +15,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
-import wire.Wire;
+import links.wire.Wire;
 
 /**
  * A small HTTP server on 127.0.0.1 that answers as it is told, also in ways that no proper server would, and writes

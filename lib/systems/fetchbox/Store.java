@@ -11,7 +11,7 @@ import systems.s3.LentS3;
 import systems.s3.S3Bucket;
 import systems.s3.S3Objects;
 
-/** Where a pipeline stores: buckets of the case, on an S3 server that cases use one after the other, or on the one that {@code --s3-endpoint} names (docs/reference/targets.md#crawl-pipelines-301399-fetchbox). */
+/** Where a pipeline stores: buckets of the case, on an S3 server that cases use one after the other, or on the one that {@code --s3-endpoint} names (docs/systems/pipeline.md). */
 final class Store implements AutoCloseable {
     /** The default one, as a reader beside the pipeline reaches it. */
     final S3Bucket bucket;

@@ -19,7 +19,7 @@ import kit.Skipped;
 import kit.program.PinnedBuilds;
 import links.Link;
 import links.Links;
-import systems.log.NodeView;
+import systems.quorum.NodeView;
 import systems.quorum.Processes;
 import tls.ClientTls;
 

@@ -17,9 +17,9 @@ import kit.Case;
 import kit.SetupError;
 import kit.Skipped;
 import kit.Together;
-import systems.log.LinkFaults;
 import systems.quorum.DeployedDriver;
 import systems.quorum.ElectingCluster;
+import systems.quorum.LinkFaults;
 
 /** A cluster of key-value servers (docs/contracts/key-value.md). A wait that is missed is a failed check, and stops the case. At its end, all that its clients saw is judged. */
 public final class KvCluster extends ElectingCluster<KvNode> {

@@ -11,8 +11,8 @@ import kit.Case;
 import kit.Skipped;
 import kit.Unchecked;
 import kit.os.OperatingSystem;
-import systems.log.NodeView;
 import systems.quorum.Machine;
+import systems.quorum.NodeView;
 import tls.ClientTls;
 
 /** One node of a key-value cluster: its process, what it says of itself, and clients that ask nobody else. */

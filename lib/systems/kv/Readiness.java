@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
-import systems.log.LinkFaults;
-import systems.log.NodeView;
+import systems.quorum.LinkFaults;
+import systems.quorum.NodeView;
 
 /** When a cluster is ready (docs/contracts/key-value.md); partial answers never count. */
 record Readiness(KvCluster cluster, Driver driver) {

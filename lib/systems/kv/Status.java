@@ -3,7 +3,7 @@ package systems.kv;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
-import systems.log.NodeView;
+import systems.quorum.NodeView;
 
 /**
  * What one node says of the cluster and of itself at one moment; sets are empty and numbers absent where it does not tell.

@@ -18,6 +18,7 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
+import systems.quorum.NodeView;
 import systems.quorum.Processes;
 
 /** One kind of replicated log: how its nodes are prepared, started and asked (docs/contracts/log.md). Ids are 1 to n. */

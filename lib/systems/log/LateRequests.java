@@ -14,8 +14,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import kit.os.Sockets;
+import links.wire.Wire;
 import org.apache.kafka.common.protocol.ApiKeys;
-import wire.Wire;
 
 /**
  * A proxy in front of each Kafka broker. Now and then it hangs up on a client, and delivers the request later. The

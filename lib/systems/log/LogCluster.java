@@ -25,6 +25,8 @@ import kit.Together;
 import links.Link;
 import systems.quorum.DeployedDriver;
 import systems.quorum.ElectingCluster;
+import systems.quorum.LinkFaults;
+import systems.quorum.NodeView;
 
 /**
  * A cluster of a replicated log (docs/contracts/log.md). A wait that is over without what it waited for is a failed check of the case,

@@ -8,6 +8,7 @@ import java.util.Map;
 import kit.Case;
 import kit.Unchecked;
 import systems.quorum.Machine;
+import systems.quorum.NodeView;
 
 /** One node of a replicated log: its process, what it says of itself, and what it stores. */
 public final class LogNode extends Machine {

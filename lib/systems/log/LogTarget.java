@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import systems.quorum.NodeView;
 import workload.Workload;
 
 /** A replicated log in a hunt. Its partitions live as long as the cluster, and are read after each round. */

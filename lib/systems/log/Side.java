@@ -14,6 +14,7 @@ import kit.verdict.RequestOutcome;
 import org.apache.commons.lang3.function.FailableConsumer;
 import org.apache.kafka.clients.admin.NewTopic;
 import systems.log.LogProducer.Kind;
+import systems.quorum.LinkFaults;
 
 /**
  * Some nodes as a client sees them that is shut in with them. A client that is not would learn of the others from any node, and walk over

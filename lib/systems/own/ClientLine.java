@@ -13,8 +13,8 @@ import java.util.function.Supplier;
 import links.Outcome;
 import links.Probe;
 import links.Question;
-import wire.Effects;
-import wire.Wire;
+import links.wire.Effects;
+import links.wire.Wire;
 
 /** The wire of one client. It leads to the first node that takes the connection, as a load balancer would. */
 final class ClientLine implements AutoCloseable {

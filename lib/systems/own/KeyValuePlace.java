@@ -5,11 +5,11 @@ import driver.Place;
 import driver.Tls;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
+import links.wire.Wire;
 import systems.kv.Certificates;
 import systems.kv.KvConfig;
 import systems.kv.TlsMode;
 import tls.ClientTls;
-import wire.Wire;
 
 /** The place of a key-value node, with what the case asks of its cluster, and for a client with these TLS settings. */
 final class KeyValuePlace implements ForwardingPlace, Tls, AutoCloseable {

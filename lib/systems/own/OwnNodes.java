@@ -48,8 +48,8 @@ import kit.os.OperatingSystem;
 import kit.text.Causes;
 import links.Link;
 import systems.kv.Status;
-import systems.log.NodeView;
 import systems.quorum.DeployedDriver;
+import systems.quorum.NodeView;
 
 /** The nodes of a server of one's own, whatever its kind: where they are, how they run, and what they tell. */
 public class OwnNodes extends DeployedDriver {

@@ -7,7 +7,7 @@ import java.util.function.IntFunction;
 import kit.Unchecked;
 import kit.verdict.KitFailure;
 import kit.verdict.RequestOutcome;
-import systems.log.NodeView;
+import systems.quorum.NodeView;
 
 /** Asks nodes for their voters. Where only a leader can tell, its list stands for those of its followers. */
 final class VoterLists {

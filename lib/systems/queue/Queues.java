@@ -18,7 +18,7 @@ import workload.Generator;
 import workload.LoadShape;
 import workload.WorkloadRunner;
 
-/** A running message queue, its clients, and the judge of what they saw (docs/reference/queues.md). */
+/** A running message queue, its clients, and the judge of what they saw (docs/systems/queue.md). */
 public final class Queues extends DrivenCluster<QueueServer, QueueClient> {
     /** The queue that {@link #work} fills and empties. */
     public static final String JOBS = "jobs";

@@ -20,9 +20,6 @@ import kit.Case;
 import kit.SetupError;
 import kit.Skipped;
 import kit.Together;
-import systems.log.Breakable;
-import systems.log.LinkFaults;
-import systems.log.NodeView;
 
 /**
  * Nodes that elect a leader, whatever they store. The leader that each of them names is sampled from the first start

@@ -18,7 +18,6 @@ import kit.SetupError;
 import kit.Together;
 import kit.Unchecked;
 import kit.simulated.Simulator;
-import systems.log.NodeView;
 
 /** Asks every node for its leader, up to five times a second. A round is in a file at once, whatever ends the JVM. */
 public final class LeaderSampler implements AutoCloseable {

@@ -5,7 +5,7 @@ import java.net.Socket;
 import java.net.URI;
 import javax.net.SocketFactory;
 import javax.net.ssl.SSLSocketFactory;
-import wire.Wire;
+import links.wire.Wire;
 
 /**
  * A door of its own to a Redis: while it is shut that Redis is out of reach for clients that come this way, and for no

@@ -26,9 +26,9 @@ import kit.Together;
 import kit.Unchecked;
 import kit.text.Json;
 import redis.clients.jedis.Jedis;
-import systems.log.Breakable;
-import systems.log.LinkFaults;
+import systems.quorum.Breakable;
 import systems.quorum.JudgedCluster;
+import systems.quorum.LinkFaults;
 import systems.redis.RedisStore;
 
 /** A running (or prepared) cluster of the object store. */

@@ -110,7 +110,7 @@ public record S3Bucket(String endpoint, String name, String region, String acces
     public String url(String key) { return "s3://" + name + "/" + key; }
 
     /**
-     * A bucket that is not there yet, with a name that nobody else has, on the server that {@code --s3-endpoint} names (docs/reference/targets.md#crawl-pipelines-301399-fetchbox);
+     * A bucket that is not there yet, with a name that nobody else has, on the server that {@code --s3-endpoint} names (docs/systems/pipeline.md);
      * empty when none is named. Without its gate an external one is not touched: the case is skipped.
      */
     public static Optional<S3Bucket> fresh(Case c) {

@@ -3,7 +3,7 @@ package systems.schedule;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import search.Trial;
-import systems.log.Breakable;
+import systems.quorum.Breakable;
 
 /** One schedule on its way through a fresh cluster. */
 public final class RandomRun {

@@ -12,7 +12,7 @@ import java.util.function.ObjIntConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kit.UsageError;
-import systems.log.Breakable;
+import systems.quorum.Breakable;
 
 /** One thing that happens to a cluster in a random run (docs/reference/runner.md#random-runs), written in a few words such as {@code kill 3}. */
 public sealed interface Step {

@@ -2,6 +2,9 @@ package systems.sql;
 
 import cluster.LossyDisks;
 import cluster.Node;
+import fault.kinds.FaultKind;
+import fault.kinds.FaultKinds;
+import fault.kinds.Trait;
 import hunt.Counterexamples;
 import hunt.signals.DiskExcuse;
 import hunt.signals.NewLines;
@@ -23,9 +26,6 @@ import kit.Counterexample;
 import kit.Result;
 import kit.Symptom;
 import kit.verdict.Blame;
-import nemesis.kinds.FaultKind;
-import nemesis.kinds.FaultKinds;
-import nemesis.kinds.Trait;
 import search.Choices;
 
 /**

@@ -1,11 +1,11 @@
 package systems.sql;
 
 import driver.SqlServer.Guarantee;
+import fault.kinds.FaultKind;
+import fault.kinds.FaultKinds;
+import fault.kinds.Trait;
 import java.util.EnumSet;
 import java.util.Set;
-import nemesis.kinds.FaultKind;
-import nemesis.kinds.FaultKinds;
-import nemesis.kinds.Trait;
 
 /** The guarantees that a server must claim before a lost commit in a round of a hunt counts against it. */
 final class NeededGuarantees {

@@ -1,2 +1,2 @@
-/** Replicated SQL databases under failover (docs/reference/replicated-sql.md). */
+/** Replicated SQL databases under failover (docs/systems/replicated-sql.md). */
 package systems.sql;

@@ -86,7 +86,7 @@ final class Lab implements AutoCloseable {
     /** Runs the case of service.txt. */
     String runService(String flags) throws IOException {
         Files.copy(FILES.resolve("service.txt"), folder.resolve("899_service.java"));
-        Files.copy(ROOT.resolve("tests/nemesis/journal.py"), folder.resolve("journal.py"));
+        Files.copy(ROOT.resolve("tests/fault/kinds/journal.py"), folder.resolve("journal.py"));
         return sh(Host.script(SyntheticRepository.line(
                         List.of("-Djava.io.tmpdir=" + folder), "runner.RunAllProcess", "899_service.java"))
                 + " --faults kill,stop,pause,cut --rounds 1 --no-corpus " + flags);

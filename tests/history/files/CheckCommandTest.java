@@ -62,8 +62,11 @@ class CheckCommandTest {
     private String run(String flags, Path file) {
         var printed = new ByteArrayOutputStream();
         var out = new PrintStream(printed, true, StandardCharsets.UTF_8);
-        int exitCode = Commands.execute(Commands.parser(new CheckCommand()), 
-                ArrayUtils.addAll(StringUtils.split(flags), "--pictures=" + folder, file.toString()), out, out);
+        int exitCode = Commands.execute(
+                Commands.parser(new CheckCommand()),
+                ArrayUtils.addAll(StringUtils.split(flags), "--pictures=" + folder, file.toString()),
+                out,
+                out);
         return exitCode + " " + printed.toString(StandardCharsets.UTF_8);
     }
 

@@ -43,7 +43,8 @@ class CorpusTest {
                 KeptFinding.Origin.UNKNOWN,
                 "lost",
                 List.of("kill 1"),
- Rate.UNKNOWN, 0,
+                Rate.UNKNOWN,
+                0,
                 KeptFinding.Status.NEW,
                 false,
                 at,
@@ -61,7 +62,8 @@ class CorpusTest {
         for (Path file : Leftovers.entries(open().folder()))
             Files.writeString(file, Files.readString(file).replaceAll(",\\s*\"simulated\" ?: false", ""));
         var origin = new KeptFinding.Origin(List.of(), 3, true);
-        var simulated = new KeptFinding("lost", real.signature(), origin, "", real.steps(), real.rate(), 0, real.status(), false, 2, 2);
+        var simulated = new KeptFinding(
+                "lost", real.signature(), origin, "", real.steps(), real.rate(), 0, real.status(), false, 2, 2);
         open().add(Explored.NOTHING, List.of(simulated));
         assertThat(Set.copyOf(open().findings()), is(Set.of(real, simulated)));
     }

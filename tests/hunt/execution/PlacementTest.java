@@ -6,6 +6,7 @@ import static org.hamcrest.Matchers.is;
 
 import deploy.Deployment;
 import driver.Told;
+import fault.kinds.FaultKinds;
 import hunt.FakeHunt;
 import hunt.MemoryCluster;
 import hunt.Round;
@@ -23,7 +24,6 @@ import java.util.concurrent.TimeUnit;
 import kit.Case;
 import kit.Result;
 import kit.Verdict;
-import nemesis.kinds.FaultKinds;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;

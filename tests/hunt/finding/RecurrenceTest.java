@@ -32,7 +32,13 @@ class RecurrenceTest {
         "10, 10,   20, 20, true,  UNDECIDED, nothing is fixed"
     })
     void aFindingIsGoneOnlyIfTheAttemptsWouldHaveShownIt(
-            int failures, int attempts, int passes, Integer accepted, boolean sameInputs, Outcome outcome, String text) {
+            int failures,
+            int attempts,
+            int passes,
+            Integer accepted,
+            boolean sameInputs,
+            Outcome outcome,
+            String text) {
         Decision decision = Recurrence.of(new Rate(failures, attempts))
                 .accepting(Optional.ofNullable(accepted))
                 .withSameInputs(sameInputs)

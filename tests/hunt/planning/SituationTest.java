@@ -4,6 +4,7 @@ import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.is;
 
+import fault.kinds.FaultKinds;
 import hunt.FakeHunt;
 import hunt.FakeReplicas;
 import hunt.clusters.Clusters;
@@ -24,7 +25,6 @@ import java.util.stream.Stream;
 import kit.Case;
 import kit.Result;
 import kit.Verdict;
-import nemesis.kinds.FaultKinds;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

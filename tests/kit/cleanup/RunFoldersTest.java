@@ -29,11 +29,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import report.Reports;
 import runner.CaseFile;
 import runner.CaseOutcome;
 import runner.RunResult;
 import runner.Turn;
+import runner.report.Reports;
 
 /** The results of a run stay for as long as it goes on, and until thirty others have come after it. */
 class RunFoldersTest {

@@ -59,9 +59,15 @@ class OneAnswerTest {
         var rate = new Rate(failures, attempts);
         find(rate);
         assertThat("a saved case", bySavedCase(rate, hasBug), is(expected));
-        assertThat("a replay", outcomeOf(run("--schedule " + saved.resolve("schedule.json"), server(hasBug))), is(expected));
+        assertThat(
+                "a replay",
+                outcomeOf(run("--schedule " + saved.resolve("schedule.json"), server(hasBug))),
+                is(expected));
         assertThat("the corpus", byCorpus(hasBug), is(expected));
-        assertThat("a merge", new CorpusMerge(corpus, out, out).run(List.of(corpus)), is(expected == Outcome.GONE ? 0 : 1));
+        assertThat(
+                "a merge",
+                new CorpusMerge(corpus, out, out).run(List.of(corpus)),
+                is(expected == Outcome.GONE ? 0 : 1));
         assertThat("a bisection", byBisection(rate, hasBug), is(expected));
     }
 
@@ -85,8 +91,11 @@ class OneAnswerTest {
         new FaultSchedule(1, 3, STEPS.stream().map(ScheduleStep::parse).toList())
                 .write(saved.resolve("schedule.json"), List.of());
         ObjectNode recipe = Json.MAPPER.valueToTree(Map.of("rate", rate, "steps", STEPS));
-        edit(saved.resolve("finding.json"), json -> json.withObjectProperty("recipe").setAll(recipe));
-        try (var files = Files.newDirectoryStream(Leftovers.entries(corpus.resolve("v1")).getFirst(), "finding-*")) {
+        edit(
+                saved.resolve("finding.json"),
+                json -> json.withObjectProperty("recipe").setAll(recipe));
+        try (var files =
+                Files.newDirectoryStream(Leftovers.entries(corpus.resolve("v1")).getFirst(), "finding-*")) {
             edit(files.iterator().next(), json -> json.setAll(recipe));
         }
     }

@@ -29,6 +29,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import systems.quorum.LinkFaults;
 
 /** Case 136 judges the kit itself: it is given clusters that break, one after the other, each promise of theirs. Every check of the case is seen red. */
 class BrokenKitTest {

@@ -21,6 +21,7 @@ import links.Question;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import systems.quorum.LinkFaults;
 
 /** Network faults of a cluster with a leader, whose nodes hold no connections. */
 @Tag("long")

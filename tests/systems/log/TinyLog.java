@@ -27,6 +27,7 @@ import links.Links;
 import links.Question;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.producer.Producer;
+import systems.quorum.NodeView;
 
 /** A log that agrees upon a leader, and has no records: its processes sleep, and it answers for them. */
 final class TinyLog implements Driver {

@@ -16,7 +16,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.Test;
-import systems.log.NodeView;
+import systems.quorum.NodeView;
 
 class VoterListsTest {
     private static final Set<Integer> ALL = Set.of(1, 2, 3);

@@ -26,7 +26,9 @@ class ArtemisPagingTest {
     private long excusedLossesAfter(String line) throws IOException {
         Path log = Files.writeString(folder.resolve("n1.log"), "INFO using " + folder + "/n1\n" + line + "\n");
         List<String> losses = List.of("lost message of backlog: m1", "lost message of backlog: m2");
-        Ledger.Row row = Ledger.of(Repository.find(), "Artemis").find("717/history.none-lost").orElseThrow();
+        Ledger.Row row = Ledger.of(Repository.find(), "Artemis")
+                .find("717/history.none-lost")
+                .orElseThrow();
         return FileWarnings.appendTo(losses, List.of(log), folder).stream()
                 .filter(got -> row.got().stream().anyMatch(known -> known.is(got)))
                 .count();

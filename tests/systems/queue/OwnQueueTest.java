@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import runner.WarmUserFolder;
 
-/** The queue of docs/examples, judged as docs/reference/queues.md says. */
+/** The queue of docs/examples, judged as docs/systems/queue.md says. */
 @Tag("long")
 class OwnQueueTest {
     @AutoClose

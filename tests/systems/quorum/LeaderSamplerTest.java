@@ -20,7 +20,6 @@ import kit.TestCase;
 import kit.Verdict;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import systems.log.NodeView;
 
 /** What a case observes is what nodes say while it does. */
 class LeaderSamplerTest {

@@ -14,13 +14,13 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.util.Optional;
 import kit.SetupError;
+import links.wire.Effects;
+import links.wire.Wire;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import redis.clients.jedis.Protocol;
-import wire.Effects;
-import wire.Wire;
 
 /** What is said of a Redis that a registry could be kept in, and of what is none. */
 class RedisLookTest {

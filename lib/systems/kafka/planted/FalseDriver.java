@@ -20,8 +20,8 @@ import org.apache.kafka.clients.producer.Producer;
 import systems.log.ClusterConfig;
 import systems.log.LogAdmin;
 import systems.log.LogListing;
-import systems.log.NodeView;
 import systems.products.kafka.KafkaDriver;
+import systems.quorum.NodeView;
 
 /** The driver of Kafka, but servers get other settings than were asked for, and cases other answers than were given. */
 public final class FalseDriver extends KafkaDriver {

@@ -6,7 +6,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
-import systems.log.NodeView;
+import systems.quorum.NodeView;
 
 /** What nodes are said to say of their leader and term. */
 final class FalseViews {

@@ -33,9 +33,9 @@ import systems.log.Capability;
 import systems.log.ClusterConfig;
 import systems.log.Driver;
 import systems.log.LogAdmin;
-import systems.log.NodeView;
 import systems.log.Payload;
 import systems.quorum.DeployedDriver;
+import systems.quorum.NodeView;
 
 /** Chronik Stream, a server of the Kafka protocol with a Raft of its own (docs/contracts/log.md#how-chronik-is-run). */
 public final class ChronikDriver extends DeployedDriver implements Driver {

@@ -40,8 +40,8 @@ import systems.kv.RawWrite;
 import systems.kv.Reconfiguration;
 import systems.kv.Request;
 import systems.kv.Status;
-import systems.log.NodeView;
 import systems.published.Program;
+import systems.quorum.NodeView;
 
 /** Real etcd by its JSON gateway (docs/contracts/key-value.md#how-etcd-is-asked). Its nodes form a cluster by themselves, and pass requests on to their leader. */
 public final class EtcdDriver extends EtcdProcesses {

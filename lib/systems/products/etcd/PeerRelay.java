@@ -10,7 +10,7 @@ import java.util.function.IntFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import kit.Unchecked;
-import wire.Wire;
+import links.wire.Wire;
 
 /**
  * Where the peers of one etcd node find it. All of them dial the one address that it advertises, and tell who they are

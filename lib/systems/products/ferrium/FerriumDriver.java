@@ -30,6 +30,7 @@ import kit.Unchecked;
 import links.ByteRecorder;
 import links.Link;
 import links.Question;
+import links.wire.Wire;
 import systems.ferrium.ConfigWriter;
 import systems.ferrium.FerriumProgram;
 import systems.kv.Answer;
@@ -42,9 +43,8 @@ import systems.kv.KvConfig;
 import systems.kv.RawWrite;
 import systems.kv.Request;
 import systems.kv.Status;
-import systems.log.NodeView;
+import systems.quorum.NodeView;
 import tls.ClientTls;
-import wire.Wire;
 
 /** Ferrium, by HTTP and gRPC: the reference server, or a real one (docs/contracts/key-value.md#how-ferrium-server-is-run). */
 public final class FerriumDriver extends HttpDriver {

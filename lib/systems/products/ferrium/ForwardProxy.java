@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import wire.Wire;
+import links.wire.Wire;
 
 /**
  * The way from one process of a real ferrium-server to the others. All nodes know each other by one address each; so

@@ -37,10 +37,10 @@ import search.Choices;
 import systems.log.Capability;
 import systems.log.ClusterConfig;
 import systems.log.Driver;
-import systems.log.NodeView;
 import systems.log.Payload;
 import systems.log.Wire;
 import systems.quorum.DeployedDriver;
+import systems.quorum.NodeView;
 
 /** Apache Kafka in KRaft mode: each node is broker and controller in one plain Java process (docs/contracts/log.md#how-kafka-is-run). */
 public class KafkaDriver extends DeployedDriver implements Driver {

@@ -1,2 +1,0 @@
-/** The {@code casebook} command: its subcommands, help and completion. Each subcommand lives beside its work. */
-package commands;

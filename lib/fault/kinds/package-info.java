@@ -1,0 +1,2 @@
+/** The kinds of fault, one file each, and their list. Internal. */
+package fault.kinds;

@@ -1,2 +1,0 @@
-/** The kinds of fault, one file each, and their list. Internal. */
-package nemesis.kinds;

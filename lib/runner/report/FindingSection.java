@@ -1,0 +1,139 @@
+package runner.report;
+
+import static runner.report.Shown.html;
+
+import hunt.finding.Edits;
+import hunt.finding.SavedFinding;
+import hunt.finding.Story;
+import hunt.finding.StoryEvent;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.commons.lang3.StringUtils;
+
+/** A finding of a hunt in the HTML report: its steps, a lane for each node, and the logs, on the time of day. */
+final class FindingSection {
+    private static final int LOG_COLOURS = 6;
+    private static final int MARGIN_MS = 300;
+    private static final String LEGEND =
+            "<i class=\"up\"></i>leader<i class=\"hatched\"></i>fault<i class=\"paused\"></i>action<i"
+                    + " class=\"p99\"></i>operation<i class=\"point\"></i>failpoint, power loss";
+
+    private static final String LEGEND_OF_DETAILS =
+            "<i class=\"decisive\"></i>decisive moment<i class=\"message\"></i>message<i class=\"held-thread\"></i>held"
+                    + " thread";
+
+    private final Story story;
+    private final long startMs;
+    private final long midnightMs;
+    private final Lanes lanes;
+
+    private FindingSection(Story story) {
+        this.story = story;
+        startMs = story.startMs();
+        midnightMs = startMs - story.timeOfDay(startMs).toNanoOfDay() / 1_000_000;
+        lanes = new Lanes(startMs - midnightMs, story.endMs() - midnightMs);
+    }
+
+    static String of(SavedFinding finding, String links) {
+        Story story = finding.sighting().story();
+        return "<h3>%s<small>%s</small></h3>%s<pre class=\"recipe\">%s</pre>%s"
+                .formatted(
+                        html(finding.title()),
+                        links,
+                        remarks(finding.sighting()),
+                        html(finding.sighting().counterexample() + "\n\n"
+                                + String.join("\n", finding.recipe().summary())),
+                        story.equals(Story.OF_CRASH_STATE) ? "" : new FindingSection(story).draw());
+    }
+
+    private static String remarks(SavedFinding.Sighting sighting) {
+        String source = sighting.fromReplay()
+                ? "This occurrence is from a replay of these steps, with the files " + sighting.cluster()
+                        + "-*. The failed check below shows the first occurrence."
+                : "";
+        return Stream.of(sighting.withoutProbes().explanation(), source)
+                .filter(text -> !text.isEmpty())
+                .map(text -> "<p>" + html(text) + "</p>")
+                .collect(Collectors.joining());
+    }
+
+    /** The span around the decisive moment, or else from the first operation, or else from the last fault. */
+    private Edits.Period opening() {
+        Optional<StoryEvent> decisive =
+                story.of(StoryEvent.Kind.DECISIVE).stream().findFirst();
+        long fromMs = Stream.of(
+                        decisive.stream(),
+                        story.of(StoryEvent.Kind.OPERATION).stream(),
+                        story.of(StoryEvent.Kind.FAULT).reversed().stream())
+                .flatMap(events -> events)
+                .findFirst()
+                .map(StoryEvent::atMs)
+                .orElse(startMs);
+        long toMs = decisive.isPresent() ? Math.min(story.endMs(), fromMs + MARGIN_MS) : story.endMs();
+        return new Edits.Period(Math.max(startMs, fromMs - MARGIN_MS), toMs);
+    }
+
+    private String draw() {
+        for (int node : story.nodes())
+            lanes.row(
+                    "n" + node,
+                    () -> story.events().stream()
+                            .filter(event -> event.nodes().contains(node) || event.kind() == StoryEvent.Kind.DECISIVE)
+                            .sorted(Comparator.comparing(StoryEvent::kind))
+                            .forEach(this::draw));
+        Edits.Period opening = opening();
+        String legend = story.of(StoryEvent.Kind.THREAD).isEmpty() ? LEGEND : LEGEND + LEGEND_OF_DETAILS;
+        String timeline = lanes.html(ms -> story.clock(midnightMs + ms).replaceFirst("\\.?0{1,3}$", ""), legend);
+        String log = story.events().stream()
+                .filter(event -> event.untilMs() >= startMs || event.kind() == StoryEvent.Kind.NEW_LOG)
+                .map(this::line)
+                .collect(Collectors.joining());
+        return """
+            <div class="body story" data-from="%s" data-to="%s">%s
+            <div class="log" style="--source:5ch" tabindex="0" role="region" aria-label="Story and logs">%s</div></div>
+            """.formatted(opening.fromMs() - midnightMs, opening.toMs() - midnightMs, timeline, log);
+    }
+
+    private void draw(StoryEvent event) {
+        long from = event.atMs() - midnightMs;
+        long until = event.untilMs() - midnightMs;
+        String title = story.clock(event.atMs()) + " " + story.describe(event);
+        String label = lanes.percent(event.untilMs() - Math.max(startMs, event.atMs())) > 20
+                ? StringUtils.substringBefore(event.text(), " ")
+                : "";
+        switch (event.kind()) {
+            case LEADER -> lanes.bar("state up", from, until, 5, Lanes.ROW_PX - 10, title, "");
+            case FAULT -> lanes.bar("fault", from, until, 2, Lanes.ROW_PX - 4, title, label);
+            case BACKGROUND_FAULT -> lanes.tick("point", from, 1, title);
+            case ACTION -> lanes.bar("paused", from, until, Lanes.ROW_PX - 7, 6, title, "");
+            case FAILPOINT, DISK -> lanes.tick("point", from, 1, title);
+            case OPERATION -> lanes.bar("operation", from, until, 8, Lanes.ROW_PX - 16, title, "");
+            case DECISIVE -> lanes.tick("decisive", from, 0, title);
+            case MESSAGE -> lanes.tick("message", from, 7, title);
+            case HELD -> lanes.bar("held-thread", from, until, 1, 3, title, "");
+            default -> {}
+        }
+    }
+
+    private String line(StoryEvent event) {
+        int colour = event.nodes().size() == 1 ? 1 + Math.floorMod(event.nodes().getFirst(), LOG_COLOURS) : 0;
+        String style = switch (event.kind()) {
+            case LOG -> "";
+            case DECISIVE -> "decisive";
+            case MESSAGE -> "message";
+            case THREAD -> "thread";
+            case OPERATION, FINDING -> "failed";
+            default -> "event";
+        };
+        return "<p class=\"%s\" data-t=\"%s\"><time>%s</time><b class=\"s%s\">%s</b><span>%s</span></p>"
+                .formatted(
+                        style,
+                        event.atMs() - midnightMs,
+                        story.clock(event.atMs()),
+                        colour,
+                        event.source(),
+                        html(story.describe(event)));
+    }
+}

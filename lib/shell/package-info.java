@@ -1,2 +1,0 @@
-/** JShell on a live cluster, for {@code casebook shell} and for a paused case. */
-package shell;

@@ -1,2 +1,0 @@
-/** A proxy between clients and a server, in this JVM. Cases seldom use it: {@code links} does. */
-package wire;
