@@ -8,10 +8,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.OptionalInt;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import kit.os.OperatingSystem;
 import net.fornwall.jelf.ElfFile;
 import net.fornwall.jelf.ElfSegment;
-import net.fornwall.jelf.ElfSymbol;
 
 /**
  * The small library that Linux maps into each process, by which programs read the time without a system call. Each
@@ -74,16 +74,23 @@ final class Vdso {
 
     /** How many bytes a program uses. Behind them stand zeros, or tables that only a debugger reads. */
     static int used(ByteBuffer image) {
-        return (int) loaded(ElfFile.from(image.array())).p_memsz;
+        return (int) loaded(elfOf(image)).p_memsz;
     }
 
     /** Where a function begins in an {@link #image}. */
     static OptionalInt function(ByteBuffer image, String name) {
-        ElfFile elf = ElfFile.from(image.array());
-        ElfSymbol symbol = elf.getELFSymbol(name);
-        if (symbol == null) return OptionalInt.empty();
+        ElfFile elf = elfOf(image);
         ElfSegment code = loaded(elf);
-        return OptionalInt.of((int) (symbol.st_value - code.p_vaddr + code.p_offset));
+        return Stream.of(elf.getDynamicSymbolTableSection().symbols)
+                .filter(symbol -> name.equals(symbol.getName()))
+                .mapToInt(symbol -> (int) (symbol.st_value - code.p_vaddr + code.p_offset))
+                .findFirst();
+    }
+
+    private static ElfFile elfOf(ByteBuffer image) {
+        byte[] bytes = new byte[image.capacity()];
+        image.get(0, bytes);
+        return ElfFile.from(bytes);
     }
 
     private static ElfSegment loaded(ElfFile elf) {

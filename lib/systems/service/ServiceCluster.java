@@ -15,7 +15,6 @@ import java.net.ConnectException;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -211,10 +210,6 @@ public final class ServiceCluster extends JudgedCluster {
     /** The links of all services of the case, for other faults: {@code new Bandwidth(cluster.links(), …).in(c)}. */
     public Links links() {
         return network().links();
-    }
-
-    private static Integer[] boxed(int... ids) {
-        return Arrays.stream(ids).boxed().toArray(Integer[]::new);
     }
 
     @Override
