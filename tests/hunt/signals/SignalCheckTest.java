@@ -6,6 +6,7 @@ import static org.hamcrest.Matchers.is;
 
 import deploy.AssertionFiles;
 import deploy.Deployment;
+import hunt.Idle;
 import hunt.MemoryCluster;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,8 +14,10 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import kit.Result;
 import kit.Symptom;
 import kit.TestCase;
+import kit.Verdict;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -61,6 +64,25 @@ class SignalCheckTest {
                     .forEach(it -> causes.add(it.symptom().cause()));
         });
         assertThat(causes, contains("panic: runtime error: nil pointer dereference", "panic: after the restart"));
+    }
+
+    @Test
+    void anExcusedAssertionIsRemembered(@TempDir Path folder) {
+        Result result = TestCase.run(folder, c -> {
+            var files = new AssertionFiles(c);
+            c.context().bind(AssertionFiles.class, files);
+            Deployment cluster = Idle.cluster(c, 1).deployment();
+            var signals = new SignalCheck(c, cluster, files, (_, _) -> {});
+            signals.diskIsAboutToFail(1, DiskExcuse.DAMAGE, () -> true);
+            signals.check();
+            c.check("none.is-excused", signals.hasExcusedAssertion(), is(false));
+            Files.writeString(
+                    files.nodesByFile().keySet().iterator().next(),
+                    "{\"antithesis_assert\": {\"display_type\": \"Unreachable\", \"hit\": true}}\n");
+            signals.check();
+            c.check("one.is-excused", signals.hasExcusedAssertion(), is(true));
+        });
+        assertThat(result.reason(), result.verdict(), is(Verdict.PASS));
     }
 
     @Test
