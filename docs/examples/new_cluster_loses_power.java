@@ -19,7 +19,8 @@ class NewClusterLosesPower {
     static void main(String[] args) { Case.run(args, NewClusterLosesPower::check); }
 
     static void check(Case c) {
-        c.context().bind(PowerCut.class, PowerCut.of("ext4:1:end")); // also what the nodes write at their start can be lost
+        // also what the nodes write at their start can be lost
+        c.context().bind(PowerCut.class, PowerCut.of("ext4:1:end"));
         try (var store = KeyValue.cluster(c).nodes(3).onLossyDisks().start()) {
             c.require("set.is-acknowledged", store.client().set("name", "Alice").said(), is(ACKED));
             store.waitForReady(store.ids());

@@ -24,7 +24,7 @@ import links.netns.PacketCarrier;
 import links.netns.VirtualHost;
 import links.wire.Wire;
 
-/** The hosts that the nodes of one deployment have on the private network (docs/reference/network-faults.md#the-private-network). */
+/** The hosts that the nodes of one deployment have on the private network (docs/reference/network-faults.md). */
 final class PrivateNetwork implements AutoCloseable {
     /** Options that name a server outside, to which no route would lead. */
     private static final String OUTSIDE = "--(at|on|redis-url|s3-endpoint|etcd-endpoints|iggy)(=.*)?";

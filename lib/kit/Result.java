@@ -205,7 +205,8 @@ public record Result(String name, String description, String target, long seed, 
         for (JsonNode check : result.path("checks")) {
             JsonNode symptoms = details.path("symptoms").path(check.path("id").asText());
             for (int i = 0; i < symptoms.size(); i++)
-                if (check.path("failures").path(i) instanceof ObjectNode failure) failure.set("symptom", symptoms.get(i));
+                if (check.path("failures").path(i) instanceof ObjectNode failure)
+                    failure.set("symptom", symptoms.get(i));
         }
     }
 }

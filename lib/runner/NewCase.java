@@ -72,7 +72,8 @@ public final class NewCase implements Subcommand {
         }
         if (words && system != null) {
             String kind = SystemNames.documented(TestedSystems.called(system).name());
-            String page = Unchecked.orElse("", () -> TextFile.of(repository.root().resolve("docs/systems/" + kind + ".md")));
+            Path file = repository.root().resolve("docs/systems/" + kind + ".md");
+            String page = Unchecked.orElse("", () -> TextFile.of(file));
             if (!page.contains(API_HEADING)) return "See docs/writing-cases.md and the cases of " + system;
             return page.substring(page.indexOf(API_HEADING)).strip();
         }

@@ -44,7 +44,7 @@ public final class Findings {
     /**
      * Equal findings, for which the first one stands.
      *
-     * @param occurrence empty outside a round, for a known finding, and while it has only followed another one in its rounds
+     * @param occurrence empty outside a round, for a known finding, and until it is the first of a round
      * @param cluster begins the names of the files that were kept
      */
     public record Group(

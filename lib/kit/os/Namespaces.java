@@ -13,7 +13,7 @@ import kit.Unchecked;
 
 /**
  * Starts a JVM in network and mount namespaces of its own, where it may build a network without root
- * (docs/reference/network-faults.md#the-private-network). A running JVM cannot enter a user namespace, since it has several threads.
+ * (docs/reference/network-faults.md). A running JVM cannot enter a user namespace, since it has several threads.
  */
 public final class Namespaces {
     /** Holds the pid of the JVM that was started inside; its children inherit the variable, but are not meant. */

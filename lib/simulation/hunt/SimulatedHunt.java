@@ -22,7 +22,7 @@ import simulation.site.RealTimeLimit;
 import simulation.site.SavedRun;
 import simulation.site.SimulatedCase;
 
-/** The outer case of a simulated hunt (docs/reference/simulated-runs.md#simulated-hunts). Its checks are those of all runs. */
+/** The outer case of a simulated hunt (docs/reference/simulated-runs.md). Its checks are those of all runs. */
 public final class SimulatedHunt {
     private final Case c;
     private final RunPool pool;

@@ -140,7 +140,7 @@ public final class Service {
         return this;
     }
 
-    /** Each node gets an IP address, a host name and all ports for itself (docs/reference/network-faults.md#the-private-network). */
+    /** Each node gets an IP address, a host name and all ports for itself (docs/reference/network-faults.md). */
     public Service onPrivateNetwork() {
         network = NetworkChoice.PRIVATE;
         return this;

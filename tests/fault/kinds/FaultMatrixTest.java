@@ -44,7 +44,8 @@ import systems.s3.ObjectClients;
 import systems.sql.SqlCluster;
 
 /**
- * The table of docs/reference/faults.md: each fault hits each kind of server. {@link ServiceFaultsTest} does so for services.
+ * The table of docs/reference/faults.md: each fault hits each kind of server.
+ * {@link ServiceFaultsTest} does so for services.
  */
 @Tag("nightly")
 class FaultMatrixTest {
