@@ -98,7 +98,7 @@ class FailedRunTest {
         repository.run();
         assertThat(repository.run("why", "001").exitCode(), is(2));
         repository.await(repository.startAlone("001_stale"));
-        assertThat("an older run is not shown", repository.run("why").output(), containsString("has no reports"));
+        assertThat("an older run is not shown", repository.run("why").output(), containsString("cases/001_stale.java"));
     }
 
     @Test
