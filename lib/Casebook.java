@@ -9,7 +9,7 @@
 //FILES META-INF/services/kit.DriverInspector=META-INF/services/kit.DriverInspector
 //FILES META-INF/services/kit.SimulationSite=META-INF/services/kit.SimulationSite
 //FILES META-INF/services/kit.pause.PauseShell=META-INF/services/kit.pause.PauseShell
-//FILES cluster/=cluster/*.txt
+//FILES trace/clock/=trace/clock/*.txt
 //FILES crash/report/calls.css=crash/report/calls.css
 //FILES history/TraceReplay.tla=history/TraceReplay.tla history/pictures.css=history/pictures.css
 //FILES probe/agent-sources/=probe/agent/*.java

@@ -1,6 +1,7 @@
 package cluster;
 
 import java.util.Optional;
+import trace.clock.ClockSetting;
 
 /** The mechanism behind a {@link NodeClock}. Internal. */
 public interface ClockControl {

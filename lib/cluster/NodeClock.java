@@ -8,6 +8,7 @@ import java.util.function.Supplier;
 import kit.ChildProcess;
 import kit.Skipped;
 import kit.Unchecked;
+import trace.clock.ClockSetting;
 
 /**
  * The clock of a node, which all processes of it read, those that it starts later included. That of the machine stays

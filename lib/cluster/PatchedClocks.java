@@ -15,6 +15,8 @@ import kit.Unchecked;
 import kit.os.ProcessStat;
 import kit.os.ProcessTable;
 import org.apache.commons.lang3.function.FailableConsumer;
+import trace.clock.ClockCode;
+import trace.clock.ClockSetting;
 
 /** Sets the clock of a node in real time, by patching the {@link ProcessClock} of each of its processes. */
 final class PatchedClocks implements ClockControl {

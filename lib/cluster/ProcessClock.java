@@ -14,6 +14,9 @@ import kit.TextFile;
 import kit.Unchecked;
 import kit.os.OperatingSystem;
 import kit.os.ProcessTable;
+import trace.clock.ClockCode;
+import trace.clock.ClockSetting;
+import trace.clock.Vdso;
 
 /**
  * The clock that one running process reads. Only the process itself is told another time: the clock of the machine

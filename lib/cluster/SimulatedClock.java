@@ -5,6 +5,7 @@ import java.util.Optional;
 import kit.Patience;
 import kit.simulated.Simulator;
 import org.apache.commons.lang3.StringUtils;
+import trace.clock.ClockSetting;
 
 /** The clock that the simulator keeps for the node of this name. */
 record SimulatedClock(String node) implements ClockControl {

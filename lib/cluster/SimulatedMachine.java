@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.UnaryOperator;
+import kit.simulated.SimulatedNetwork;
 import kit.simulated.Simulator;
 
 /** A node as the simulator knows it, with its own clock and random streams. Internal. */
@@ -38,7 +39,7 @@ public final class SimulatedMachine implements Machine {
 
     @Override
     public void prepare(ProcessBuilder program, UnaryOperator<List<String>> withBootId) {
-        if (isOff.getAndSet(false)) Simulator.ask("net power-on " + name);
+        if (isOff.getAndSet(false)) SimulatedNetwork.power(name, true);
         program.environment().put(Simulator.NODE_VARIABLE, name);
     }
 
@@ -46,7 +47,7 @@ public final class SimulatedMachine implements Machine {
     @Override
     public void powerOff() {
         Simulator.ask("machine reboot " + name);
-        if (hasOwnHost && !isOff.getAndSet(true)) Simulator.ask("net power-off " + name);
+        if (hasOwnHost && !isOff.getAndSet(true)) SimulatedNetwork.power(name, false);
     }
 
     @Override

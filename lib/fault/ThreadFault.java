@@ -6,13 +6,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import kit.Skipped;
+import kit.simulated.SimulatedThreads;
 import kit.simulated.Simulator;
 import probe.NodeProbe;
 
 /** Changes when the threads of a simulated node run, also after a restart of the node. Internal. */
 public final class ThreadFault implements Fault {
-    public static final String SERVICE = "threads";
-
     private final Node node;
     private final String name;
     private final Supplier<String> begin;
@@ -31,12 +30,12 @@ public final class ThreadFault implements Fault {
 
     /** The thread that makes this system call of the node, counted from the injection, does not run for a while. */
     public static ThreadFault starve(Node node, int call, int micros) {
-        return new ThreadFault(node, "starved thread", () -> ask("starve", node, call + " " + micros), () -> {});
+        return new ThreadFault(node, "starved thread", () -> threadsOf(node).starve(call, micros), () -> {});
     }
 
     /** Threads run by drawn priorities. After about so many system calls, the running one drops to the lowest. */
     public static ThreadFault prioritize(Node node, int calls) {
-        return new ThreadFault(node, "thread priorities", () -> ask("prioritize", node, "" + calls), () -> {});
+        return new ThreadFault(node, "thread priorities", () -> threadsOf(node).prioritize(calls), () -> {});
     }
 
     /** Threads are held repeatedly at the entries of the {@linkplain NodeProbe#select selected} functions. */
@@ -48,14 +47,13 @@ public final class ThreadFault implements Fault {
         List<String> functions = probe.select(selection);
         Supplier<String> begin = () -> {
             probe.reportJvmEntries(functions);
-            String names = String.join(" ", functions);
-            return ask("preempt", node, longestMicros + " " + probe.numberInSimulator() + " " + names);
+            return threadsOf(node).preempt(longestMicros, probe.numberInSimulator(), functions);
         };
         return new ThreadFault(node, "preemption", begin, () -> probe.reportJvmEntries(List.of()));
     }
 
-    private static String ask(String verb, Node node, String arguments) {
-        return Simulator.ask(String.join(" ", SERVICE, verb, ((SimulatedMachine) node.machine()).name(), arguments));
+    private static SimulatedThreads threadsOf(Node node) {
+        return new SimulatedThreads(((SimulatedMachine) node.machine()).name());
     }
 
     @Override
@@ -71,7 +69,7 @@ public final class ThreadFault implements Fault {
     @Override
     public Impact watch() {
         return () -> {
-            effect = id.map(it -> ask("end", node, it)).filter(it -> !it.isEmpty());
+            effect = id.flatMap(threadsOf(node)::end);
             afterEnd.run();
             return effect.isPresent() ? Optional.empty() : Optional.of("it delayed no thread");
         };

@@ -1,6 +1,5 @@
 package fault;
 
-import cluster.ClockSetting;
 import cluster.Node;
 import cluster.NodeClock;
 import cluster.ShortLivedPrograms;
@@ -10,6 +9,7 @@ import java.util.function.BooleanSupplier;
 import kit.Case;
 import kit.NoWitness;
 import kit.Skipped;
+import trace.clock.ClockSetting;
 
 /**
  * The clock of a node is wrong, also after a start. Witnesses: the time that a process of it reads, when it asks by

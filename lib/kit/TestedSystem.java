@@ -18,7 +18,7 @@ public interface TestedSystem {
     /** The tag of cases that test the collection's own tools, and no server. */
     String OWN_TOOLS = "framework";
 
-    /** The name of its folder. {@code //SYSTEM} takes it, or its name in {@code systems/names.properties}. */
+    /** By default, the name of its folder. {@code //SYSTEM} takes it, or its name in {@code systems/names.properties}. */
     default String name() {
         String folder = getClass().getPackageName();
         return folder.substring(folder.lastIndexOf('.') + 1);

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -18,6 +19,8 @@ public final class TestedSystems {
     private static final String FOLDER = "systems";
     private static final String CLASS = "ThisSystem";
     private static final Pattern NAME = Pattern.compile("[a-z][a-z0-9_]*");
+    /** Results and case headers name these kinds after their first products. */
+    private static final Map<String, String> FOLDERS_BY_NAME = Map.of("ferrium", "kv", "kafka", "log");
 
     private TestedSystems() {}
 
@@ -28,6 +31,11 @@ public final class TestedSystems {
 
     /** As {@code //SYSTEM} names it. */
     public static Optional<TestedSystem> named(String name) {
+        return inFolder(FOLDERS_BY_NAME.getOrDefault(name, name))
+                .filter(system -> system.name().equals(name));
+    }
+
+    private static Optional<TestedSystem> inFolder(String name) {
         if (!NAME.matcher(name).matches()) return Optional.empty();
         try {
             return Optional.of(Class.forName(FOLDER + "." + name + "." + CLASS)
@@ -59,7 +67,7 @@ public final class TestedSystems {
                 .flatMap(place -> Unchecked.get(() -> in(place)).stream())
                 .distinct()
                 .sorted()
-                .flatMap(name -> named(name).stream())
+                .flatMap(name -> inFolder(name).stream())
                 .sorted(Comparator.comparing(s -> s.numbers().from()))
                 .toList();
     }

@@ -3,6 +3,7 @@ package runner;
 import hunt.finding.FindingFile;
 import hunt.finding.ReplayFlags;
 import hunt.finding.SavedFinding;
+import hunt.simulated.site.SavedRun;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -21,7 +22,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParseResult;
-import simulation.site.SavedRun;
 
 /** {@code casebook replay}. */
 @Command(

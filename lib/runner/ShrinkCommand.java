@@ -1,10 +1,10 @@
 package runner;
 
+import hunt.simulated.site.SavedRun;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
-import simulation.site.SavedRun;
 
 /** {@code casebook shrink}. */
 @Command(

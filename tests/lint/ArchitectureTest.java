@@ -24,6 +24,7 @@ import kit.Case;
 import kit.Options;
 import kit.Result;
 import kit.TestedSystems;
+import kit.simulated.Simulator;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -36,7 +37,6 @@ class ArchitectureTest {
     private static final List<List<String>> LAYERS = List.of(
             List.of("runner.commands", "runner.install", "jupiter"),
             List.of("runner", "runner.bisect", "runner.inputs", "runner.report", "runner.shell", "runner.wrapper"),
-            List.of("simulation.."),
             List.of("systems.."),
             List.of("exchange.."),
             List.of("hunt.."),
@@ -57,6 +57,7 @@ class ArchitectureTest {
                     "crash.search",
                     "crash.state"),
             List.of("cluster.."),
+            List.of("simulation.."),
             List.of("crash.live", "crash.record"),
             List.of("probe.."),
             List.of("trace.."),
@@ -127,6 +128,20 @@ class ArchitectureTest {
                 .should()
                 .dependOnClassesThat(belongToAnyOf(Case.class, Options.class, Result.class)
                         .or(resideInAPackage("kit.[cli|verdict]")))
+                .check(kit);
+    }
+
+    /** Each service of the simulator has one client, which alone knows its text commands. */
+    @Test
+    void onlyTypedClientsAskTheSimulator() {
+        noClasses()
+                .that()
+                .resideOutsideOfPackage("kit.simulated")
+                .and()
+                .haveNameNotMatching(
+                        ".*\\.(Simulated(Backend|Clock|Machine)|CaseEvent|InnerRun|ProbeService|StepGate|WorkingFolder)")
+                .should()
+                .callMethod(Simulator.class, "ask", String.class)
                 .check(kit);
     }
 

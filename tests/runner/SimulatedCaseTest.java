@@ -6,6 +6,7 @@ import static org.hamcrest.Matchers.containsString;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import hunt.finding.Rate;
+import hunt.simulated.site.SavedRun;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -17,7 +18,6 @@ import kit.cli.Commands;
 import kit.text.Json;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import simulation.site.SavedRun;
 
 /** Cases without a server under {@code --simulate}. */
 @Tag("long")

@@ -6,6 +6,7 @@ import static org.hamcrest.Matchers.containsString;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import hunt.finding.SavedFinding;
+import hunt.simulated.site.SavedRun;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -15,7 +16,6 @@ import kit.Result;
 import kit.text.Json;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import simulation.site.SavedRun;
 
 /** Simulated hunts of one run each, on an idle process whose workload is faked. */
 @Tag("long")

@@ -77,8 +77,8 @@ class UntestedSummaryTest {
     @Test
     void theReasonOfASkippedCaseIsTheRemedy() {
         var skipped = Result.broken("211_cut", "", "MyStore", Verdict.SKIP, "the driver names no peer ports");
-        var notApplied = FaultCoverage.of(new systems.ferrium.ThisSystem(), List.of(skipped))
-                .notApplied();
+        var notApplied =
+                FaultCoverage.of(new systems.kv.ThisSystem(), List.of(skipped)).notApplied();
         assertThat(notApplied.get("partition"), is("211_cut was SKIP: the driver names no peer ports"));
         assertThat(notApplied.get("pause"), is("case 231"));
     }

@@ -6,12 +6,14 @@ import fault.Impact;
 import fault.Witness;
 import fault.kinds.FaultSyntax.Aim;
 import fault.kinds.FaultSyntax.Parameter;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import kit.Case;
-import kit.simulated.Simulator;
+import kit.simulated.SimulatedNetwork;
 import search.Choices;
 import search.Dice;
 import search.ScheduleStep;
@@ -26,15 +28,13 @@ final class ConnectionKind extends SimulatedKind {
     private static final List<String> DELAYS = List.of("1000", "10000", "100000", "1000000");
 
     enum Effect {
-        HOLD("hold", "blackhole"),
-        DELAY("hold-for", "blackhole"),
-        RESET("reset", "cut");
+        HOLD("blackhole"),
+        DELAY("blackhole"),
+        RESET("cut");
 
-        private final String inSimulator;
         private final String plainKind;
 
-        Effect(String inSimulator, String plainKind) {
-            this.inSimulator = inSimulator;
+        Effect(String plainKind) {
             this.plainKind = plainKind;
         }
 
@@ -84,21 +84,24 @@ final class ConnectionKind extends SimulatedKind {
 
     @Override
     public FaultHandle apply(Case c, Deployment deployment, ScheduleStep step) {
-        String packet = step.arguments().get(PACKET);
-        String action = packet.equals(ALL) ? effect.inSimulator : "connection " + packet + " " + effect.inSimulator;
-        if (effect == Effect.DELAY) action += " " + TimeUnit.MICROSECONDS.toNanos(step.number(MICROS));
-        String rule =
-                machine(deployment, step.number(0)) + " " + machine(deployment, step.number(1)) + " all " + action;
+        SimulatedNetwork.Effect onAll = switch (effect) {
+            case HOLD -> SimulatedNetwork.Effect.HOLD;
+            case DELAY -> SimulatedNetwork.Effect.holdFor(Duration.of(step.number(MICROS), ChronoUnit.MICROS));
+            case RESET -> SimulatedNetwork.Effect.RESET;
+        };
+        var aimed = step.arguments().get(PACKET).equals(ALL) ? onAll : onAll.onConnectionOf(step.number(PACKET));
+        Supplier<SimulatedNetwork.Rule> rule = () ->
+                SimulatedNetwork.apply(machine(deployment, step.number(0)), machine(deployment, step.number(1)), aimed);
         return FaultHandle.of(new RuleFault(step, rule).in(c));
     }
 
     /** Its witness is the simulator's count of packets. */
     private final class RuleFault implements Fault {
         private final ScheduleStep step;
-        private final String rule;
-        private Optional<String> id = Optional.empty();
+        private final Supplier<SimulatedNetwork.Rule> rule;
+        private Optional<SimulatedNetwork.Rule> applied = Optional.empty();
 
-        RuleFault(ScheduleStep step, String rule) {
+        RuleFault(ScheduleStep step, Supplier<SimulatedNetwork.Rule> rule) {
             this.step = step;
             this.rule = rule;
         }
@@ -115,16 +118,15 @@ final class ConnectionKind extends SimulatedKind {
 
         @Override
         public Impact watch() {
-            return () -> id.filter(it -> Long.parseLong(Simulator.ask("net affected " + it)) == 0)
-                    .map(_ -> "its packet was not sent");
+            return () -> applied.filter(it -> it.affected() == 0).map(_ -> "its packet was not sent");
         }
 
         @Override
         public Witness inject() {
-            id = Optional.of(Simulator.ask("net apply " + rule));
+            applied = Optional.of(rule.get());
             return new Witness(
                     "the simulator awaits its packet",
-                    () -> Simulator.ask("net release " + id.orElseThrow()) + " packets were affected");
+                    () -> applied.orElseThrow().release() + " packets were affected");
         }
     }
 }

@@ -3,7 +3,7 @@ package fault.kinds;
 import deploy.Deployment;
 import java.util.Optional;
 import kit.Case;
-import kit.simulated.Simulator;
+import kit.simulated.SimulatedNetwork;
 import search.ScheduleStep;
 
 /** A node crashes and starts again at once. The new connections of its peers wait for the new process. */
@@ -32,8 +32,7 @@ final class QuickRestartKind extends SimulatedKind {
     public FaultHandle apply(Case c, Deployment deployment, ScheduleStep step) {
         int node = step.number(0);
         for (int peer : deployment.ids())
-            if (peer != node)
-                Simulator.ask("net await-listeners " + machine(deployment, peer) + " " + machine(deployment, node));
+            if (peer != node) SimulatedNetwork.awaitListeners(machine(deployment, peer), machine(deployment, node));
         return crash.apply(c, deployment, step);
     }
 }

@@ -11,11 +11,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import kit.Case;
 import kit.simulated.NodeEvent;
-import kit.simulated.Simulator;
-import org.apache.commons.lang3.StringUtils;
+import kit.simulated.SimulatedEvents;
 import search.Choices;
 
 /** Takes the steps that are {@link Trigger}s, by the simulator's service {@code events}. */
@@ -49,24 +47,23 @@ final class EventWaits implements AutoCloseable {
 
     private Optional<Fired> await(Trigger trigger, List<Integer> nodes) {
         int leader = cluster.leadership.leader();
-        String machines = nodes.stream().map(this::machine).collect(Collectors.joining(" "));
-        long nanos = Duration.ofMillis(trigger.limitMs()).toNanos();
+        List<String> machines = nodes.stream().map(this::machine).toList();
         cluster.atEvent = false;
-        Simulator.ask(StringUtils.joinWith(
-                " ", "events arm", trigger.event(), trigger.place(), trigger.count(), nanos, machines));
-        var over = CompletableFuture.runAsync(() -> Simulator.ask("events await"), waiter);
+        SimulatedEvents.arm(
+                trigger.event(), trigger.place(), trigger.count(), Duration.ofMillis(trigger.limitMs()), machines);
+        var over = CompletableFuture.runAsync(SimulatedEvents::await, waiter);
         var _ = over.thenRun(cluster.wakeup::signal);
-        String reply;
+        Optional<SimulatedEvents.Held> held;
         try {
             awaits.until(Demand.EVENT, trigger.limitMs(), () -> {
                 cluster.atEvent = over.isDone();
                 return cluster.atEvent || elected(trigger, nodes, leader).isPresent();
             });
         } finally {
-            reply = Simulator.ask("events disarm");
+            held = SimulatedEvents.disarm();
         }
-        cluster.atEvent = !reply.isEmpty();
-        return cluster.atEvent ? Optional.of(parse(reply)) : elected(trigger, nodes, leader);
+        cluster.atEvent = held.isPresent();
+        return cluster.atEvent ? held.map(this::firedAs) : elected(trigger, nodes, leader);
     }
 
     /** A server that does not log its roles shows them later, by its status. */
@@ -77,14 +74,9 @@ final class EventWaits implements AutoCloseable {
                 .map(leader -> new Fired(NodeEvent.ROLE, trigger.place(), trigger.count(), leader, Optional.empty()));
     }
 
-    private Fired parse(String reply) {
-        var words = List.of(reply.split(" ", -1)).iterator();
+    private Fired firedAs(SimulatedEvents.Held held) {
         return new Fired(
-                NodeEvent.valueOf(words.next()),
-                words.next(),
-                Integer.parseInt(words.next()),
-                idOf(words.next()).orElseThrow(),
-                idOf(words.next()));
+                held.event(), held.place(), held.count(), idOf(held.node()).orElseThrow(), idOf(held.peer()));
     }
 
     private void note(TakenStep taken, Trigger trigger, Fired fired) {
@@ -111,7 +103,7 @@ final class EventWaits implements AutoCloseable {
     }
 
     void release() {
-        if (cluster.atEvent) Simulator.ask("events release");
+        if (cluster.atEvent) SimulatedEvents.release();
         cluster.atEvent = false;
     }
 

@@ -6,7 +6,6 @@ import hunt.clusters.Clusters;
 import hunt.clusters.HuntedCluster;
 import hunt.corpus.Explored;
 import hunt.coverage.Coverage;
-import hunt.execution.EventCounts;
 import hunt.execution.RoundPlan;
 import hunt.execution.StepGate;
 import hunt.planning.SimulatedMix.StartCost;
@@ -17,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import kit.Case;
+import kit.simulated.SimulatedEvents;
 import search.Choices;
 import search.Dice;
 
@@ -62,7 +62,8 @@ public final class SimulatedRuns {
                 runRound(cluster, dice, 1, warmUp.secondRound().onlyWhile(() -> StepGate.calls() < endCalls));
         });
         // only to load the code that ends each run
-        var _ = feedback.explored(Map.of(EVENTS, EventCounts.takeNew())).since(Explored.NOTHING);
+        var _ = feedback.explored(Map.of(EVENTS, SimulatedEvents.takeNewCounts()))
+                .since(Explored.NOTHING);
         return run;
     }
 
@@ -75,7 +76,7 @@ public final class SimulatedRuns {
     public Outcome draw(long seed, int number, Explored known, List<String> onlyFaults, Coverage coverage) {
         var dice = new Dice(seed);
         var feedback = new Feedback(clusters, coverage, known);
-        EventCounts.add(known.counts(EVENTS));
+        SimulatedEvents.addCounts(known.counts(EVENTS));
         var mix = new SimulatedMix(dice, startCost, known.counts(EPISODES));
         Explored before = feedback.explored(Map.of());
         ClusterRun run = use(number, coverage, (cluster, all) -> {
@@ -97,7 +98,7 @@ public final class SimulatedRuns {
         });
         return new Outcome(
                 run,
-                feedback.explored(Map.of(EVENTS, EventCounts.takeNew(), EPISODES, mix.turns()))
+                feedback.explored(Map.of(EVENTS, SimulatedEvents.takeNewCounts(), EPISODES, mix.turns()))
                         .since(before));
     }
 

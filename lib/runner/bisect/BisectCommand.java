@@ -4,6 +4,7 @@ import hunt.finding.FindingFile;
 import hunt.finding.Rate;
 import hunt.finding.ReplayFlags;
 import hunt.finding.SavedFinding;
+import hunt.simulated.site.SavedRun;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,7 +24,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParseResult;
-import simulation.site.SavedRun;
 
 /** {@code casebook bisect}. */
 @Command(

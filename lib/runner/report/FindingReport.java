@@ -7,6 +7,7 @@ import hunt.finding.ReplayFlags;
 import hunt.finding.SavedFinding;
 import hunt.finding.SavedState;
 import hunt.finding.Story;
+import hunt.simulated.site.SavedRun;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -16,7 +17,6 @@ import kit.cli.FailureText;
 import org.apache.commons.lang3.StringUtils;
 import runner.CaseOutcome;
 import runner.Contract;
-import simulation.site.SavedRun;
 
 /** The Markdown of a finding, for the tracker of the server's maintainers. */
 record FindingReport(CaseOutcome outcome, SavedFinding finding, String buildVersion) {

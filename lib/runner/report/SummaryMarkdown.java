@@ -3,6 +3,7 @@ package runner.report;
 import static java.util.stream.Collectors.joining;
 
 import hunt.finding.FindingFile;
+import hunt.simulated.site.SavedRun;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.util.ArrayList;
@@ -21,7 +22,6 @@ import runner.CaseOutcome;
 import runner.Contract;
 import runner.FaultCoverage;
 import runner.RunResult;
-import simulation.site.SavedRun;
 
 /** The run in Markdown: for a CI job, for {@code why}, and for a bug report. Never longer than its limit. */
 final class SummaryMarkdown {

@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import kit.simulated.SimulatedThreads;
 import org.apache.commons.lang3.StringUtils;
 import probe.ProbeService;
 import probe.agent.SharedFiles;
@@ -53,7 +54,7 @@ public final class ThreadFaults implements Lifecycle {
         kernel.provide(Holds.class, new Holds(kernel));
         kernel.provide(ThreadLog.class, log);
         kernel.onSwitch(log);
-        kernel.serve(ThreadFault.SERVICE, (_, verb, arguments) -> service.answer(verb, arguments));
+        kernel.serve(SimulatedThreads.SERVICE, (_, verb, arguments) -> service.answer(verb, arguments));
         kernel.handleFirst(Sys.MKDIR, ThreadFaults::takeJvmEntry);
     }
 

@@ -1,6 +1,5 @@
 package simulation.time;
 
-import cluster.ClockCode;
 import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.nio.ByteBuffer;
@@ -12,6 +11,7 @@ import kit.os.OperatingSystem;
 import simulation.kernel.Errno;
 import simulation.kernel.SimThread;
 import simulation.kernel.Sys;
+import trace.clock.ClockCode;
 
 /**
  * The page from which a program and its forks read the time without a system call, by the code of {@code vdso.txt}.

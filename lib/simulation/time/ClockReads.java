@@ -1,6 +1,5 @@
 package simulation.time;
 
-import cluster.ClockCode;
 import java.io.IOException;
 import kit.Skipped;
 import kit.TextFile;
@@ -10,6 +9,7 @@ import simulation.kernel.Lifecycle;
 import simulation.kernel.SimProcess;
 import simulation.kernel.SimThread;
 import simulation.kernel.SwitchListener;
+import trace.clock.ClockCode;
 
 /**
  * Lets time pass as threads read it. A thread that reads clocks many times without any other call is waiting actively.

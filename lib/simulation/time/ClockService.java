@@ -1,11 +1,11 @@
 package simulation.time;
 
-import cluster.ClockSetting;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import simulation.kernel.ControlService;
 import simulation.kernel.Kernel;
 import simulation.kernel.SimThread;
+import trace.clock.ClockSetting;
 
 /**
  * Sets and witnesses the time of day of nodes. Its verbs:

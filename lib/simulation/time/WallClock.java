@@ -1,11 +1,11 @@
 package simulation.time;
 
-import cluster.ClockSetting;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import simulation.kernel.Clock;
 import simulation.kernel.SimProcess;
+import trace.clock.ClockSetting;
 
 /** A node's time of day. Its setting refers to the machine's time, which is that of a node without a clock fault. */
 final class WallClock extends ProgramClock {

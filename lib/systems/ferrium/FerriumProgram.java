@@ -1,5 +1,6 @@
 package systems.ferrium;
 
+import systems.kv.ThisSystem;
 import cluster.Port;
 import deploy.Deployment;
 import deploy.Launch;

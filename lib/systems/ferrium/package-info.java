@@ -1,2 +1,2 @@
-/** Registers the kind "key-value". Cases may use its classes for Ferrium's command line and configuration. */
+/** Ferrium's command line and configuration. Cases may use it. */
 package systems.ferrium;

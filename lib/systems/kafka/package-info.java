@@ -1,2 +1,2 @@
-/** Registers the kind "log", and has a single Kafka broker for other kinds. Cases may use the broker. */
+/** A single Kafka broker, as a helper of other kinds of server. Cases may use it. */
 package systems.kafka;

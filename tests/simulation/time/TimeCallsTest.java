@@ -3,12 +3,12 @@ package simulation.time;
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.*;
 
-import cluster.ClockSetting;
 import java.time.Duration;
 import java.util.Random;
 import kit.simulated.Simulator;
 import org.junit.jupiter.api.Test;
 import simulation.Programs;
+import trace.clock.ClockSetting;
 
 class TimeCallsTest {
     private static Programs.Run run(String scenario) {

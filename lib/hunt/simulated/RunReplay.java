@@ -1,0 +1,115 @@
+package hunt.simulated;
+
+import hunt.corpus.Explored;
+import hunt.coverage.Coverage;
+import hunt.coverage.HuntTimes;
+import hunt.finding.Rate;
+import hunt.finding.Recurrence;
+import hunt.finding.SavedFinding;
+import hunt.runs.Order;
+import hunt.runs.Run;
+import hunt.simulated.site.HuntedCase;
+import hunt.simulated.site.Replays;
+import hunt.simulated.site.SavedRun;
+import hunt.steps.Script;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import kit.Case;
+import kit.Few;
+import kit.UsageError;
+import search.ScheduleStep;
+
+/** Repeats a saved run of a hunt. If that cannot be exact, it tries the run's steps under many seeds. */
+final class RunReplay {
+    private final Case c;
+    private final RunPool pool;
+    private final RunResults results;
+    private final Path folder;
+    private final SavedRun saved;
+    private final SavedRun.HuntRun earlier;
+    private boolean hasSameInputs;
+
+    RunReplay(Case c, RunPool pool, RunResults results, Path file) {
+        this.c = c;
+        this.pool = pool;
+        this.results = results;
+        folder = file.toAbsolutePath().getParent();
+        saved = SavedRun.read(file);
+        earlier = saved.huntRun().orElseThrow(() -> new UsageError(file + " is not the run of a hunt"));
+        if (c.options().simulation().stopAt().isPresent())
+            announceChanges(saved.inputs().current().differences(saved.inputs()));
+    }
+
+    boolean isOfWarmUp() {
+        return earlier.order().kind() == Order.Kind.WARM_UP;
+    }
+
+    void run(Run warmUp) {
+        Optional<Integer> givenSeeds = c.options().log().runs().or(c.options().simulation()::schedulerSeeds);
+        results.coverage.attemptsBegun.set(1);
+        Run run = isOfWarmUp() ? warmUp : RunPool.await(pool.submit(earlier.order(), _ -> true));
+        boolean isExact = compare(run);
+        boolean inspects = c.options().simulation().inspects();
+        boolean counts = isExact || inspects || !run.findings().isEmpty() || run.isUnfinished();
+        if (counts && !isOfWarmUp()) results.add(run);
+        if (c.options().simulation().stopAt().isPresent()) c.announce("the run ended before the time of --stop-at");
+        if (isExact) {
+            results.findings.markExact(run);
+            run.gap().ifPresent(c::untested);
+        } else if (!run.hasFailed() && !run.isUnfinished()) {
+            if (inspects) c.untested("one seed proves no fix; without --pcap, --file-ops and --stop-at, many run");
+            else tryOtherSeeds(givenSeeds);
+        }
+    }
+
+    private boolean compare(Run run) {
+        c.announce("trace " + run.trace());
+        Path own = c.workspace().caseFolder();
+        List<String> changes = SavedRun.read(SavedRun.fileIn(own, run.name())).changesSince(saved);
+        announceChanges(changes);
+        hasSameInputs = changes.isEmpty();
+        if (!hasSameInputs) return false;
+        boolean isSame = run.trace().equals(saved.trace());
+        if (isSame) c.announce("exact: the saved run has the same inputs and trace");
+        else
+            c.announce("not exact: the saved run has the same inputs, but trace " + saved.trace()
+                    + Replays.difference(
+                            HuntedCase.callLog(folder, earlier.name()), HuntedCase.callLog(own, run.name())));
+        return isSame;
+    }
+
+    private void announceChanges(List<String> changes) {
+        if (!changes.isEmpty())
+            c.announce("not exact: inputs differ from the saved run: " + String.join(", ", Few.of(changes)));
+    }
+
+    private void tryOtherSeeds(Optional<Integer> given) {
+        Optional<SavedFinding.Recipe> recipe = SavedFinding.allIn(folder).stream()
+                .filter(finding -> finding.sighting().cluster().equals(earlier.name()))
+                .map(SavedFinding::recipe)
+                .findFirst();
+        Rate rate = recipe.map(SavedFinding.Recipe::rate).orElse(Rate.UNKNOWN);
+        Recurrence recurrence = Recurrence.of(rate).accepting(given).withSameInputs(hasSameInputs);
+        int seeds = recurrence.passesWanted(Recurrence.Attempts.SIMULATED);
+        c.announce("trying the same steps under " + Coverage.counted(seeds, "seed"));
+        var trials = new SeedTrials(
+                c, pool, results, orderOf(recipe.map(SavedFinding.Recipe::steps).orElse(earlier.steps())));
+        boolean hasFailed =
+                trials.run(seeds, Run::hasFailed, () -> !new HuntTimes(c).left().isPositive());
+        results.coverage.attemptsBegun.set(trials.ended());
+        results.coverage.attemptsPassed.set(trials.passed());
+        if (hasFailed) return;
+        Optional<String> gap = trials.gap(seeds);
+        if (gap.isPresent()) c.untested(gap.get());
+        else if (saved.failedChecks().isEmpty()) c.announce("0 of " + seeds + " attempts failed");
+        else recurrence.afterPasses(trials.passed(), "--runs").reportTo(c);
+    }
+
+    /** A run that has left no steps draws them again. */
+    private Order orderOf(List<String> steps) {
+        if (steps.isEmpty()) return isOfWarmUp() ? Order.draw(0, 0, Explored.NOTHING, List.of()) : earlier.order();
+        Script script = Script.parse(steps.stream().map(ScheduleStep::parse).toList());
+        return Order.of(script.withSettings(c.options().hunt().choices()), 0);
+    }
+}

@@ -1,2 +1,0 @@
-/** The entry point of {@code --simulate}, for plain cases and for hunts. */
-package simulation.entry;

@@ -1,2 +1,0 @@
-/** Coordinates the runs of a simulated hunt, in real time and outside the simulations. */
-package simulation.hunt;

@@ -1,2 +1,0 @@
-/** Runs an unchanged case in a JVM inside the simulation, checks that a failure repeats, and saves it for replays. */
-package simulation.site;
