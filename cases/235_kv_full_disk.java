@@ -110,6 +110,14 @@ class KvFullDisk {
             Patience.lastWhile(shortagesBefore.get(id)::equals, cluster.bounds().failover(), () -> shortages(id));
     }
 
+    /** All writes may fit into space that a server has preallocated, but its next start needs new files. */
+    private void restartIfNotHit(int id, long shortagesBefore) {
+        if (shortages(id) > shortagesBefore) return;
+        cluster.node(id).process().stop();
+        cluster.node(id).launch();
+        Patience.lastWhile(now -> now == shortagesBefore, cluster.bounds().failover(), () -> shortages(id));
+    }
+
     /** A server may end when it cannot write; all that could not are started again when there is room. */
     private void fill(String who, Collection<Integer> nodes, Consumer<Burst> meanwhile) {
         Map<Integer, Long> shortagesBefore = nodes.stream().collect(Collectors.toMap(id -> id, this::shortages));
@@ -128,6 +136,7 @@ class KvFullDisk {
         shortagesBefore.forEach((id, before) -> Patience.lastWhile(before::equals, FLUSH_LIMIT, () -> shortages(id)));
         if (roomy.isEmpty()) hitIdleNodes(full, shortagesBefore);
         meanwhile.accept(writes);
+        shortagesBefore.forEach(this::restartIfNotHit);
         full.values().forEach(Injected::undo);
         nodes.forEach(id -> cluster.node(id).process().stop()); // also one that is just ending
         cluster.restart(nodes.toArray(Integer[]::new));
