@@ -101,6 +101,14 @@ rows:
     seen: "A value of 3 MiB by gRPC is taken and cannot be sent to followers, whose limit of a body is 2 MiB: nothing is served any more."
     since: c5a0f45
     reproduce: ./jbang cases/222_kv_edge_data.java --target ferrium --ferrium-binary FERRIUM
+  - check: 222/cluster.no-node-ends-by-itself
+    clause: K15
+    seen: "The leader resends a request that exceeds the body limit without a pause, and its memory grows without bound."
+    since: c5a0f45
+    kind: bug
+    reproduce: ./jbang run_all.java 222 --target ferrium --ferrium-binary FERRIUM
+    got: "{text} grew to {number} MiB in {text}"
+    sometimes: true
   - check: 222/k23.one-leader-per-term
     clause: K23
     seen: "After a value of 3 MiB there are two leaders in one term."
@@ -301,6 +309,14 @@ rows:
     got:
       - "was not: lost acknowledged write of {text}"
       - "was not: acknowledged then gone of {text}"
+    sometimes: true
+  - check: 244/cluster.no-node-ends-by-itself
+    clause: K18
+    seen: "The leader resends a snapshot that exceeds the body limit without a pause, and its memory grows without bound."
+    since: c5a0f45
+    kind: bug
+    reproduce: ./jbang run_all.java 244 --target ferrium --ferrium-binary FERRIUM
+    got: "{text} grew to {number} MiB in {text}"
     sometimes: true
   - check: 244/fill.acked
     clause: K31
