@@ -36,7 +36,7 @@ public final class Cluster implements AutoCloseable, Wait.Server {
     public List<String> lastWords(boolean all) { return nodes.stream().flatMap(n -> n.lastWords(all).stream()).toList(); }
 
     /** Nodes that ended although nobody asked them to. */
-    public List<String> endedByThemselves() { return nodes.stream().filter(Node::endedByItself).map(Node::id).toList(); }
+    public List<String> endedByThemselves() { return nodes.stream().filter(Node::endedByItself).map(Node::idWithExcess).toList(); }
 
     /** Ends all at the same time; a second call does nothing. */
     @Override public void close() {

@@ -443,6 +443,9 @@ public class Node implements AutoCloseable, Running, Wait.Server {
 
     private String howItEnded() { return excess.map(Counterexample::text).orElseGet(() -> id + " exited with code " + process.exitCode()); }
 
+    /** Its id, followed by its growth if it was killed for that. */
+    String idWithExcess() { return excess.map(Counterexample::text).orElse(id); }
+
     /** The processes of its latest start. It does not wait for a stop that is under way. */
     List<ProcessHandle> runningProcesses() { return process.family(); }
 

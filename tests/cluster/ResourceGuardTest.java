@@ -5,6 +5,7 @@ import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.is;
 import static org.hamcrest.Matchers.lessThanOrEqualTo;
 import static org.hamcrest.Matchers.matchesPattern;
+import static org.hamcrest.Matchers.startsWith;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -52,6 +53,7 @@ class ResourceGuardTest {
             Node growing = start(c, guard, "n2", "python3", "-c", GROWS);
             c.require("n2.is-killed", growing.runsFor(LIMIT), is(false));
             c.require("n1.runs", sound.isAlive(), is(true));
+            c.require("its.end-names-the-growth", growing.idWithExcess(), startsWith("n2 grew to"));
             growing.requireAlive();
         });
         assertThat(result.verdict(), is(Verdict.FAIL));
