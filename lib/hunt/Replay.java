@@ -1,26 +1,18 @@
 package hunt;
 
-import hunt.clusters.ClusterRun;
-import hunt.clusters.Clusters;
-import hunt.clusters.ReplayedFaults;
-import hunt.coverage.Coverage;
 import hunt.finding.FindingFile;
 import hunt.finding.Rate;
 import hunt.finding.Recurrence;
-import hunt.finding.Recurrence.Attempts;
-import hunt.states.StateReplays;
+import hunt.finding.Recurrence.Cost;
+import hunt.lifecycle.GivenSteps;
 import hunt.steps.Script;
-import hunt.steps.StateScript;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import kit.Case;
 import kit.Skipped;
 import kit.UsageError;
 import kit.simulated.Simulator;
-import kit.simulated.SkippedTime;
 import search.FaultSchedule;
 import search.ScheduleStep;
 
@@ -32,8 +24,6 @@ import search.ScheduleStep;
  * </pre>
  */
 public final class Replay {
-    private static final int EXTRA_ATTEMPTS = 5;
-
     private final String target;
     private Optional<Integer> attempts = Optional.empty();
     private Optional<Integer> acceptedPasses = Optional.empty();
@@ -119,7 +109,8 @@ public final class Replay {
         if (given.isEmpty()) return c.context().find(Replay.class);
         if (!Script.canRead(given.get().steps()))
             throw new Skipped("--schedule is not that of a hunt, which has a step 'round'");
-        Replay replay = ofSchedule(c, given.get());
+        var replay = new Replay(c.options().target(c.header()));
+        replay.steps = given.get().steps();
         replay.rate = c.options()
                 .log()
                 .schedule()
@@ -128,91 +119,14 @@ public final class Replay {
         return Optional.of(replay);
     }
 
-    static Replay ofSchedule(Case c, FaultSchedule schedule) {
-        var replay = new Replay(c.options().target(c.header()));
-        replay.steps = schedule.steps();
-        return replay;
-    }
-
-    void run(Case c, Clusters clusters, StateReplays states, Coverage coverage) {
-        Script script = Script.parse(steps).withSettings(c.options().hunt().choices());
-        if (StateScript.opensSavedState(script)) states.openSaved(script);
-        else if (StateScript.matches(script)) record(c, script, states, coverage);
-        else runRounds(c, script, clusters, coverage);
-    }
-
-    private void record(Case c, Script script, StateReplays states, Coverage coverage) {
-        var outcome = states.record(
-                script, attemptsWanted(c), c.options().log().shrinkTime().orElse(Duration.ZERO));
-        coverage.attemptsBegun.set(outcome.begun);
-        coverage.attemptsPassed.set(outcome.passed);
-        // a failure that the ledger excuses may be this very finding
-        if (outcome.findings.isEmpty()) conclude(c, outcome.gap, outcome.passed);
-        else if (!outcome.hasFailed() && foundBy.isPresent()) outcome.gap.ifPresent(c::untested);
-    }
-
-    private void runRounds(Case c, Script script, Clusters clusters, Coverage coverage) {
-        var faults = new ReplayedFaults(script);
-        int perAttempt = script.repetition().clusters();
-        int count = perAttempt * attemptsWanted(c);
-        int passes = 0;
-        long startMs = spentMs(c);
-        var last = new AtomicReference<ClusterRun>();
-        for (int i = 1;
-                i <= count
-                        || (i <= count + EXTRA_ATTEMPTS
-                                && (faults.gap(coverage).isPresent() || (foundBy.isPresent() && passes < count)));
-                i++) {
-            // a missed deadline of the case would be held against the server
-            if (i > 1
-                    && spentMs(c) + 2 * (spentMs(c) - startMs) / (i - 1)
-                            > c.options().limit(c.header()).toMillis()) {
-                c.untested("only " + (i - 1) / perAttempt
-                        + " attempts fit into the time limit: lower --runs, or raise --timeout");
-                return;
-            }
-            coverage.attemptsBegun.set(Math.ceilDiv(i, perAttempt));
-            c.step(
-                    title(i, count, perAttempt),
-                    () -> last.set(clusters.repeatIfUndecided(clusters.replay(script, coverage), script)));
-            ClusterRun run = last.get();
-            if (run.findings().stream().anyMatch(finding -> !finding.known())) return;
-            if (run.isUndecided() && i >= count) break;
-            if (run.isUndecided()) continue;
-            faults.add(run);
-            if (run.wasEndedByFinding()) continue;
-            coverage.requireKnownChoices(script.settings().keySet());
-            coverage.attemptsPassed.set(++passes / perAttempt);
-        }
-        conclude(c, faults.gap(coverage), passes / perAttempt);
-    }
-
-    private static long spentMs(Case c) {
-        return c.elapsedMs() - SkippedTime.total().toMillis();
-    }
-
-    /** The clusters of one attempt share a title. */
-    private static String title(int cluster, int clusters, int perAttempt) {
-        return "attempt " + Math.ceilDiv(cluster, perAttempt)
-                + (cluster <= clusters ? " of " + clusters / perAttempt : ", for lack of evidence");
-    }
-
-    private Recurrence recurrence(Case c) {
-        return Recurrence.of(rate.orElse(Rate.UNKNOWN))
+    GivenSteps givenTo(Case c) {
+        Recurrence recurrence = Recurrence.of(rate.orElse(Rate.UNKNOWN))
                 .accepting(c.options().log().runs().or(() -> acceptedPasses));
-    }
-
-    private int attemptsWanted(Case c) {
-        Recurrence recurrence = recurrence(c);
-        return recurrence
+        int wanted = recurrence
                 .acceptedPasses()
                 .or(() -> attempts)
-                .orElseGet(() -> recurrence.passesWanted(needsSimulation ? Attempts.SIMULATED : Attempts.IN_REAL_TIME));
-    }
-
-    private void conclude(Case c, Optional<String> gap, int passes) {
-        if (gap.isPresent()) c.untested(gap.get());
-        else if (passes == 0 && foundBy.isPresent()) c.untested("a bug of the ledger ended each attempt early");
-        else if (rate.isPresent()) recurrence(c).afterPasses(passes, "--runs").reportTo(c);
+                .orElseGet(() -> recurrence.passesWanted(needsSimulation ? Cost.SIMULATED : Cost.IN_REAL_TIME));
+        Script script = Script.parse(steps).withSettings(c.options().hunt().choices());
+        return new GivenSteps(script, wanted, foundBy.isPresent(), rate.map(_ -> recurrence));
     }
 }

@@ -29,8 +29,7 @@ public final class HuntOptions {
             "--keep-going",
             "--no-probes",
             "--corpus",
-            "--no-corpus",
-            "--blind");
+            "--no-corpus");
 
     OptionUsage usage = new OptionUsage();
 
@@ -68,9 +67,6 @@ public final class HuntOptions {
     @Option(names = "--no-corpus", description = "hunt without reading or writing a corpus")
     boolean noCorpus;
 
-    @Option(names = "--blind", description = "draw episodes at random, as a baseline for measurements")
-    boolean blind;
-
     @Option(names = "--retry-of", hidden = true, description = "folder of an earlier attempt, given by the runner")
     List<Path> earlierAttempts = new ArrayList<>();
 
@@ -102,10 +98,6 @@ public final class HuntOptions {
 
     public boolean keepGoing() {
         return usage.read("--keep-going", keepGoing);
-    }
-
-    public boolean isBlind() {
-        return usage.read("--blind", blind);
     }
 
     /** Whether a hunt has a corpus, given whether it has one unless an option says otherwise. */

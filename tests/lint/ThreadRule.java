@@ -36,7 +36,7 @@ final class ThreadRule {
     private ThreadRule() {}
 
     private static boolean appliesTo(JavaClass type) {
-        return type.getPackageName().matches("hunt\\.(?!execution|signals|clusters|simulated).*")
+        return type.getPackageName().matches("hunt\\.(?!execution|signals|clusters|lifecycle|simulated).*")
                 || Stream.of(Workload.class, Target.class, Op.class).anyMatch(type::isAssignableTo)
                 || type.getEnclosingClass().filter(ThreadRule::appliesTo).isPresent();
     }

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.regex.Pattern;
 import kit.Case;
 import kit.Finding;
 import search.Choices;
@@ -19,6 +20,10 @@ import search.ScheduleStep;
 
 /** What has happened to one cluster, from its start to its end. It reports findings and undecided rounds at once. */
 public final class ClusterRun {
+    /** The clauses of the built-in workload for watches. A user's own check may have a similar name, and concern data. */
+    private static final Pattern WATCH_CHECKS = Pattern.compile(
+            "[^/]*/watch\\.(is-(complete|ordered|unique|atomic|resumable)|matches-writes|progress-is-true)");
+
     private final Case c;
     private final String name;
     private final Choices settings;
@@ -72,7 +77,9 @@ public final class ClusterRun {
 
     /** A known bug of watches leaves the data intact, so a replay goes on in search of its own finding. */
     boolean isEndedBy(Finding finding) {
-        return !(isReplay() && finding.known() && finding.check().contains("/watch."));
+        return !(isReplay()
+                && finding.known()
+                && WATCH_CHECKS.matcher(finding.check()).matches());
     }
 
     public boolean wasEndedByFinding() {

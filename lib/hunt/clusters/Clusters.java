@@ -49,7 +49,7 @@ public final class Clusters {
     private final Case c;
     private final Target.Factory factory;
     private final BiFunction<Case, RoundState, Round> views;
-    private final Findings findings;
+    public final Findings findings;
     public final Probes probes;
     public final CrashPointTries crashPoints = new CrashPointTries();
     private final Set<String> healthyTemplates = new HashSet<>();

@@ -7,6 +7,7 @@ import hunt.finding.Signature;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import kit.Skipped;
 import kit.text.Json;
 import search.Choices;
 
@@ -121,5 +122,10 @@ public record KeptFinding(
         return Collections.max(
                 List.of(this, other),
                 Comparator.comparingLong(KeptFinding::seenAt).thenComparingLong(KeptFinding::triedAt));
+    }
+
+    /** Throws {@link Skipped} if its steps are for a cluster of another size. */
+    public void requireNodes(int nodes) {
+        if (origin.nodes() > 0 && origin.nodes() != nodes) throw new Skipped("it needs " + origin.nodes() + " nodes");
     }
 }

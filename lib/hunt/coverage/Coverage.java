@@ -275,6 +275,10 @@ public final class Coverage {
                 .sum();
     }
 
+    public synchronized boolean hasUndecidedRound() {
+        return !unsettled().isEmpty();
+    }
+
     private List<String> unsettled() {
         return undecided.keySet().stream()
                 .filter(cluster -> !settled.contains(cluster))

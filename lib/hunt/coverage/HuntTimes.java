@@ -13,8 +13,17 @@ public record HuntTimes(Case c) {
     /** The findings of the corpus get a part of the time on top. */
     private static final int TIME_PER_REPLAY_TIME = 3;
 
+    /** The last of several back ends gets one part in so many of the time. */
+    private static final int LAST_PHASE_SHARE = 4;
+
     public long searchMs() {
         return c.options().log().searchTime().orElse(DEFAULT_TIME).toMillis();
+    }
+
+    /** The time of one back end's search. The last one gets what the others have left, and at least its share. */
+    public long phaseMs(boolean isLast, long spentMs) {
+        long lastShareMs = searchMs() / LAST_PHASE_SHARE;
+        return isLast ? Math.max(lastShareMs, searchMs() - spentMs) : searchMs() - lastShareMs;
     }
 
     public long corpusReplaysMs() {

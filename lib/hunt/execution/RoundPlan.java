@@ -1,6 +1,7 @@
 package hunt.execution;
 
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import search.ScheduleStep;
 
@@ -18,6 +19,13 @@ public record RoundPlan(List<List<ScheduleStep>> parts, Runnable onStart, Listen
 
     public static RoundPlan of(List<ScheduleStep> steps) {
         return new RoundPlan(List.of(steps), () -> {}, _ -> true);
+    }
+
+    /** The round also ends once its parts have taken this time. */
+    public RoundPlan lasting(long limitMs) {
+        var spentMs = new AtomicLong();
+        return new RoundPlan(
+                parts, onStart, trace -> listener.partEnded(trace) && spentMs.addAndGet(trace.elapsedMs()) < limitMs);
     }
 
     /** The round also ends after the first part after which the condition is false. */

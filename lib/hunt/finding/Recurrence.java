@@ -18,14 +18,14 @@ public record Recurrence(Rate rate, Optional<Integer> acceptedPasses, boolean ha
     private static final double MAX_RISK = 0.05;
 
     /** The cost of an attempt limits their number. */
-    public enum Attempts {
+    public enum Cost {
         IN_REAL_TIME(10, 100),
         SIMULATED(30, 1000);
 
         private final int withoutRate;
         private final int most;
 
-        Attempts(int withoutRate, int most) {
+        Cost(int withoutRate, int most) {
             this.withoutRate = withoutRate;
             this.most = most;
         }
@@ -63,7 +63,7 @@ public record Recurrence(Rate rate, Optional<Integer> acceptedPasses, boolean ha
     }
 
     /** The attempts to make, unless one fails. Without a rate, they can only show that the finding recurs. */
-    public int passesWanted(Attempts kind) {
+    public int passesWanted(Cost kind) {
         if (acceptedPasses.isPresent()) return acceptedPasses.get();
         if (rate.failures() == 0) return Math.clamp(rate.attempts(), kind.withoutRate, kind.most);
         int passes = 1;

@@ -10,8 +10,7 @@ import search.Dice;
 
 /** Adds the triggers and the faults on threads that the {@link Style} of a simulated round asks for. */
 record Aims(StepWriter out, Dice dice, Style style) {
-    static final String STARVE = "sim.starve";
-
+    private static final String STARVE = "sim.starve";
     private static final int PRIORITIZE_PERCENT = 20;
     private static final int STARVE_PERCENT = 35;
 

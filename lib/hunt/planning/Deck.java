@@ -31,11 +31,6 @@ final class Deck<T> {
         return Optional.of(drawn);
     }
 
-    /** Returns a card that was drawn and not used. */
-    void putBack(T card) {
-        if (known.contains(card) && Collections.frequency(cards, card) < copies.applyAsInt(card)) cards.add(card);
-    }
-
     private void deal(T card) {
         cards.addAll(Collections.nCopies(copies.applyAsInt(card), card));
     }

@@ -8,13 +8,13 @@ import hunt.corpus.Explored;
 import hunt.corpus.HuntMemory;
 import hunt.coverage.Coverage;
 import hunt.execution.RoundPlan;
+import hunt.lifecycle.HuntState;
+import hunt.lifecycle.SearchBudget;
 import hunt.steps.DiskSetting;
 import hunt.steps.Repertoire;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 import kit.Case;
 import search.Choices;
 import search.Dice;
@@ -36,68 +36,42 @@ public final class Exploration {
     private static final long FAILOVERS_PER_ROUND = 4;
     /** A round's steps take so many times as long as its warm-up, heal and checks. */
     private static final int STEPS_PER_OVERHEAD = 3;
-    /** For each fault of {@code --faults} that has not hit when the time is over. */
-    private static final int OVERTIME_ROUNDS = 3;
 
     private final Case c;
     private final Clusters clusters;
     private final Coverage coverage;
     private final HuntMemory memory;
-    private final BooleanSupplier foundEnough;
+    private final SearchBudget budget;
     private final Dice dice;
     private final Feedback feedback;
-    private final RealTimeMix mix;
+    private final Mix mix;
     private final Planner planner;
-    private final Map<String, Integer> overtime = new HashMap<>();
     /** The clusters and rounds of earlier hunts, after which the settings go on taking turns. */
     private final Map<String, Integer> earlierTurns;
 
-    private final int maxRounds;
-
-    private long limitMs;
+    private final long limitMs;
     private int turn;
 
-    public Exploration(Case c, Clusters clusters, Coverage coverage, HuntMemory memory, BooleanSupplier foundEnough) {
-        this.c = c;
+    public Exploration(HuntState hunt, Clusters clusters, long limitMs) {
         this.clusters = clusters;
-        this.coverage = coverage;
-        this.memory = memory;
-        this.foundEnough = foundEnough;
-        maxRounds = c.options().hunt().rounds();
+        this.limitMs = limitMs;
+        c = hunt.c;
+        coverage = hunt.coverage;
+        memory = hunt.memory;
+        budget = new SearchBudget(hunt, () -> coverage.huntedMs() >= limitMs, coverage::rounds);
         dice = new Dice(c.seed());
         Explored earlier = memory.explored();
         earlierTurns = earlier.counts(TURNS);
         feedback = new Feedback(clusters, coverage, earlier);
-        mix = new RealTimeMix(
-                new Dice(dice.random().split()),
-                c.options().hunt().isBlind(),
-                feedback::hasReached,
-                earlierTurns.getOrDefault("episodes", 0),
-                this::roundMs);
+        mix = new Mix(new Dice(dice.random().split()), Mix.StartCost.LOW);
         planner = new Planner(c, new Dice(dice.random().split()), feedback, mix);
     }
 
-    public void run(long timeMs) {
-        limitMs = timeMs;
+    public void run() {
         do {
             huntOnNewCluster();
             turn++;
-        } while (coverage.rounds() > 0 && goesOn());
-    }
-
-    private boolean goesOn() {
-        if (coverage.cannotHaveFaults() || foundEnough.getAsBoolean()) return false;
-        return !isOver() || !overdueFaults().isEmpty();
-    }
-
-    private boolean isOver() {
-        return coverage.huntedMs() >= limitMs || coverage.rounds() >= maxRounds;
-    }
-
-    private List<String> overdueFaults() {
-        return coverage.untested(Repertoire.named(c.options().hunt().faults())).stream()
-                .filter(name -> isOver() && overtime.getOrDefault(name, 0) < OVERTIME_ROUNDS)
-                .toList();
+        } while (coverage.rounds() > 0 && budget.goesOn());
     }
 
     /** Each hunt begins with the smallest thresholds and a light load. */
@@ -114,7 +88,9 @@ public final class Exploration {
                 Optional.empty(),
                 // the first start includes downloads and the check of the driver
                 cluster -> runRounds(cluster, turn == 0 ? 0 : c.elapsedMs() - askedMs));
-        if (run.rounds().isEmpty()) overdueFaults().forEach(name -> overtime.merge(name, 1, Integer::sum));
+        if (run.rounds().isEmpty()) {
+            var _ = budget.takeOverdueFault(); // or a cluster that never serves would start without end
+        }
         clusters.repeatIfUndecided(run, run.script());
     }
 
@@ -131,7 +107,7 @@ public final class Exploration {
         boolean old = !cluster.target().isReusable() && turn > 0 && !damages.isEmpty() && dice.chance(25);
         while (!old) {
             runRound(cluster, nextPlan(cluster, scene));
-            if (!cluster.isUsable() || scene.names().isEmpty() || !goesOn()) return;
+            if (!cluster.isUsable() || scene.names().isEmpty() || !budget.goesOn()) return;
             old = coverage.rounds() >= leastRounds
                     && !cluster.hasJustGrown()
                     && !mix.isOpening(scene)
@@ -151,11 +127,11 @@ public final class Exploration {
         Optional<List<ScheduleStep>> calibration =
                 coverage.rounds() == 0 ? planner.calibration(scene) : Optional.empty();
         if (calibration.isPresent()) return RoundPlan.of(calibration.get());
-        Optional<String> overdue = overdueFaults().stream().findFirst();
-        overdue.ifPresent(name -> overtime.merge(name, 1, Integer::sum));
-        return planner.plan(
-                cluster,
-                overdue.filter(scene.names()::contains).map(scene::only).orElse(scene));
+        Scene drawn = budget.takeOverdueFault()
+                .filter(scene.names()::contains)
+                .map(scene::only)
+                .orElse(scene);
+        return planner.plan(cluster, drawn).lasting(roundMs());
     }
 
     /**
@@ -176,8 +152,7 @@ public final class Exploration {
         if (cluster.run(dice.random().nextLong(), Choices.drawn(fixed, c.seed(), round), plan))
             coverage.requireKnownChoices(fixed.keySet());
         feedback.collectOutsideEpisodes(cluster);
-        Map<String, Integer> turns =
-                Map.of("clusters", continued("clusters", turn), "rounds", round, "episodes", mix.episodes());
+        Map<String, Integer> turns = Map.of("clusters", continued("clusters", turn), "rounds", round);
         memory.save(() -> feedback.explored(Map.of(TURNS, turns)));
     }
 }

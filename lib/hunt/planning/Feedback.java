@@ -17,26 +17,19 @@ import probe.Probes;
 /** Records what the episodes have reached and tried, for the planner and the corpus (docs/internals/steering.md). */
 final class Feedback {
     private static final String CRASH_POINTS = "crash-points";
-    private static final String SITUATIONS = "situations";
 
     private final Probes probes;
     private final CrashPointTries crashPoints;
     private final Coverage coverage;
-    private final Set<String> situations;
     private final Set<String> functions;
 
     Feedback(Clusters clusters, Coverage coverage, Explored earlier) {
         this.coverage = coverage;
         probes = clusters.probes;
         crashPoints = clusters.crashPoints;
-        situations = new HashSet<>(earlier.features(SITUATIONS));
         functions = new HashSet<>(probes.reached());
         probes.addTries(earlier.counts(Explored.FUNCTIONS));
         earlier.counts(CRASH_POINTS).forEach(crashPoints::add);
-    }
-
-    synchronized boolean hasReached(Situation situation) {
-        return situations.contains(situation.toString());
     }
 
     /** Takes stock after a start, a warm-up or a heal, so that no episode gets the credit for them. */
@@ -54,7 +47,6 @@ final class Feedback {
         List<Situation> witnessed =
                 possible.stream().filter(it -> it.isWitnessedBy(trace)).toList();
         coverage.situationsSeen(possible, witnessed);
-        witnessed.forEach(situation -> situations.add(situation.toString()));
     }
 
     /** All that is known, with further counts of the hunt. */
@@ -62,6 +54,6 @@ final class Feedback {
         Map<String, Map<String, Integer>> counts = new HashMap<>(others);
         counts.put(Explored.FUNCTIONS, probes.tries());
         counts.put(CRASH_POINTS, crashPoints.counts());
-        return new Explored(Map.of(SITUATIONS, situations, Explored.FUNCTIONS, functions), counts);
+        return new Explored(Map.of(Explored.FUNCTIONS, functions), counts);
     }
 }

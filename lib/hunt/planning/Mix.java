@@ -1,14 +1,131 @@
 package hunt.planning;
 
+import fault.kinds.FaultKinds;
+import fault.kinds.Trait;
+import hunt.planning.Situation.Family;
+import hunt.steps.FaultTraits;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import search.Dice;
 
-/** The shares that situations and faults have in one kind of hunt. */
-interface Mix {
-    /** The episodes of the next round, in their order. */
-    List<Episode> nextRound(Scene all);
+/** Draws the episodes of each round, in real time and in a simulation (docs/internals/steering.md). */
+final class Mix {
+    /** The faults of a round. A later fault may repair what an earlier one broke, so some rounds are checked soon. */
+    private static final List<Integer> ROUND_FAULTS = List.of(10, 18, 30);
 
-    /** Is told of each episode that has run. Returns whether the round goes on. */
-    default boolean episodeEnded(long elapsedMs) {
-        return true;
+    private static final Map<Family, Integer> CARDS =
+            Map.of(Family.DENSE, 11, Family.BASIC, 8, Family.SWEEP, 2, Family.SLOW, 1);
+    private static final int KEEP_PERCENT = 60;
+    private static final int FAILING_DISK_PERCENT = 50;
+
+    private final Dice dice;
+    private final Swarm swarm;
+    private final Deck<Family> families;
+    private final Deck<Situation> situations;
+    private final StartCost startCost;
+    private final Set<Opening> opened = new HashSet<>();
+    /** The openings of the current round that have not run. */
+    private final Deque<Opening> pending = new ArrayDeque<>();
+
+    private long faults;
+
+    /** The cost of a node's start. It sets the share of rounds with restarts. */
+    enum StartCost {
+        LOW(60),
+        HIGH(15);
+
+        private static final long MIN_HIGH_CALLS = 5_000;
+
+        private final int restartPercent;
+
+        StartCost(int restartPercent) {
+            this.restartPercent = restartPercent;
+        }
+
+        static StartCost of(long systemCalls) {
+            return systemCalls < MIN_HIGH_CALLS ? LOW : HIGH;
+        }
+    }
+
+    Mix(Dice dice, StartCost startCost) {
+        this.dice = dice;
+        this.startCost = startCost;
+        swarm = new Swarm(new Dice(dice.random().split()));
+        families = new Deck<>(dice, CARDS::get);
+        situations = new Deck<>(dice, situation -> situation.cards);
+    }
+
+    long plannedFaults() {
+        return faults;
+    }
+
+    /** A minute of real time has few episodes, so the basic ones come first. A simulated warm-up has had them. */
+    private List<Opening> openingsLeft(Scene scene) {
+        if (scene.style().simulated() || scene.target().isEmbedded()) return List.of();
+        return Opening.possibleIn(scene).stream()
+                .filter(it -> !opened.contains(it))
+                .toList();
+    }
+
+    boolean isOpening(Scene scene) {
+        return !openingsLeft(scene).isEmpty();
+    }
+
+    /** The episodes of the next round, in their order. It may end before the last one. */
+    List<Episode> nextRound(Scene all) {
+        pending.clear();
+        pending.addAll(openingsLeft(all));
+        List<Episode> episodes = new ArrayList<>();
+        pending.forEach(opening -> episodes.add(opening.situation().episode(dice, all, opening.kinds())));
+        Scene scene = forRound(all);
+        Scene subset = subset(scene);
+        boolean dear = startCost == StartCost.HIGH && scene.has(Trait.RESTARTS);
+        long end = faults + (dear ? ROUND_FAULTS.getFirst() : dice.oneOf(ROUND_FAULTS));
+        while (faults < end) {
+            episodes.add(draw(scene, subset));
+            faults += episodes.getLast().faults();
+        }
+        return episodes;
+    }
+
+    /** Is told of each episode that has run. */
+    void episodeEnded() {
+        if (!pending.isEmpty()) opened.add(pending.pop());
+    }
+
+    /** A restart clears what is wrong in memory, and a failing disk excuses crashes, so some rounds do without. */
+    private Scene forRound(Scene all) {
+        Scene scene = all.without(FaultTraits.named(Trait.ON_THREADS)).in(Style.draw(dice, all));
+        if (!dice.chance(FAILING_DISK_PERCENT)) scene = scene.without(FaultTraits.named(Trait.EXCUSES_CRASH));
+        Scene withoutRestarts = scene.without(FaultTraits.named(Trait.RESTARTS).or(all::takesNodeOver));
+        boolean needsRestarts = !withoutRestarts.hasPeers() || !withoutRestarts.canSilenceNode();
+        return needsRestarts || dice.chance(startCost.restartPercent) ? scene : withoutRestarts;
+    }
+
+    private Scene subset(Scene scene) {
+        String certain = dice.oneOf(scene.canSilenceNode() ? scene.faults(Trait.SILENCES_NODE) : scene.names());
+        return scene.without(name -> !name.equals(certain) && !dice.chance(KEEP_PERCENT));
+    }
+
+    /** An episode goes beyond the subset only if its situation needs that. */
+    private Episode draw(Scene scene, Scene subset) {
+        List<Family> possible = Stream.of(Family.values())
+                .filter(it -> !it.possibleIn(forFamily(it, scene)).isEmpty())
+                .toList();
+        Family family = families.draw(possible).orElseThrow();
+        Situation situation =
+                situations.draw(family.possibleIn(forFamily(family, scene))).orElseThrow();
+        Scene used = forFamily(family, situation.isPossibleIn(forFamily(family, subset)) ? subset : scene);
+        return situation.episode(dice, used, swarm.forEpisode(used, situation));
+    }
+
+    private static Scene forFamily(Family family, Scene scene) {
+        return family == Family.SWEEP ? scene : scene.without(FaultKinds::needsProbe);
     }
 }

@@ -1,6 +1,5 @@
 package hunt.planning;
 
-import fault.kinds.Trait;
 import hunt.clusters.HuntedCluster;
 import hunt.execution.RoundPlan;
 import hunt.steps.FaultTraits;
@@ -47,7 +46,7 @@ final class Planner {
     RoundPlan plan(HuntedCluster cluster, Scene all) {
         if (all.names().isEmpty())
             return RoundPlan.of(List.of(ScheduleStep.waiting(all.pace().failoverMs() / 2)));
-        if (all.target().isEmbedded()) return RoundPlan.of(crashLoop(swarm.forRound(all)));
+        if (all.target().isEmbedded()) return RoundPlan.of(crashLoop(all));
         // the rest of the cluster must be whole, or no server could keep its data
         if (all.names().stream().allMatch(FaultTraits::damages))
             return RoundPlan.of(single(all, dice.oneOf(all.names()), Episodes::damage));
@@ -66,12 +65,13 @@ final class Planner {
                     feedback.collect(cluster, trace, possible);
                     long tookMs = trace.elapsedMs();
                     c.trail().note("hunt: episode " + running.next().situation() + " took " + tookMs + " ms");
-                    return mix.episodeEnded(tookMs);
+                    mix.episodeEnded();
+                    return true;
                 });
     }
 
     private List<ScheduleStep> crashLoop(Scene scene) {
-        List<String> names = swarm.forCrashLoop(scene.without(FaultTraits.named(Trait.NEEDS_SIMULATOR)));
+        List<String> names = swarm.forCrashLoop(scene);
         return new CrashLoop(
                         new Dice(dice.random().split()),
                         scene.target().deployment(),

@@ -17,8 +17,6 @@ import java.util.function.Predicate;
 public record Scene(Target target, List<String> names, Pace pace, Style style) {
     static final String BRIDGE = "cut-between";
     static final String HOLD = "sim.hold";
-    static final String DELAY = "sim.delay";
-    static final String RESET = "sim.reset";
     static final String SKIP_TIME = "sim.skip-time";
 
     public Scene(Target target, List<String> names, Pace pace) {
@@ -51,9 +49,8 @@ public record Scene(Target target, List<String> names, Pace pace, Style style) {
         return target.deployment().faultModel().redundancy().maxDown() >= size();
     }
 
-    /** A simulated run is too short to show a leak. */
     boolean allowsLeakSeries() {
-        return hasPeers() && target.deployment().site().isLocal() && allowsManyFaults() && !style.simulated();
+        return hasPeers() && target.deployment().site().isLocal() && allowsManyFaults();
     }
 
     List<String> faults(Predicate<FaultKind> trait) {

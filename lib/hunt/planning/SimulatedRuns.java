@@ -8,7 +8,7 @@ import hunt.corpus.Explored;
 import hunt.coverage.Coverage;
 import hunt.execution.RoundPlan;
 import hunt.execution.StepGate;
-import hunt.planning.SimulatedMix.StartCost;
+import hunt.planning.Mix.StartCost;
 import hunt.steps.DiskSetting;
 import hunt.steps.Repertoire;
 import java.util.List;
@@ -23,7 +23,6 @@ import search.Dice;
 /** The clusters of a hunt inside a simulation: one for the warm-up, and one for each run. */
 public final class SimulatedRuns {
     private static final String EVENTS = "events";
-    private static final String EPISODES = "episodes";
     private static final int MAX_ROUNDS = 11;
     /** The rounds of a cluster that has no episodes, and so cannot count their faults. */
     private static final int PLAIN_ROUNDS = 2;
@@ -52,7 +51,7 @@ public final class SimulatedRuns {
             long nodeCalls = StepGate.nodeCalls();
             c.trail().note("hunt: the start of a node took " + nodeCalls + " system calls");
             startCost = StartCost.of(nodeCalls);
-            var planner = new Planner(c, dice, feedback, new SimulatedMix(dice, startCost, Map.of()));
+            var planner = new Planner(c, dice, feedback, new Mix(dice, startCost));
             var warmUp = new WarmUp(planner, cluster, scene, startCost);
             warmUp.rehearsePlanning();
             if (runRound(cluster, dice, 0, warmUp.firstRound()))
@@ -77,7 +76,7 @@ public final class SimulatedRuns {
         var dice = new Dice(seed);
         var feedback = new Feedback(clusters, coverage, known);
         SimulatedEvents.addCounts(known.counts(EVENTS));
-        var mix = new SimulatedMix(dice, startCost, known.counts(EPISODES));
+        var mix = new Mix(dice, startCost);
         Explored before = feedback.explored(Map.of());
         ClusterRun run = use(number, coverage, (cluster, all) -> {
             Scene scene = all.without(name -> !onlyFaults.isEmpty() && !onlyFaults.contains(name));
@@ -98,7 +97,7 @@ public final class SimulatedRuns {
         });
         return new Outcome(
                 run,
-                feedback.explored(Map.of(EVENTS, SimulatedEvents.takeNewCounts(), EPISODES, mix.turns()))
+                feedback.explored(Map.of(EVENTS, SimulatedEvents.takeNewCounts()))
                         .since(before));
     }
 

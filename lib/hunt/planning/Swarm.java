@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import search.Dice;
 
-/** Draws the kinds of fault of rounds and episodes. With all kinds at once, each would undo the state that another needs. */
+/** Draws the kinds of fault of episodes. With all kinds at once, each would undo the state that another needs. */
 final class Swarm {
     /** The kinds that expose most bugs have several cards. */
     private static final Set<String> DOUBLED = Set.of("kill", "power-loss", "power-loss-at", "cut", "pause", "kill-at");
@@ -36,15 +36,6 @@ final class Swarm {
         deck = new Deck<>(dice, name -> DOUBLED.contains(name) ? 2 : 1);
     }
 
-    /** A restart clears what is wrong in memory, and a failing disk excuses crashes, so some rounds do without. */
-    Scene forRound(Scene all) {
-        Scene scene = all.without(FaultTraits::damages);
-        if (dice.chance(65)) scene = scene.without(FaultTraits.named(Trait.EXCUSES_CRASH));
-        if (dice.chance(20) && scene.has(FaultTraits::splits))
-            return scene.without(FaultTraits.named(Trait.RESTARTS).or(all::takesNodeOver));
-        return dice.chance(15) ? scene.without(FaultTraits.named(Trait.LOSES_POWER)) : scene;
-    }
-
     Kinds forEpisode(Scene scene, Situation situation) {
         List<String> candidates = situation.faultsIn(scene);
         List<String> faults = new ArrayList<>(List.of(deck.draw(candidates).orElseThrow()));
@@ -59,8 +50,11 @@ final class Swarm {
                 faults, side, scene.hasActions() ? Optional.of(dice.oneOf(scene.actions())) : Optional.empty());
     }
 
-    /** A round on a library is one long episode, so it gets the kinds of two. */
-    List<String> forCrashLoop(Scene scene) {
+    /** A round on a library is one long episode, so it gets the kinds of two. A failing disk would excuse crashes. */
+    List<String> forCrashLoop(Scene all) {
+        Scene scene = all.without(FaultTraits::damages).without(FaultTraits.named(Trait.NEEDS_SIMULATOR));
+        if (dice.chance(65)) scene = scene.without(FaultTraits.named(Trait.EXCUSES_CRASH));
+        if (dice.chance(15)) scene = scene.without(FaultTraits.named(Trait.LOSES_POWER));
         Kinds first = forEpisode(scene, Situation.ANY_FAULT);
         Kinds second = forEpisode(scene, Situation.ANY_FAULT);
         return Stream.of(first.faults().stream(), second.faults().stream(), first.side().stream())

@@ -3,7 +3,7 @@ package hunt.planning;
 import fault.kinds.Trait;
 import hunt.clusters.HuntedCluster;
 import hunt.execution.RoundPlan;
-import hunt.planning.SimulatedMix.StartCost;
+import hunt.planning.Mix.StartCost;
 import hunt.steps.FaultTraits;
 import hunt.steps.Role;
 import java.util.ArrayList;

@@ -65,6 +65,6 @@ public record Order(Kind kind, long seed, int turn, Explored known, List<String>
     }
 
     public Script script() {
-        return Script.parse(steps.stream().map(ScheduleStep::parse).toList());
+        return Script.ofLines(steps);
     }
 }

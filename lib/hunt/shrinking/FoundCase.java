@@ -38,7 +38,7 @@ import search.FaultSchedule;
 import search.ScheduleStep;
 
 /** Writes a finding as data, as a schedule, and as a copy of the hunting case that replays it. */
-public record FoundCase(
+record FoundCase(
         Case c, Findings.Group group, int number, HuntMemory memory, String huntId, WithoutProbes withoutProbes) {
     private static final Set<String> FLAGS_OF_THE_SEARCH = Set.of(
             "--minutes",
@@ -50,7 +50,6 @@ public record FoundCase(
             "--corpus",
             "--keep-going",
             "--no-corpus",
-            "--blind",
             "--schedule",
             "--runs",
             "--retry-of");
@@ -64,7 +63,7 @@ public record FoundCase(
         return c.workspace().file("found_" + check + (number == 1 ? "" : "_" + number) + ".java");
     }
 
-    public void write(Reproduction reproduction) {
+    void write(Reproduction reproduction) {
         Script script = reproduction.script();
         memory.keep(group, script, reproduction.rate());
         int nodes = reproduction.occurrence().story().nodes().size();
@@ -185,12 +184,12 @@ public record FoundCase(
     }
 
     /** The steps, and the command that replays them. */
-    public String announcement(Reproduction reproduction) {
+    String announcement(Reproduction reproduction) {
         return String.join("\n    ", reproduction.shortSummary(stepsAtFirst())) + "\n    " + instructions();
     }
 
     /** A user's case may name files beside itself, so its copy has to go there. */
-    public String instructions() {
+    String instructions() {
         Repository repository = c.repository();
         if (!Files.exists(source()))
             return "replay it: "

@@ -10,6 +10,7 @@ import hunt.runs.Run;
 import hunt.runs.RunLog;
 import hunt.runs.Runs;
 import hunt.steps.Script;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -30,7 +31,8 @@ import java.util.stream.IntStream;
 import org.apache.commons.lang3.exception.ExceptionUtils;
 
 /** Simulates orders on all cores in search of one finding. Results are taken in order, so a seed decides them. */
-public final class SeededTrials {
+public final class SeededTrials implements Trials {
+    private static final int CONTROL_SEEDS = 10;
     private static final int DETAILS_BEFORE_MS = 300;
     private static final int DETAILS_AFTER_MS = 100;
     private static final int MAX_DETAILS_OF_A_KIND = 400;
@@ -58,6 +60,12 @@ public final class SeededTrials {
         void add(Run run);
 
         void progress(String text);
+
+        /** The run that first had the sought finding. */
+        FailedRun first();
+
+        /** Takes a better run with that finding, whose files are kept. */
+        void save(Run run, Reproduction reproduction);
     }
 
     /**
@@ -73,6 +81,19 @@ public final class SeededTrials {
         this.sought = sought;
         this.host = host;
         seeds = new SplittableRandom(seed);
+    }
+
+    @Override
+    public Shrinker.Subject shrinking(Duration budget) {
+        return new ExactShrinking(host.first(), this, budget, host::save);
+    }
+
+    @Override
+    public Answer control(Script script, long untilMs) {
+        endAt((host.elapsedMs() + untilMs) / 2, untilMs); // further findings need time, too
+        Outcome outcome = search(seeded(List.of(script), CONTROL_SEEDS));
+        outcome.failed().ifPresent(this::discard);
+        return Answer.of(outcome.failed().isPresent(), outcome.passes() > 0);
     }
 
     Host host() {

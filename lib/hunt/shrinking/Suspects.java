@@ -78,7 +78,7 @@ final class Suspects {
         return episodes;
     }
 
-    /** Glitches belong to the wait that they precede. */
+    /** Faults in the background belong to the wait that they precede. */
     private static boolean beginsWithAwait(List<ScheduleStep> steps) {
         return steps.stream()
                 .dropWhile(StepSyntax::isInBackground)

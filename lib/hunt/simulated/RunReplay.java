@@ -1,11 +1,11 @@
 package hunt.simulated;
 
-import hunt.corpus.Explored;
 import hunt.coverage.Coverage;
-import hunt.coverage.HuntTimes;
 import hunt.finding.Rate;
 import hunt.finding.Recurrence;
 import hunt.finding.SavedFinding;
+import hunt.lifecycle.GivenSteps;
+import hunt.lifecycle.HuntState;
 import hunt.runs.Order;
 import hunt.runs.Run;
 import hunt.simulated.site.HuntedCase;
@@ -18,22 +18,23 @@ import java.util.Optional;
 import kit.Case;
 import kit.Few;
 import kit.UsageError;
-import search.ScheduleStep;
 
 /** Repeats a saved run of a hunt. If that cannot be exact, it tries the run's steps under many seeds. */
 final class RunReplay {
     private final Case c;
-    private final RunPool pool;
+    private final HuntState hunt;
+    private final SimulationBackend backend;
     private final RunResults results;
     private final Path folder;
     private final SavedRun saved;
     private final SavedRun.HuntRun earlier;
     private boolean hasSameInputs;
 
-    RunReplay(Case c, RunPool pool, RunResults results, Path file) {
-        this.c = c;
-        this.pool = pool;
-        this.results = results;
+    RunReplay(HuntState hunt, SimulationBackend backend, Path file) {
+        this.hunt = hunt;
+        this.backend = backend;
+        c = hunt.c;
+        results = backend.results;
         folder = file.toAbsolutePath().getParent();
         saved = SavedRun.read(file);
         earlier = saved.huntRun().orElseThrow(() -> new UsageError(file + " is not the run of a hunt"));
@@ -45,17 +46,17 @@ final class RunReplay {
         return earlier.order().kind() == Order.Kind.WARM_UP;
     }
 
-    void run(Run warmUp) {
+    void run() {
         Optional<Integer> givenSeeds = c.options().log().runs().or(c.options().simulation()::schedulerSeeds);
-        results.coverage.attemptsBegun.set(1);
-        Run run = isOfWarmUp() ? warmUp : RunPool.await(pool.submit(earlier.order(), _ -> true));
+        hunt.coverage.attemptsBegun.set(1);
+        Run run = backend.repeatExactly(earlier.order());
         boolean isExact = compare(run);
         boolean inspects = c.options().simulation().inspects();
         boolean counts = isExact || inspects || !run.findings().isEmpty() || run.isUnfinished();
         if (counts && !isOfWarmUp()) results.add(run);
         if (c.options().simulation().stopAt().isPresent()) c.announce("the run ended before the time of --stop-at");
         if (isExact) {
-            results.findings.markExact(run);
+            results.savedRuns.markExact(run);
             run.gap().ifPresent(c::untested);
         } else if (!run.hasFailed() && !run.isUnfinished()) {
             if (inspects) c.untested("one seed proves no fix; without --pcap, --file-ops and --stop-at, many run");
@@ -91,25 +92,20 @@ final class RunReplay {
                 .findFirst();
         Rate rate = recipe.map(SavedFinding.Recipe::rate).orElse(Rate.UNKNOWN);
         Recurrence recurrence = Recurrence.of(rate).accepting(given).withSameInputs(hasSameInputs);
-        int seeds = recurrence.passesWanted(Recurrence.Attempts.SIMULATED);
+        int seeds = recurrence.passesWanted(Recurrence.Cost.SIMULATED);
+        List<String> steps = recipe.map(SavedFinding.Recipe::steps).orElse(earlier.steps());
+        if (steps.isEmpty()) {
+            c.untested("the saved run has left no steps, so only an exact replay can repeat it");
+            return;
+        }
         c.announce("trying the same steps under " + Coverage.counted(seeds, "seed"));
-        var trials = new SeedTrials(
-                c, pool, results, orderOf(recipe.map(SavedFinding.Recipe::steps).orElse(earlier.steps())));
-        boolean hasFailed =
-                trials.run(seeds, Run::hasFailed, () -> !new HuntTimes(c).left().isPositive());
-        results.coverage.attemptsBegun.set(trials.ended());
-        results.coverage.attemptsPassed.set(trials.passed());
-        if (hasFailed) return;
-        Optional<String> gap = trials.gap(seeds);
-        if (gap.isPresent()) c.untested(gap.get());
-        else if (saved.failedChecks().isEmpty()) c.announce("0 of " + seeds + " attempts failed");
-        else recurrence.afterPasses(trials.passed(), "--runs").reportTo(c);
-    }
-
-    /** A run that has left no steps draws them again. */
-    private Order orderOf(List<String> steps) {
-        if (steps.isEmpty()) return isOfWarmUp() ? Order.draw(0, 0, Explored.NOTHING, List.of()) : earlier.order();
-        Script script = Script.parse(steps.stream().map(ScheduleStep::parse).toList());
-        return Order.of(script.withSettings(c.options().hunt().choices()), 0);
+        Script script = Script.ofLines(steps).withSettings(c.options().hunt().choices());
+        new GivenSteps(
+                        script,
+                        seeds,
+                        true,
+                        Optional.of(recurrence)
+                                .filter(_ -> !saved.failedChecks().isEmpty()))
+                .run(hunt, backend, hunt.coverage);
     }
 }

@@ -2,9 +2,8 @@ package hunt.simulated;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import hunt.corpus.Explored;
-import hunt.corpus.HuntMemory;
 import hunt.coverage.Coverage;
-import hunt.coverage.Pace;
+import hunt.lifecycle.HuntState;
 import hunt.runs.Run;
 import hunt.runs.RunReport;
 import java.time.Duration;
@@ -25,8 +24,9 @@ final class RunResults {
     /** Further undecided or unfinished runs are only counted, or they would fill the disk. */
     private static final int MAX_KEPT_GAPS = 5;
 
-    final Coverage coverage = new Coverage(new Pace());
-    final RunFindings findings;
+    final SavedRuns savedRuns;
+    private final HuntState hunt;
+    private final Coverage coverage;
     private final Case c;
     private final RunPool pool;
     private final List<String> unfinished = new ArrayList<>();
@@ -37,14 +37,16 @@ final class RunResults {
     private int runs;
     private long virtualNanos;
 
-    RunResults(Case c, RunPool pool, HuntMemory memory) {
-        this.c = c;
+    RunResults(HuntState hunt, RunPool pool) {
+        this.hunt = hunt;
         this.pool = pool;
-        findings = new RunFindings(c, pool, memory, coverage::huntedMs);
+        c = hunt.c;
+        coverage = hunt.coverage;
+        savedRuns = new SavedRuns(hunt, pool);
     }
 
     boolean needsFiles(Run run) {
-        return findings.isNews(run) || (run.gap().isPresent() && gaps.get() < MAX_KEPT_GAPS);
+        return savedRuns.isNews(run) || (run.gap().isPresent() && gaps.get() < MAX_KEPT_GAPS);
     }
 
     /** A warm-up that did not finish ends the case with its own verdict. */
@@ -55,9 +57,9 @@ final class RunResults {
             add(run);
             return;
         }
-        findings.add(run);
+        savedRuns.add(run);
         if (problem.get().verdict() != Verdict.SKIP && !run.hasFailed())
-            c.announce("the warm-up did not finish; replay: " + findings.replayCommand(run));
+            c.announce("the warm-up did not finish; replay: " + savedRuns.replayCommand(run));
         throw problem.get().asException();
     }
 
@@ -75,7 +77,7 @@ final class RunResults {
                 .note(run.name() + ": trace " + run.trace() + ", "
                         + Coverage.counts(run.report().coverage().faults()));
         absentFeatures.addAll(run.absentFeatures());
-        boolean isNews = findings.add(run);
+        boolean isNews = savedRuns.add(run);
         if (isNews && run.log().endedWithSlowedLink())
             c.announce(run.name() + ": two nodes kept answering each other, so their link was slowed. If that was no"
                     + " livelock, --time-scale extends the deadlines"
@@ -83,13 +85,13 @@ final class RunResults {
         run.report().problem().ifPresent(problem -> unfinished.add(run.name() + ": " + problem.reason()));
         if (run.gap().isPresent() && gaps.getAndIncrement() < MAX_KEPT_GAPS)
             c.announce(run.name() + (run.report().problem().isPresent() ? " did not finish: " : " is undecided: ")
-                    + run.gap().get() + "\n    replay: " + findings.replayCommand(run));
+                    + run.gap().get() + "\n    replay: " + savedRuns.replayCommand(run));
         else if (!isNews && !run.hasPassed()) pool.discard(run);
     }
 
     /** Ends the case as ERROR if a run did not finish, unless it has failed anyway. */
     void requireFinished() {
-        if (!unfinished.isEmpty() && !findings.exist())
+        if (!unfinished.isEmpty() && !hunt.hasFailed())
             throw new SetupError(
                     Coverage.counted(unfinished.size(), "run") + " did not finish; " + unfinished.getFirst());
     }

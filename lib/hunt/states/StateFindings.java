@@ -13,7 +13,7 @@ import hunt.clusters.Occurrence;
 import hunt.finding.Rate;
 import hunt.finding.SavedState;
 import hunt.finding.Story;
-import hunt.shrinking.FoundCase;
+import hunt.shrinking.FoundCases;
 import hunt.shrinking.Reproduction;
 import hunt.steps.Script;
 import hunt.steps.StateScript;
@@ -21,7 +21,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 import kit.Case;
 import kit.Finding;
 import kit.Observation;
@@ -35,13 +34,13 @@ import search.FaultSchedule;
 final class StateFindings {
     private final Case c;
     private final Findings findings;
-    private final Function<Findings.Group, FoundCase> cases;
+    private final FoundCases cases;
     private int saved;
 
     /** A failed check, with its group if that is new. */
     record Added<P>(CrashFinding<P> crash, Finding finding, Optional<Findings.Group> group) {}
 
-    StateFindings(Case c, Findings findings, Function<Findings.Group, FoundCase> cases) {
+    StateFindings(Case c, Findings findings, FoundCases cases) {
         this.c = c;
         this.findings = findings;
         this.cases = cases;
@@ -64,9 +63,8 @@ final class StateFindings {
         Path folder = save(shrunk, group.cluster(), target);
         Occurrence occurrence = occurrence(shrunk, group.first(), group.cluster(), target);
         var reproduction = new Reproduction(occurrence, occurrence.script(), rate, List.of());
-        FoundCase found = cases.apply(group);
-        found.write(reproduction);
-        c.announce(group.title() + ": " + found.announcement(reproduction) + "\n    its saved state: "
+        cases.save(group, reproduction);
+        c.announce(group.title() + ": " + cases.describe(group) + "\n    its saved state: "
                 + CommandText.command("replay "
                         + CommandText.quoted(c.repository().shown(folder).toString())));
     }

@@ -2,6 +2,7 @@ package hunt.states;
 
 import crash.search.Recipe;
 import hunt.finding.SavedState;
+import hunt.lifecycle.Attempts;
 import hunt.steps.Repertoire;
 import hunt.steps.Script;
 import hunt.steps.StateScript;
@@ -9,72 +10,43 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import kit.Case;
-import kit.Finding;
 import kit.Skipped;
 import kit.UsageError;
 
 /** Replays the scripts of {@link StateScript}. */
-public record StateReplays(Case c, StateTargets targets) {
-    /** The findings of all attempts, and the number of those that passed. */
-    public static final class Outcome {
-        public final List<Finding> findings = new ArrayList<>();
-        public int begun;
-        public int passed;
-        public Optional<String> gap = Optional.empty();
-
-        public boolean hasFailed() {
-            return !findings.stream().allMatch(Finding::known);
-        }
-
-        private void add(StateSearch.Attempt attempt) {
-            begun++;
-            findings.addAll(attempt.findings());
-            if (attempt.gap().isPresent()) gap = attempt.gap();
-            else if (!hasFailed()) passed++;
-        }
+record StateReplays(Case c, StateTargets targets) {
+    /** Records the script afresh for each attempt. */
+    void repeat(Script script, Attempts attempts) {
+        if (StateScript.opensSavedState(script)) openSaved(script);
+        else if (attempts.kept.isPresent()) recordForCorpus(script, attempts);
+        else record(script, attempts);
     }
 
-    /** Records the script afresh for each attempt, until one fails. */
-    public Outcome record(Script script, int attempts, Duration shrinkTime) {
+    private void record(Script script, Attempts attempts) {
         Recipe recipe = StateScript.recipe(script);
         List<String> faults = new ArrayList<>(StateScript.faults(script));
         faults.add(Repertoire.STANDARD); // a diagnosis also tries the other crashes
-        var outcome = new Outcome();
+        Duration shrinkTime = c.options().log().shrinkTime().orElse(Duration.ZERO);
         targets.record(script.settings(), faults, search -> {
-            long startMs = c.elapsedMs();
-            while (outcome.begun < attempts && !outcome.hasFailed() && outcome.gap.isEmpty()) {
-                long neededMs = 2 * (c.elapsedMs() - startMs) / Math.max(1, outcome.begun);
-                if (c.elapsedMs() + neededMs > c.options().limit(c.header()).toMillis())
-                    outcome.gap = Optional.of("the attempts exceed the time limit: lower --runs, or raise --timeout");
-                else
-                    search.step(
-                            "attempt " + (outcome.begun + 1) + " of " + attempts,
-                            () -> outcome.add(search.replay(recipe)));
-            }
+            while (attempts.begin()) search.step(attempts.title(), () -> search.replay(recipe, attempts));
             search.shrink(shrinkTime, shrinkTime);
         });
-        return outcome;
     }
 
-    /** Records a finding of the corpus once. Throws {@link Skipped} if this hunt would not try its crashes. */
-    public Outcome recordWithinHunt(Script script) {
-        List<String> asked = c.options().hunt().faults();
+    private void recordForCorpus(Script script, Attempts attempts) {
         Recipe recipe = StateScript.recipe(script);
-        var outcome = new Outcome();
-        targets.record(script.settings(), asked, search -> {
+        targets.record(script.settings(), c.options().hunt().faults(), search -> {
             for (Recipe.Stage stage : recipe.stages())
                 if (!search.target.kinds(stage.plan()).contains(stage.kind()))
                     throw new Skipped("this hunt has no " + stage.kind().fault());
-            outcome.add(search.replay(recipe));
+            while (attempts.begin()) search.replay(recipe, attempts);
             search.shrink(Duration.ZERO, Duration.ZERO);
         });
-        return outcome;
     }
 
     /** Opens a copy of the state beside the file of {@code --schedule}. That needs no tracing. */
-    public void openSaved(Script script) {
+    private void openSaved(Script script) {
         Path schedule = c.options()
                 .log()
                 .schedule()

@@ -8,11 +8,11 @@ import crash.search.Recipe;
 import hunt.Counterexamples;
 import hunt.clusters.Findings;
 import hunt.finding.Rate;
+import hunt.lifecycle.Attempts;
 import hunt.states.StateFindings.Added;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
@@ -34,9 +34,6 @@ final class StateSearch<P> implements AutoCloseable {
     private final StateFindings findings;
     private final WarmWorkers<P> workers;
     private final List<Added<P>> added = new CopyOnWriteArrayList<>();
-
-    /** The result of one replay. It has a gap if it shows neither a bug nor its absence. */
-    record Attempt(List<Finding> findings, Optional<String> gap) {}
 
     StateSearch(Case c, StateTarget<P> target, StateCoverage coverage, StateFindings findings) {
         this.c = c;
@@ -78,7 +75,8 @@ final class StateSearch<P> implements AutoCloseable {
         new CrashReport(c).undecided(search.undecided());
     }
 
-    Attempt replay(Recipe recipe) {
+    /** Makes one attempt. */
+    void replay(Recipe recipe, Attempts attempts) {
         int before = added.size();
         Supplier<List<Finding>> seen =
                 () -> added.stream().skip(before).map(Added::finding).toList();
@@ -89,7 +87,8 @@ final class StateSearch<P> implements AutoCloseable {
         if (search.statistics().checked() > search.statistics().failed()) rule.decided();
         search.undecided().forEach(_ -> rule.undecided(NOT_CONFIRMED));
         coverage.refusal().ifPresent(rule::lacksEvidence);
-        return new Attempt(seen.get(), rule.gap());
+        if (seen.get().isEmpty()) rule.gap().ifPresent(attempts::refuse);
+        attempts.add(seen.get(), rule.gap().isEmpty());
     }
 
     /** Shrinks each new finding that no ledger excuses, and prints its case. */

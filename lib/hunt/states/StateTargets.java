@@ -5,16 +5,13 @@ import crash.record.RecordingFailure;
 import deploy.AssertionFiles;
 import hunt.Target;
 import hunt.clusters.ClusterFiles;
-import hunt.clusters.Findings;
 import hunt.coverage.Coverage;
-import hunt.shrinking.FoundCase;
 import hunt.steps.DiskSetting;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import kit.Case;
 import kit.Skipped;
 import kit.UsageError;
@@ -23,17 +20,16 @@ import org.apache.commons.lang3.exception.ExceptionUtils;
 import search.Choices;
 
 /** Starts and ends the target of crash states, as {@link hunt.clusters.Clusters} does for live rounds. */
-public final class StateTargets {
+final class StateTargets {
     final StateFindings findings;
 
     private final Case c;
     private final Target.Factory factory;
 
-    /** The function gives the writer of a finding's case. */
-    public StateTargets(Case c, Target.Factory factory, Findings all, Function<Findings.Group, FoundCase> cases) {
+    StateTargets(Case c, Target.Factory factory, StateFindings findings) {
         this.c = c;
         this.factory = factory;
-        findings = new StateFindings(c, all, cases);
+        this.findings = findings;
     }
 
     boolean exist() {

@@ -30,6 +30,10 @@ public record Script(Map<String, String> settings, List<Part> rounds, Repetition
         this(settings, rounds, Repetition.NONE);
     }
 
+    public static Script ofLines(List<String> lines) {
+        return parse(lines.stream().map(ScheduleStep::parse).toList());
+    }
+
     public static Script parse(List<ScheduleStep> steps) {
         Map<String, String> settings = new TreeMap<>();
         List<Part> rounds = new ArrayList<>();

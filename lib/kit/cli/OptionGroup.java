@@ -25,7 +25,7 @@ public enum OptionGroup {
     SEARCH(
             "Hunts, random runs",
             "minutes rounds faults choose keep-going no-probes seed runs schedule shrink-minutes moment"),
-    STEERING("Steering and corpus", "blind corpus no-corpus"),
+    CORPUS("Corpus", "corpus no-corpus"),
     LOAD("Load", "rate duration slo find-max resources size concurrency warmup max-error-rate json"),
     OBJECT_STORE(
             "Object store",

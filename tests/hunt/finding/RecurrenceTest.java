@@ -4,7 +4,7 @@ import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.is;
 
-import hunt.finding.Recurrence.Attempts;
+import hunt.finding.Recurrence.Cost;
 import hunt.finding.Recurrence.Decision;
 import hunt.finding.Recurrence.Outcome;
 import java.util.Optional;
@@ -16,8 +16,8 @@ class RecurrenceTest {
     @CsvSource({"10, 10, 3, 3", "8, 10, 5, 5", "3, 10, 21, 21", "1, 200, 100, 1000", "0, 0, 10, 30", "0, 50, 50, 50"})
     void aRareFindingNeedsMoreAttempts(int failures, int attempts, int inRealTime, int simulated) {
         Recurrence recurrence = Recurrence.of(new Rate(failures, attempts));
-        assertThat(recurrence.passesWanted(Attempts.IN_REAL_TIME), is(inRealTime));
-        assertThat(recurrence.passesWanted(Attempts.SIMULATED), is(simulated));
+        assertThat(recurrence.passesWanted(Cost.IN_REAL_TIME), is(inRealTime));
+        assertThat(recurrence.passesWanted(Cost.SIMULATED), is(simulated));
     }
 
     @ParameterizedTest

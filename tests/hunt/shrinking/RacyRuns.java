@@ -37,6 +37,7 @@ final class RacyRuns implements Runs, SeededTrials.Host {
 
     final Set<String> kept = new HashSet<>();
     int interruptedAt = Integer.MAX_VALUE;
+    Run saved;
 
     private final int seedsPerFailure;
     private int count;
@@ -135,4 +136,14 @@ final class RacyRuns implements Runs, SeededTrials.Host {
 
     @Override
     public void progress(String text) {}
+
+    @Override
+    public FailedRun first() {
+        return new FailedRun(saved, saved.occurrences().getFirst());
+    }
+
+    @Override
+    public void save(Run run, Reproduction reproduction) {
+        saved = run;
+    }
 }

@@ -113,7 +113,7 @@ class ShrinkTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"watch.is-complete, 3", "replicas.agree, 1"})
+    @CsvSource({"watch.is-complete, 3", "replicas.agree, 1", "watch.own-data-is-kept, 1"})
     void aKnownBugEndsAReplayUnlessItOnlyConcernsWatches(String check, int expectedRounds) throws IOException {
         Files.writeString(
                 hunt.folder().resolve("Mine.yaml"),

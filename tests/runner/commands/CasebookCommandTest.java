@@ -25,7 +25,7 @@ class CasebookCommandTest {
         hnut --minutes 2    | no command or case hnut; did you mean hunt?
         bootstrap           | did you mean 001_cluster_bootstrap?
         list --jobs 2       | --jobs does not apply to list
-        replay x --blind    | --blind does not apply to replay
+        replay x --no-corpus | --no-corpus does not apply to replay
         replay              | help replay
         shrink no-such      | no-such: no such file or folder
         why 013             | why takes the folder of a run

@@ -20,14 +20,12 @@ import hunt.FakeHunt;
 import hunt.FakeReplicas;
 import hunt.corpus.Explored;
 import hunt.coverage.Pace;
-import hunt.planning.SimulatedMix.StartCost;
+import hunt.planning.Mix.StartCost;
 import hunt.planning.Situation.Family;
 import hunt.steps.FaultTraits;
 import hunt.steps.StepSyntax;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -41,10 +39,9 @@ import search.Dice;
 import search.ScheduleStep;
 
 /** Draws whole hunts without running them. */
-class MixesTest {
+class MixTest {
     private static final int SEEDS = 10;
-    private static final long ROUND_MS = 2500;
-    private static final long EPISODE_MS = 1200;
+    private static final int EPISODES_PER_ROUND = 3;
 
     private static Scene simulated;
     private static Scene realTime;
@@ -66,33 +63,28 @@ class MixesTest {
         realTime = simulated.in(Style.REAL_TIME).without(FaultTraits.named(Trait.NEEDS_SIMULATOR));
     }
 
-    private static List<Episode> hunt(int seed, Scene scene, int earlierEpisodes, int count, long episodeMs) {
-        var mix = new RealTimeMix(new Dice(seed), false, _ -> false, earlierEpisodes, () -> ROUND_MS);
+    /** The time of each round ends after so many episodes. */
+    private static List<Episode> hunt(int seed, Scene scene, int count, int perRound) {
+        var mix = new Mix(new Dice(seed), StartCost.LOW);
         List<Episode> ran = new ArrayList<>();
         while (ran.size() < count)
-            for (Episode episode : mix.nextRound(scene)) {
+            for (Episode episode : mix.nextRound(scene).stream().limit(perRound).toList()) {
                 ran.add(episode);
-                if (!mix.episodeEnded(episodeMs)) break;
+                mix.episodeEnded();
             }
         return ran;
     }
 
     private static List<Episode> run(int seed, Scene scene, StartCost cost) {
-        return run(seed, scene, cost, new HashMap<>());
-    }
-
-    private static List<Episode> run(int seed, Scene scene, StartCost cost, Map<String, Integer> turns) {
-        var mix = new SimulatedMix(new Dice(seed), cost, turns);
+        var mix = new Mix(new Dice(seed), cost);
         List<Episode> ran = new ArrayList<>();
         while (mix.plannedFaults() < (cost == StartCost.LOW ? 50 : 200)) ran.addAll(mix.nextRound(scene));
-        mix.turns().forEach((name, count) -> turns.merge(name, count, Integer::sum));
         return ran;
     }
 
     private static List<Episode> runs(int count, StartCost cost) {
-        Map<String, Integer> turns = new HashMap<>();
         List<Episode> ran = new ArrayList<>();
-        for (int seed = 0; seed < count; seed++) ran.addAll(run(seed, simulated, cost, turns));
+        for (int seed = 0; seed < count; seed++) ran.addAll(run(seed, simulated, cost));
         return ran;
     }
 
@@ -121,21 +113,21 @@ class MixesTest {
     @Test
     void aSlowClusterGetsTheBasicFaultsOnItsLeaderFirst() {
         for (int seed = 0; seed < SEEDS; seed++) {
-            List<Episode> first = hunt(seed, realTime, 1000, 6, 10 * ROUND_MS);
+            List<Episode> first = hunt(seed, realTime, 6, 1);
             assertThat(
                     first.stream()
                             .map(episode -> faults(List.of(episode)).getLast().name())
                             .toList(),
                     contains("blackhole", "blackhole", "cut", "power-loss", "kill", "stop"));
             assertThat(first.get(1).steps().getFirst().toString(), is("pause leader"));
-            assertThat(percent(first, MixesTest::sweeps), is(0));
+            assertThat(percent(first, MixTest::sweeps), is(0));
         }
     }
 
     @Test
     void theBasicFaultsAreFollowedByASnapshotAndEachAction() {
         for (int seed = 0; seed < SEEDS; seed++) {
-            List<Episode> next = hunt(seed, realTime, 1000, 8, 10 * ROUND_MS).subList(6, 8);
+            List<Episode> next = hunt(seed, realTime, 8, 1).subList(6, 8);
             assertThat(
                     next.stream().map(Episode::situation).toList(),
                     contains(Situation.CRASH_AFTER_CATCH_UP, Situation.ACTION_ON_ABSENT_NODE));
@@ -147,24 +139,16 @@ class MixesTest {
     }
 
     @Test
-    void failpointsHaveASmallShareOfAShortHunt() {
-        for (int seed = 0; seed < SEEDS; seed++) {
-            List<Episode> ran = hunt(seed, realTime, 0, 40, EPISODE_MS);
-            assertThat(percent(ran, MixesTest::sweeps), both(greaterThan(0)).and(lessThan(12)));
-            assertThat(percent(ran, it -> it.situation().family() == Family.BASIC), greaterThan(70));
-        }
-    }
-
-    @Test
-    void theirShareGrowsInALongHuntAndWithACorpus() {
-        assertThat(percent(hunt(1, realTime, 0, 200, EPISODE_MS), MixesTest::sweeps), greaterThan(28));
-        assertThat(percent(hunt(1, realTime, 200, 40, EPISODE_MS), MixesTest::sweeps), greaterThan(25));
+    void realTimeGoesMostlyToBasicSituationsAndPartlyToFailpoints() {
+        List<Episode> ran = hunt(1, realTime, 200, EPISODES_PER_ROUND);
+        assertThat(percent(ran, MixTest::sweeps), both(greaterThan(10)).and(lessThan(25)));
+        assertThat(percent(ran, it -> it.situation().family() == Family.BASIC), greaterThan(65));
     }
 
     @Test
     void eachSituationIsDrawn() {
-        assertThat(missed(realTime, hunt(1, realTime, 0, 200, EPISODE_MS)), is(empty()));
-        assertThat(missed(simulated, runs(25, StartCost.LOW)), is(empty()));
+        assertThat(missed(realTime, hunt(1, realTime, 200, EPISODES_PER_ROUND)), is(empty()));
+        assertThat(missed(simulated, runs(100, StartCost.LOW)), is(empty()));
     }
 
     private static List<Situation> missed(Scene scene, List<Episode> ran) {
@@ -176,39 +160,6 @@ class MixesTest {
     @Test
     void runsDrawEachFault() {
         assertThat(simulated.names(), everyItem(in(StepSyntax.faultsOf(faults(runs(50, StartCost.LOW))))));
-    }
-
-    private static Episode episodeOf(String... steps) {
-        return new Episode(
-                Situation.FAILOVER, Stream.of(steps).map(ScheduleStep::parse).toList());
-    }
-
-    @Test
-    void aFollowerLagsBeforeAFaultButNeverBetweenItAndItsEvent() {
-        Episode episode = episodeOf("cut leader", "recover", "sim.when sync leader any 1 100", "kill same");
-        Scene scene = simulated.in(new Style(true, 100, 100, 0, 0, 100, List.of()));
-        assertThat(
-                new Glitches(new Dice(1), scene)
-                        .addTo(episode).steps().stream().map(ScheduleStep::name).toList(),
-                is(List.of(Scene.DELAY, "cut", "recover", Scene.DELAY, "sim.when", "kill")));
-    }
-
-    @Test
-    void glitchesPrecedeTheWaitsForTheClusterAndLeaveTheOtherStepsAlone() {
-        Episode episode = episodeOf("cut leader", "await write", "wait 5", "recover same", "await catch-up");
-        Scene scene = simulated.in(new Style(true, 100, 100, 0, 4, 0, List.of(Aims.STARVE)));
-        Set<String> kinds = new HashSet<>();
-        for (int seed = 0; seed < 3 * SEEDS; seed++) {
-            List<ScheduleStep> steps = new ArrayList<>(
-                    new Glitches(new Dice(seed), scene).addTo(episode).steps());
-            List<ScheduleStep> added =
-                    steps.subList(1, steps.indexOf(episode.steps().get(1)));
-            assertThat(added.size(), lessThan(5));
-            added.forEach(step -> kinds.add(step.name()));
-            added.clear();
-            assertThat(steps, is(episode.steps()));
-        }
-        assertThat(kinds, is(Set.of(Scene.DELAY, Scene.RESET, Aims.STARVE)));
     }
 
     @Test
@@ -248,7 +199,7 @@ class MixesTest {
 
     private static void requireValid(int seed, Scene scene) {
         List<Episode> ran =
-                scene.style().simulated() ? run(seed, scene, StartCost.LOW) : hunt(seed, scene, 200, 15, EPISODE_MS);
+                scene.style().simulated() ? run(seed, scene, StartCost.LOW) : hunt(seed, scene, 15, EPISODES_PER_ROUND);
         ran.forEach(episode -> episode.steps().forEach(new StepSyntax(scene.target())::requireForm));
         assertThat(StepSyntax.faultsOf(faults(ran)), everyItem(in(scene.names())));
     }

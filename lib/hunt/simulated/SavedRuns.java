@@ -2,21 +2,21 @@ package hunt.simulated;
 
 import hunt.clusters.Findings;
 import hunt.clusters.Occurrence;
-import hunt.corpus.HuntMemory;
 import hunt.finding.Signature;
-import hunt.finding.WithoutProbes;
+import hunt.lifecycle.HuntState;
 import hunt.runs.Order;
 import hunt.runs.Run;
-import hunt.shrinking.FoundCase;
-import hunt.shrinking.ProbeControl;
+import hunt.runs.RunReport;
+import hunt.shrinking.FailedRun;
 import hunt.shrinking.Reproduction;
+import hunt.shrinking.SeededTrials;
 import hunt.simulated.site.HuntedCase;
 import hunt.simulated.site.Replays;
 import hunt.simulated.site.SavedRun;
 import hunt.steps.DiskSetting;
+import hunt.steps.Script;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -24,30 +24,34 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import kit.Case;
 import kit.Finding;
 
-/** Prints, saves, shrinks and confirms the findings of simulated runs. */
-final class RunFindings {
-    final Findings all;
+/** Passes the findings of simulated runs on to the hunt, keeps the best run of each, and confirms that it is exact. */
+final class SavedRuns {
     private final Case c;
+    private final HuntState hunt;
+    private final Findings all;
     private final RunPool pool;
-    private final HuntMemory memory;
 
     /** The saved run of each unknown finding, by the name of the run that first had it. */
     private final Map<String, Run> savedRuns = new LinkedHashMap<>();
 
-    private final Set<String> confirmedRuns = new HashSet<>();
-    /** The result of the control without probes, by the name of the run that first had the finding. */
-    private final Map<String, WithoutProbes> controls = new HashMap<>();
+    /** Each run with a new finding, and each that a shrink has saved. */
+    private final Map<String, Run> runsByName = new HashMap<>();
 
-    RunFindings(Case c, RunPool pool, HuntMemory memory, LongSupplier huntedMs) {
-        this.c = c;
+    private final Set<String> confirmedRuns = new HashSet<>();
+
+    SavedRuns(HuntState hunt, RunPool pool) {
+        this.hunt = hunt;
         this.pool = pool;
-        this.memory = memory;
-        all = new Findings(c, huntedMs, this::saveAsCase);
+        c = hunt.c;
+        all = hunt.findings;
+        hunt.cases.scriptUnderProbes = name -> Optional.ofNullable(runsByName.get(name))
+                .map(Run::report)
+                .filter(RunReport::probed)
+                .map(report -> Script.ofLines(report.steps()));
     }
 
     /** Whether it has a finding that no earlier run had, or that still lacks a case. */
@@ -59,10 +63,10 @@ final class RunFindings {
     boolean add(Run run) {
         run.report().tally().addTo(c);
         List<Findings.Group> before = all.unknown();
+        if (isNews(run)) runsByName.put(run.name(), run);
         boolean isNew = all.add(run.findings(), finding -> occurrenceOf(finding, run), run.name(), true);
         if (all.unknown().equals(before)) return isNew;
         savedRuns.put(run.name(), run);
-        controls.put(run.name(), run.report().probed() ? WithoutProbes.UNDECIDED : WithoutProbes.NOT_NEEDED);
         run.occurrences().stream()
                 .map(Occurrence::script)
                 .findFirst()
@@ -77,49 +81,45 @@ final class RunFindings {
                 .findFirst();
     }
 
-    boolean exist() {
-        return !all.unknown().isEmpty();
-    }
-
-    private void saveAsCase(Findings.Group group) {
-        group.occurrence().map(Reproduction::of).ifPresent(foundCase(group, WithoutProbes.NOT_NEEDED)::write);
-    }
-
-    /** The run replaces the one that was saved for this finding. */
-    void save(Findings.Group group, Run run, Reproduction reproduction, WithoutProbes withoutProbes) {
-        foundCase(group, withoutProbes).write(reproduction);
-        savedRuns.put(group.cluster(), run);
-        controls.put(group.cluster(), withoutProbes);
-        Finding shown = reproduction.occurrence().finding();
-        if (!c.unexpected().contains(shown.check())) c.adopt(shown);
-    }
-
-    /** The findings of one run share their control. */
-    void doubtUnconfirmed() {
-        ProbeControl.conclude(
-                c,
-                all,
-                group -> ProbeControl.isCrashOrError(group.first())
-                        && controls.getOrDefault(group.cluster(), WithoutProbes.NOT_NEEDED)
-                                .isUnconfirmed());
-    }
-
-    FoundCase foundCase(Findings.Group group, WithoutProbes withoutProbes) {
-        int number = all.replayable().indexOf(group) + 1;
-        return new FoundCase(c, group, number, memory, c.header().id(), withoutProbes);
-    }
-
-    /** The budget is for all findings. */
-    void shrink(Duration budget) {
-        List<Findings.Group> groups = all.replayable();
-        for (Findings.Group group : groups) {
-            var examination = new Examination(c, this, group, savedRuns.get(group.cluster()));
-            try {
-                examination.run(pool, budget.dividedBy(groups.size()));
-            } finally {
-                c.announce((all.replayable().size() > 1 ? group.title() + ": " : "") + examination.announcement());
+    /** Connects the trials of a finding to the hunt. */
+    SeededTrials.Host hostOf(Findings.Group group) {
+        return new SeededTrials.Host() {
+            @Override
+            public long elapsedMs() {
+                return c.elapsedMs();
             }
-        }
+
+            @Override
+            public boolean isNews(Run run) {
+                return SavedRuns.this.isNews(run);
+            }
+
+            @Override
+            public void add(Run run) {
+                SavedRuns.this.add(run);
+            }
+
+            @Override
+            public void progress(String text) {
+                c.progress(text);
+                c.trail().note("shrink: " + text);
+            }
+
+            @Override
+            public FailedRun first() {
+                return new FailedRun(
+                        runsByName.get(group.cluster()), group.occurrence().orElseThrow());
+            }
+
+            @Override
+            public void save(Run run, Reproduction reproduction) {
+                runsByName.put(run.name(), run);
+                savedRuns.put(group.cluster(), run);
+                hunt.cases.save(group, reproduction);
+                Finding shown = reproduction.occurrence().finding();
+                if (!c.unexpected().contains(shown.check())) c.adopt(shown);
+            }
+        };
     }
 
     /** The run has repeated a saved one, and needs no further replay. */

@@ -4,14 +4,20 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import crash.search.CrashSearch;
 import crash.state.Plan;
 import driver.FaultModel;
+import hunt.Target;
+import hunt.clusters.Findings;
+import hunt.lifecycle.Attempts;
+import hunt.lifecycle.Backend;
+import hunt.lifecycle.HuntState;
+import hunt.shrinking.Trials;
 import hunt.steps.Repertoire;
+import hunt.steps.Script;
+import hunt.steps.StateScript;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import kit.Case;
 import kit.Skipped;
@@ -21,10 +27,8 @@ import kit.text.Json;
 import kit.verdict.PassRule;
 import search.Choices;
 
-/** The first phase of a library's hunt. */
-public final class StatePhase {
-    /** Live crashes get one part in so many of the time. */
-    private static final int LIVE_SHARE = 4;
+/** Checks the crash states of a library's recorded workloads, before its live rounds. */
+public final class CrashStateBackend implements Backend {
     /** A phase that lacks evidence when its time is over goes on up to this number of recordings. */
     private static final int OVERTIME_RECORDINGS = 40;
     /** Each thread has up to three processes. */
@@ -35,7 +39,7 @@ public final class StatePhase {
 
     private final Case c;
     private final StateTargets targets;
-    private final long huntMs;
+    private final HuntState hunt;
     private volatile Optional<Running<?>> running = Optional.empty();
     private volatile Optional<Ended> ended = Optional.empty();
     private volatile boolean interrupted;
@@ -43,11 +47,27 @@ public final class StatePhase {
     /** The results, without the recordings that a search holds. */
     private record Ended(StateFigures figures, Optional<String> gap) {}
 
-    /** Takes the time of the whole hunt. */
-    public StatePhase(Case c, StateTargets targets, long huntMs) {
-        this.c = c;
-        this.targets = targets;
-        this.huntMs = huntMs;
+    public CrashStateBackend(HuntState hunt, Target.Factory factory) {
+        this.hunt = hunt;
+        c = hunt.c;
+        targets = new StateTargets(c, factory, new StateFindings(c, hunt.findings, hunt.cases));
+        hunt.timeOutsideRoundsMs = this::huntedMs;
+    }
+
+    @Override
+    public boolean takes(Script script) {
+        return StateScript.matches(script);
+    }
+
+    @Override
+    public void repeat(Script script, Attempts attempts) {
+        new StateReplays(c, targets).repeat(script, attempts);
+    }
+
+    /** A finding is shrunk by its operations while its target runs, since that needs the recordings. */
+    @Override
+    public Optional<Trials> trialsOf(Findings.Group finding) {
+        return Optional.empty();
     }
 
     private List<String> faults() {
@@ -68,25 +88,23 @@ public final class StatePhase {
         return interrupted || !Repertoire.includesPhase(faults(), Repertoire.LIVE_CRASHES);
     }
 
-    /** The time that is left for live crashes. */
-    public long liveMs() {
-        return Math.max(huntMs / LIVE_SHARE, huntMs - huntedMs());
+    @Override
+    public void search(long limitMs) {
+        hunt.showing(this::headline, () -> searchAndShrink(limitMs));
     }
 
-    /** Searches, and shrinks the findings. The function limits a time to what the case has left. */
-    public void run(BooleanSupplier foundEnough, UnaryOperator<Duration> withinLimit) {
-        long limitMs = isAlone() ? huntMs : huntMs - huntMs / LIVE_SHARE;
+    private void searchAndShrink(long limitMs) {
         Optional<Duration> shrinkTime = c.options().log().shrinkTime();
         try {
             targets.record(c.options().hunt().choices(), faults(), search -> {
                 requireCrashes(search.target);
                 search.step(
-                        "check crash states for " + limitMs / 1000 + " s",
-                        () -> new Running<>(search).run(limitMs, foundEnough));
+                        "check crash states for " + limitMs / 1000 + " s", () -> new Running<>(search).run(limitMs));
                 if (interrupted) return;
-                Duration reserved = Duration.ofMillis(isAlone() || foundEnough.getAsBoolean() ? 0 : liveMs());
-                Duration total = withinLimit
-                        .apply(shrinkTime.orElse(SHRINK_TIME).plus(reserved))
+                Duration reserved =
+                        Duration.ofMillis(isAlone() || hunt.foundEnough() ? 0 : hunt.times.phaseMs(true, huntedMs()));
+                Duration total = hunt.times
+                        .withinLimit(shrinkTime.orElse(SHRINK_TIME).plus(reserved))
                         .minus(reserved);
                 search.shrink(total, shrinkTime.orElse(SHRINK_TIME_OF_ONE));
             });
@@ -110,14 +128,14 @@ public final class StatePhase {
         interrupted = running.isPresent();
     }
 
-    public long huntedMs() {
+    private long huntedMs() {
         return running.map(Running::huntedMs)
                 .or(() -> ended.map(it -> it.figures.huntedMs()))
                 .orElse(0L);
     }
 
     /** The progress while it searches. */
-    public Optional<String> headline() {
+    private Optional<String> headline() {
         return running.map(it -> StateFigures.headline(it.huntedMs(), it.search.statistics()));
     }
 
@@ -125,7 +143,7 @@ public final class StatePhase {
         return running.map(Running::results).or(() -> ended);
     }
 
-    /** Adds its evidence, or the lack of it. */
+    @Override
     public void addTo(PassRule rule) {
         soFar().ifPresent(results -> {
             if (isAlone()) rule.decided(); // live rounds need their own
@@ -135,10 +153,11 @@ public final class StatePhase {
     }
 
     /** Adds its figures to those of the live rounds, and puts its summary before theirs. */
-    public void addTo(ObjectNode json, boolean hadLiveRounds) {
+    @Override
+    public void addTo(ObjectNode json) {
         soFar().map(Ended::figures).ifPresent(figures -> {
             ObjectNode summary = Json.MAPPER.valueToTree(figures.summary());
-            if (hadLiveRounds) summary.setAll((ObjectNode) json.get("summary"));
+            if (hunt.coverage.rounds() > 0) summary.setAll((ObjectNode) json.get("summary"));
             json.set("summary", summary);
             json.set("crashStates", Json.MAPPER.valueToTree(figures));
             json.put("huntedMs", json.path("huntedMs").asLong() + figures.huntedMs());
@@ -157,11 +176,10 @@ public final class StatePhase {
             startCpuMs = owner.coverage.cpuMs();
         }
 
-        void run(long limitMs, BooleanSupplier foundEnough) {
+        void run(long limitMs) {
             long fitting = OperatingSystem.here().availableMib() / MIB_PER_THREAD;
             search.threads(Math.clamp(fitting, 1, Runtime.getRuntime().availableProcessors()));
-            search.stopWhen(
-                    () -> interrupted || foundEnough.getAsBoolean() || (huntedMs() >= limitMs && !needsOvertime()));
+            search.stopWhen(() -> interrupted || hunt.foundEnough() || (huntedMs() >= limitMs && !needsOvertime()));
             running = Optional.of(this);
             try {
                 search.run();

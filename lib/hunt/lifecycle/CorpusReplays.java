@@ -1,10 +1,10 @@
-package hunt.planning;
+package hunt.lifecycle;
 
 import hunt.corpus.HuntMemory;
 import hunt.corpus.KeptFinding;
-import hunt.finding.Rate;
+import hunt.coverage.Coverage;
 import hunt.finding.Recurrence;
-import hunt.finding.Recurrence.Attempts;
+import hunt.finding.Recurrence.Cost;
 import hunt.finding.Recurrence.Decision;
 import hunt.finding.Recurrence.Outcome;
 import hunt.finding.Signature;
@@ -13,14 +13,14 @@ import hunt.steps.Repertoire;
 import hunt.steps.Role;
 import hunt.steps.Script;
 import hunt.steps.StateScript;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
-import java.util.function.Predicate;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import kit.Case;
 import kit.Circumstances;
@@ -32,24 +32,13 @@ import kit.UsageError;
 import search.ScheduleStep;
 
 /** Replays the findings of earlier hunts, and labels them. */
-public record CorpusReplays(Case c, HuntMemory memory, Replayer replayer) {
-    /** Makes the attempts of a finding. */
-    @FunctionalInterface
-    public interface Replayer {
-        /**
-         * Returns the attempts that it made, up to the first that shows the finding. Throws {@link Skipped} if they say
-         * nothing. The predicate gets the findings of each.
-         */
-        Rate replay(
-                KeptFinding finding,
-                Script script,
-                int attempts,
-                Predicate<List<Finding>> cameAgain,
-                BooleanSupplier isOver);
+record CorpusReplays(Case c, HuntState hunt, HuntMemory memory, Function<Script, Backend> backends) {
+    CorpusReplays(HuntState hunt, Function<Script, Backend> backends) {
+        this(hunt.c, hunt, hunt.memory, backends);
     }
 
     /** Begins no attempt once the supplier says so, except for the first. */
-    public void run(BooleanSupplier isOver) {
+    void run(BooleanSupplier isOver) {
         List<KeptFinding> all = memory.earlierFindings();
         for (int i = 0; i < all.size(); i++) {
             if (i > 0 && isOver.getAsBoolean()) {
@@ -81,7 +70,11 @@ public record CorpusReplays(Case c, HuntMemory memory, Replayer replayer) {
                 false,
                 UsageError.class,
                 () -> c.ledger()
-                        .excuses(signature.check(), signature.symptom(), failure, circumstancesOf(scriptOf(finding))));
+                        .excuses(
+                                signature.check(),
+                                signature.symptom(),
+                                failure,
+                                circumstancesOf(Script.ofLines(finding.steps()))));
     }
 
     private static Circumstances circumstancesOf(Script script) {
@@ -98,29 +91,28 @@ public record CorpusReplays(Case c, HuntMemory memory, Replayer replayer) {
         return new Circumstances(faults, settings);
     }
 
-    private static Script scriptOf(KeptFinding finding) {
-        return Script.parse(finding.steps().stream().map(ScheduleStep::parse).toList());
-    }
-
     private void replay(KeptFinding finding, BooleanSupplier isOver) {
-        Script script = scriptOf(finding);
+        Script script = Script.ofLines(finding.steps());
         requireSameChoices(script);
         String phase = StateScript.matches(script) ? Repertoire.CRASH_STATES : Repertoire.LIVE_CRASHES;
         if (!Repertoire.includesPhase(c.options().hunt().faults(), phase))
             throw new Skipped("this hunt has no " + phase);
         Recurrence recurrence =
                 Recurrence.of(finding.rate()).accepting(c.options().log().runs());
-        List<Finding> sightings = new ArrayList<>();
-        Predicate<List<Finding>> cameAgain = found -> sightings.addAll(sightingsOf(finding, found));
-        Rate seen = replayer.replay(finding, script, attemptsFor(finding, recurrence), cameAgain, isOver);
+        var steps = new GivenSteps(script, attemptsFor(finding, recurrence), true, Optional.of(recurrence));
+        var made = new Attempts(steps, Optional.of(finding), Coverage.ofShrinking(hunt.coverage.pace), isOver);
+        backends.apply(script).repeat(script, made);
+        hunt.coverage.addUndecidedOf(made.coverage);
         long now = System.currentTimeMillis();
-        if (seen.failures() > 0) {
-            memory.keep(finding.recurred(seen.attempts(), now)
-                    .listed(sightings.stream().allMatch(Finding::known)));
+        if (!made.sightings().isEmpty()) {
+            memory.keep(finding.recurred(made.passes() + 1, now)
+                    .listed(made.sightings().stream().allMatch(Finding::known)));
             return;
         }
-        Decision decision = recurrence.afterPasses(finding.passes() + seen.attempts(), "--runs");
-        KeptFinding passed = finding.passed(seen.attempts(), decision.outcome() == Outcome.GONE, now);
+        if (made.hasFailed()) throw new Skipped("another finding came first");
+        if (made.gap().isPresent()) throw new Skipped(made.gap().get());
+        Decision decision = recurrence.afterPasses(finding.passes() + made.passes(), "--runs");
+        KeptFinding passed = finding.passed(made.passes(), decision.outcome() == Outcome.GONE, now);
         if (passed.status() == KeptFinding.Status.NO_LONGER_SEEN) memory.keep(passed);
         else memory.keep(passed.listed(isInLedger(finding)), "undecided: " + decision.text());
     }
@@ -128,14 +120,8 @@ public record CorpusReplays(Case c, HuntMemory memory, Replayer replayer) {
     /** The passes of earlier hunts count, and each hunt makes at least one attempt. */
     private static int attemptsFor(KeptFinding finding, Recurrence recurrence) {
         if (finding.status() == KeptFinding.Status.NO_LONGER_SEEN) return 1;
-        int wanted = recurrence.passesWanted(finding.origin().simulated() ? Attempts.SIMULATED : Attempts.IN_REAL_TIME);
+        int wanted = recurrence.passesWanted(finding.origin().simulated() ? Cost.SIMULATED : Cost.IN_REAL_TIME);
         return Math.max(1, wanted - finding.passes());
-    }
-
-    private static List<Finding> sightingsOf(KeptFinding finding, List<Finding> found) {
-        return found.stream()
-                .filter(it -> finding.signature().recursInAnyBuildAs(Signature.of(it), it.known()))
-                .toList();
     }
 
     private void requireSameChoices(Script script) {

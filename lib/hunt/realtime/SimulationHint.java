@@ -1,4 +1,4 @@
-package hunt.summary;
+package hunt.realtime;
 
 import hunt.coverage.Coverage;
 import java.util.List;

@@ -15,25 +15,22 @@ import hunt.finding.Rate;
 import hunt.finding.Signature;
 import hunt.finding.StoryEvent;
 import hunt.runs.Order;
-import hunt.runs.Run;
 import hunt.steps.Script;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
-import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import search.ScheduleStep;
 
-class RunShrinkerTest {
+class ExactShrinkingTest {
     private static final String NOISE = "kill 3; recover; await write; ".repeat(40);
     private static final Script LONG = script(NOISE + "cut 1; pause 2; recover; " + NOISE);
     private static final int AMPLE_RUNS = 20_000;
 
-    private Run saved;
     private Reproduction result;
 
     private static Script script(String steps) {
@@ -46,23 +43,18 @@ class RunShrinkerTest {
     }
 
     private void shrink(RacyRuns runs, Script script, int budgetInRuns) {
-        saved = Stream.iterate(0, seed -> seed + 1)
+        runs.saved = Stream.iterate(0, seed -> seed + 1)
                 .map(seed -> runs.simulate(Order.of(script, seed)))
                 .filter(run -> !run.occurrences().isEmpty())
                 .findFirst()
                 .orElseThrow();
-        var first = new FailedRun(saved, saved.occurrences().getFirst());
         var trials = new SeededTrials(runs, Signature.of(RacyRuns.LOSS), runs, 1);
-        BiConsumer<Run, Reproduction> saver = (run, reproduction) -> {
-            saved = run;
-            result = reproduction;
-        };
-        new RunShrinker(first, trials, Set.of(), Duration.ofMillis(budgetInRuns), saver).run();
+        result = new Shrinker(trials.shrinking(Duration.ofMillis(budgetInRuns)), Set.of()).run();
     }
 
     private void assertOneFailingRunIsKept(RacyRuns runs) {
-        assertThat(runs.kept, contains(saved.name()));
-        assertThat(runs.simulate(saved.order()).occurrences(), hasSize(1));
+        assertThat(runs.kept, contains(runs.saved.name()));
+        assertThat(runs.simulate(runs.saved.order()).occurrences(), hasSize(1));
     }
 
     @Test
@@ -106,14 +98,14 @@ class RunShrinkerTest {
     }
 
     @Test
-    void hundredsOfGlitchesGoWithinAFewRuns() {
-        String glitches = "sim.delay 1 2 1 500; optional sim.reset 2 1 1; sim.starve 1 3 500; ".repeat(100);
-        shrink(new RacyRuns(1), script(glitches + "cut 1; pause 2"), 45);
+    void hundredsOfBackgroundFaultsGoWithinAFewRuns() {
+        String background = "sim.delay 1 2 1 500; optional sim.reset 2 1 1; sim.starve 1 3 500; ".repeat(100);
+        shrink(new RacyRuns(1), script(background + "cut 1; pause 2"), 45);
         assertThat(result.script(), is(script("cut 1; pause 2")));
     }
 
     @Test
-    void glitchesDoNotShortenAnExcerpt() {
+    void backgroundFaultsDoNotShortenAnExcerpt() {
         Script whole = script("kill 1; recover; cut 2; sim.delay 1 3 1 500; sim.reset 3 1 1; await write");
         assertThat(
                 Excerpts.around(whole, 6).getFirst(),

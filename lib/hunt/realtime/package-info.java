@@ -1,0 +1,2 @@
+/** The back end whose clusters run in real time. */
+package hunt.realtime;

@@ -1,2 +1,0 @@
-/** Prints and saves the figures of a hunt. */
-package hunt.summary;
