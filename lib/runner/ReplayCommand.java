@@ -5,6 +5,7 @@ import hunt.finding.ReplayFlags;
 import hunt.finding.SavedFinding;
 import hunt.simulated.site.SavedRun;
 import java.io.PrintStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,7 +29,7 @@ import picocli.CommandLine.ParseResult;
         name = "replay",
         description = {
             "Replays a finding or a simulated run, to see whether its bug is still there.",
-            "Run it in the folder where the hunt ran. It has the hunt's options, unless you give others."
+            "It has the hunt's options, unless you give others."
         },
         footer = {
             "  ${ROOT-COMMAND-NAME} replay runs/latest/248_kv_hunt",
@@ -50,7 +51,9 @@ public class ReplayCommand extends RunnerCommand {
             "--moment",
             "--record-durations");
 
-    @Parameters(paramLabel = "FINDING", description = FindingFile.FORMS)
+    @Parameters(
+            paramLabel = "FINDING",
+            description = "a finding.json, its folder, its finding.zip, or its found_NAME.java")
     Path finding;
 
     private final RunListener[] reports;
@@ -77,7 +80,7 @@ public class ReplayCommand extends RunnerCommand {
     @Override
     boolean alsoTakes(OptionGroup group, String flag) {
         return switch (group) {
-            case SELECTION, STEERING, LOAD -> false;
+            case SELECTION, CORPUS, LOAD -> false;
             default -> !NOT_FOR_REPLAYS.contains(flag);
         };
     }
@@ -85,6 +88,8 @@ public class ReplayCommand extends RunnerCommand {
     @Override
     public int execute(ParseResult parsed, PrintStream out, PrintStream err) {
         finding = RunFolders.resolveLatest(finding);
+        Optional<ReplayPlace> elsewhere = otherPlace(parsed, out);
+        if (elsewhere.isPresent()) return elsewhere.get().replay(name(), givenFlags(parsed, true), out);
         List<String> arguments = runArguments(parsed);
         Optional<SavedRun> simulated = simulatedRun().map(SavedRun::read);
         Optional<SavedFinding> saved = simulated.isPresent() ? Optional.empty() : savedFinding();
@@ -99,6 +104,23 @@ public class ReplayCommand extends RunnerCommand {
         if (exitCode != 0 || hadNoFailure || gap.isEmpty()) return exitCode;
         err.println("The finding may still be there: " + gap.get() + ".");
         return 1;
+    }
+
+    private String name() {
+        return getClass().getAnnotation(Command.class).name();
+    }
+
+    private Optional<ReplayPlace> otherPlace(ParseResult parsed, PrintStream out) {
+        if (finding.toString().endsWith(".zip") && Files.isRegularFile(finding))
+            return Optional.of(ReplayPlace.unpack(finding, out));
+        Optional<SavedFinding> saved = savedFinding();
+        Optional<Path> archive = saved.map(it -> FindingFile.folderOf(finding).resolve(it.name() + ".zip"));
+        List<String> replaced =
+                parsed.matchedOptions().stream().map(OptionSpec::longestName).toList();
+        return saved.map(it -> new ReplayFlags(List.of(it.origin().hunt()))
+                        .with(it.origin().flags()))
+                .or(() -> simulatedRun().map(SavedRun::replayFlags))
+                .flatMap(arguments -> ReplayPlace.of(finding, arguments.without(replaced), archive, out));
     }
 
     /** The saved simulation that is to be repeated. */
@@ -121,15 +143,27 @@ public class ReplayCommand extends RunnerCommand {
         return List.of();
     }
 
-    /** The arguments of the equivalent {@code run} command. */
-    List<String> runArguments(ParseResult parsed) {
+    private static List<String> givenFlags(ParseResult parsed, boolean forOtherFolder) {
         List<String> given = new ArrayList<>();
         for (OptionSpec option : parsed.matchedOptionsSet()) {
+            boolean namesFile = forOtherFolder && option.auxiliaryTypes()[0] == Path.class;
             if (option.arity().max() == 0) given.add(option.longestName());
-            else option.originalStringValues().forEach(value -> given.add(option.longestName() + "=" + value));
+            else
+                for (String value : option.originalStringValues())
+                    given.add(option.longestName() + "="
+                            + (namesFile && Files.exists(Path.of(value))
+                                    ? Path.of(value).toAbsolutePath()
+                                    : value));
         }
-        ReplayFlags saved = savedFlags().with(defaultFlags());
-        List<String> arguments = saved.with(given).words();
+        return given;
+    }
+
+    /** The arguments of the equivalent {@code run} command. */
+    List<String> runArguments(ParseResult parsed) {
+        List<String> arguments = savedFlags()
+                .with(defaultFlags())
+                .with(givenFlags(parsed, false))
+                .words();
         for (int i = 1; i < arguments.size(); i++)
             if (arguments.get(i).contains("***"))
                 throw new UsageError("the finding has " + arguments.get(i - 1) + " masked: give that option again");

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import kit.ChildProcess;
 import kit.Repository;
 import kit.Unchecked;
@@ -23,11 +24,18 @@ public final class RunnerProcess {
 
     private RunnerProcess() {}
 
-    /** The child uses this JVM's kit, so that nothing is rebuilt between two measurements. */
+    /** A run that prints events. */
     public static ProcessBuilder command(Repository repository, List<String> arguments) {
+        return casebook(
+                repository,
+                Stream.concat(Stream.of("--format", "json"), arguments.stream()).toList());
+    }
+
+    /** The child uses this JVM's kit, so that nothing is rebuilt between two measurements. */
+    static ProcessBuilder casebook(Repository repository, List<String> arguments) {
         Path root = repository.root();
         List<String> line = new ArrayList<>(ChildProcess.java("-cp", ClassPath.OWN, ScriptStart.class.getName()));
-        line.addAll(List.of(root.toString(), root.resolve("run_all.java").toString(), "--format", "json"));
+        line.addAll(List.of(root.toString(), root.resolve("run_all.java").toString()));
         line.addAll(arguments);
         ProcessBuilder command = ChildProcess.of(line);
         command.environment().put("CI", "true"); // no daemon
@@ -40,6 +48,14 @@ public final class RunnerProcess {
      * @param listener gets each event, and returns whether the run should go on
      */
     public static int run(ProcessBuilder command, Duration limit, Predicate<JsonNode> listener) {
+        return readLines(
+                command,
+                limit,
+                line -> !isEvent(line) || listener.test(Unchecked.get(() -> Json.MAPPER.readTree(line))));
+    }
+
+    /** The same for any output. */
+    static int readLines(ProcessBuilder command, Duration limit, Predicate<String> listener) {
         return Unchecked.get("cannot run the cases", () -> {
             Process process = Lifeline.get().start(command);
             var onSignal = new Thread(() -> stop(process), "stop-runner");
@@ -51,7 +67,7 @@ public final class RunnerProcess {
                     () -> stop(process), CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS));
             try (var events = process.inputReader(StandardCharsets.UTF_8)) {
                 for (String line = events.readLine(); line != null; line = events.readLine())
-                    if (isEvent(line) && !listener.test(Json.MAPPER.readTree(line))) stopRequest.complete(null);
+                    if (!listener.test(line)) stopRequest.complete(null);
                 return process.waitFor();
             } finally {
                 stop(process);

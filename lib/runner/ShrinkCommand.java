@@ -11,7 +11,7 @@ import picocli.CommandLine.Command;
         name = "shrink",
         description = {
             "Replays a finding and shrinks its steps further, for 3 minutes by default.",
-            "Run it in the folder where the hunt ran. The smaller finding goes into a new run."
+            "The smaller finding goes into a new run."
         },
         footer = {
             "  ${ROOT-COMMAND-NAME} shrink runs/latest/248_kv_hunt --shrink-minutes 10",

@@ -2,6 +2,7 @@ package crash.command;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import crash.report.FindingFolder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -27,23 +28,37 @@ record Reproducers(Case c, Settings settings, List<String> command) {
     void saveOutput(Path finding, Printed printed) {
         Unchecked.run("cannot save the output", () -> printed.write(finding.resolve(PRINTED)));
         if (settings.javaCheck.isPresent()) return;
-        List<String> flags = new ArrayList<>(List.of("--replay", finding.toString()));
-        flags.addAll(List.of("--folder", lastingFolder().toString()));
-        settings.recovery.ifPresent(line -> flags.addAll(List.of("--recover", line)));
-        flags.addAll(List.of("--check", settings.shellCheck.orElseThrow()));
-        settings.allowed.forEach(place -> flags.addAll(List.of("--allow", place)));
-        settings.checkTimeout.ifPresent(limit -> flags.add("--check-timeout=" + Math.max(1, limit.toSeconds())));
-        c.announce("check this state again: " + FailureText.again(CommandText.command("crash"), 0, flags));
+        write(
+                finding.resolve(FindingFolder.FOUND_CASE),
+                "Checks a saved crash state.",
+                "replay(c.header().file().toAbsolutePath().getParent())");
+        c.announce("check this state again: " + replayCommand(finding));
     }
 
-    /** The printed command changes the directory, since a run writes below the current one. */
     void saveCase() {
         if (settings.javaCheck.isPresent()) return;
-        Path file = c.workspace().file("found_crash.java");
+        Path file = c.workspace().file(FindingFolder.FOUND_CASE);
         for (int i = 2; Files.exists(file); i++) file = c.workspace().file("found_crash_" + i + ".java");
+        write(file, "Records a command afresh, and checks its crash states.", "run(" + literals(command) + ")");
+        c.announce("the finding as a case, which records afresh: "
+                + replayCommand(file, "--seed", String.valueOf(c.seed())));
+    }
+
+    /** It may change the directory, since a run writes below the current one, which must stay out of the copy. */
+    private String replayCommand(Path finding, String... flags) {
+        String run = FailureText.again(
+                CommandText.command("replay " + CommandText.quoted(finding.toString())), 0, List.of(flags));
+        boolean writesIntoFolder = c.repository().isElsewhere()
+                && settings.folder.contains(c.repository().runs());
+        return writesIntoFolder
+                ? "(cd " + CommandText.quoted(c.workspace().caseFolder().toString()) + " && " + run + ")"
+                : run;
+    }
+
+    private void write(Path file, String description, String lastCall) {
         String source = """
             ///usr/bin/env jbang "$0" "$@" ; exit $?
-            //DESCRIPTION Records a command afresh, and checks its crash states.
+            //DESCRIPTION %s
             //JAVA 25+
             //RUNTIME_OPTIONS -XX:TieredStopAtLevel=1
             //MAIN FoundCrash
@@ -66,18 +81,14 @@ record Reproducers(Case c, Settings settings, List<String> command) {
                 }
             }
             """.formatted(
+                        description,
                         Repository.COORDINATES + c.repository().version(),
                         settings.longestSearch()
                                 .multipliedBy(2)
                                 .plus(TIME_BESIDE_SEARCH)
                                 .toSeconds(),
-                        String.join("\n                .", calls()));
+                        String.join("\n                .", calls(lastCall)));
         ResultFile.keep(file, source.getBytes(UTF_8));
-        String run = FailureText.again(CommandText.command(CommandText.quoted(file.toString())), c.seed(), List.of());
-        if (c.repository().isElsewhere()
-                && settings.folder.contains(c.repository().runs()))
-            run = "(cd " + CommandText.quoted(file.getParent().toString()) + " && " + run + ")";
-        c.announce("the finding as a case, which records afresh: " + run);
     }
 
     /** The data folder of a failed case moves beside its result. */
@@ -87,7 +98,7 @@ record Reproducers(Case c, Settings settings, List<String> command) {
         return folder.startsWith(data) ? c.workspace().file("data").resolve(data.relativize(folder)) : folder;
     }
 
-    private List<String> calls() {
+    private List<String> calls(String last) {
         List<String> calls = new ArrayList<>();
         calls.add("CrashTest.of(c, Path.of(" + literals(List.of(lastingFolder().toString())) + "))");
         settings.recovery.ifPresent(line -> calls.add("recover(" + shellLine(line) + ")"));
@@ -101,7 +112,7 @@ record Reproducers(Case c, Settings settings, List<String> command) {
         if (settings.jobs > 1) calls.add("jobs(" + settings.jobs + ")");
         calls.add("timeLimit(Duration.ofSeconds("
                 + Math.max(1, settings.longestSearch().toSeconds()) + "))");
-        calls.add("run(" + literals(command) + ")");
+        calls.add(last);
         return calls;
     }
 

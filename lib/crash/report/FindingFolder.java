@@ -16,6 +16,9 @@ import kit.text.Json;
  * {@code data/}, which CI does not upload.
  */
 public final class FindingFolder {
+    /** The case that replays a finding of a command. In the folder of a saved state, it checks only that state. */
+    public static final String FOUND_CASE = "found_crash.java";
+
     private static final String DATA = "crash.json";
     private static final String PAGE_HEAD = """
         <!doctype html>

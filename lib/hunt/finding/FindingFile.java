@@ -1,5 +1,6 @@
 package hunt.finding;
 
+import crash.report.FindingFolder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -18,7 +19,7 @@ public final class FindingFile {
     /** A folder stands for its first finding. */
     public static SavedFinding read(Path path) {
         if (Files.isRegularFile(path.resolve("printed")))
-            throw new UsageError(CommandText.path(path) + " is a finding of the command crash. Check it by "
+            throw new UsageError(CommandText.path(path) + " is a state that the command crash has saved. Check it by "
                     + CommandText.command("crash --replay "
                             + CommandText.quoted(CommandText.path(path).toString()))
                     + ", with the same --folder and --check");
@@ -42,6 +43,9 @@ public final class FindingFile {
 
     /** The case that replays a finding, followed by its flags. */
     public static List<String> replayArguments(Path path) {
+        Path ofCommand = Files.isDirectory(path) ? path.resolve(FindingFolder.FOUND_CASE) : path;
+        if (Files.exists(ofCommand) && ofCommand.getFileName().toString().matches("found_crash(_\\d+)?\\.java"))
+            return List.of(folderOf(ofCommand).resolve(ofCommand.getFileName()).toString());
         if (find(path).isEmpty() && isFoundCase(path)) return List.of(path.toString());
         SavedFinding finding = read(path);
         Path folder = folderOf(path);
@@ -70,7 +74,7 @@ public final class FindingFile {
         return List.of(finding.origin().hunt(), "--schedule", schedule.toString(), "--timeout", seconds);
     }
 
-    private static Path scheduleOf(SavedFinding finding, Path folder) {
+    public static Path scheduleOf(SavedFinding finding, Path folder) {
         return folder.resolve(finding.name().replace("finding", "schedule") + ".json");
     }
 

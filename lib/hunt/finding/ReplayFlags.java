@@ -1,5 +1,6 @@
 package hunt.finding;
 
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -13,6 +14,17 @@ public record ReplayFlags(List<String> words) {
     public Optional<String> value(String flag) {
         int index = words.indexOf(flag);
         return index < 0 ? Optional.empty() : words.stream().skip(index + 1L).findFirst();
+    }
+
+    /** The user's case, driver and binary, where they are named by relative paths. The case is the first word. */
+    public List<Path> relativeFiles() {
+        return Stream.of(
+                        words.stream().limit(1).filter(word -> word.endsWith(".java")),
+                        value("--driver").stream(),
+                        value("--binary").filter(word -> word.contains("/")).stream())
+                .flatMap(names -> names.map(Path::of))
+                .filter(path -> !path.isAbsolute())
+                .toList();
     }
 
     public boolean simulates() {

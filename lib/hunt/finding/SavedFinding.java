@@ -35,6 +35,8 @@ public record SavedFinding(
     public static final int FORMAT = 1;
     /** The time limit of a replay. On a fixed server it runs all its attempts and repetitions. */
     public static final int REPLAY_SECONDS = 7200;
+    /** The file of an archive that builds its programs. */
+    public static final String BUILD_SCRIPT = "casebook-build.sh";
     /** Ends the name of the copy of a data folder that no recovery has touched. */
     public static final String CRASH_IMAGE = "before-recovery";
 

@@ -3,7 +3,7 @@ package runner.bisect;
 import com.google.common.math.IntMath;
 import hunt.finding.Rate;
 import hunt.finding.Recurrence;
-import hunt.finding.Recurrence.Attempts;
+import hunt.finding.Recurrence.Cost;
 import java.io.PrintStream;
 import java.math.RoundingMode;
 import java.util.List;
@@ -98,7 +98,7 @@ final class Bisection {
     }
 
     private Rate attempt(Versions.Invocation invocation, Recurrence recurrence) {
-        int wanted = recurrence.passesWanted(replayer.simulates() ? Attempts.SIMULATED : Attempts.IN_REAL_TIME);
+        int wanted = recurrence.passesWanted(replayer.simulates() ? Cost.SIMULATED : Cost.IN_REAL_TIME);
         int maxBatch = replayer.simulates() ? MAX_BATCH_OF_SEEDS : MAX_BATCH;
         Rate seen = Rate.UNKNOWN;
         int undecided = 0;

@@ -3,9 +3,11 @@ package runner.inputs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import kit.DriverFiles;
 import kit.FileKinds;
 import kit.text.PathPatterns;
@@ -23,6 +25,7 @@ public final class Inputs {
     private final Path folder;
     private final PathPatterns patterns;
     private final Map<Path, Input> inputs = new LinkedHashMap<>();
+    private final List<String> clientBuilds = new ArrayList<>();
 
     private Inputs(Path folder, PathPatterns patterns) {
         this.folder = folder;
@@ -48,14 +51,13 @@ public final class Inputs {
 
     /** The shell commands that build the named programs from the included files. */
     public List<String> buildCommands() {
-        return inputs.values().stream()
+        Stream<String> ofProjects = inputs.values().stream()
                 .filter(input -> input.reason() == Reason.NAMED)
                 .flatMap(program -> Projects.manifestOf(program.path(), this::isIncluded)
                         .flatMap(manifest ->
                                 Projects.buildCommand(manifest, program.path(), isMissingBinary(program), folder))
-                        .stream())
-                .distinct()
-                .toList();
+                        .stream());
+        return Stream.concat(ofProjects, clientBuilds.stream()).distinct().toList();
     }
 
     private boolean isMissingBinary(Input program) {
@@ -82,6 +84,16 @@ public final class Inputs {
                     .orElse(named);
             for (Path source : Projects.sources(project).toList()) add(source, Reason.PROJECT, mention.underTest());
         }
+        if (!mention.underTest() && !isFolder) addGoSources(folder.relativize(named));
+    }
+
+    /** A client in Go needs no manifest, and its binary may lie anywhere. */
+    private void addGoSources(Path program) throws IOException {
+        if (!inputs.containsKey(program) || !isMissingBinary(inputs.get(program))) return;
+        List<Path> sources = Projects.goSourcesOf(folder.resolve(program), folder);
+        for (Path source : sources) add(folder.resolve(source), Reason.PROJECT, false);
+        if (!sources.isEmpty() && Projects.manifestOf(program, this::isIncluded).isEmpty())
+            clientBuilds.add(Projects.goBuildCommand(program, sources));
     }
 
     private void add(Path file, Reason reason, boolean underTest) throws IOException {

@@ -1,11 +1,18 @@
 package runner.inputs;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kit.FileKinds;
 import kit.Leftovers;
@@ -66,6 +73,22 @@ final class Projects {
             default -> Optional.of("npm install");
         };
         return command.map(line -> manifest.getParent() == null ? line : "(cd " + quoted(folder) + " && " + line + ")");
+    }
+
+    /** The files below the root that were compiled into a Go binary, which has their paths for its stack traces. */
+    static List<Path> goSourcesOf(Path binary, Path root) throws IOException {
+        String prefix = new String((root + "/").getBytes(UTF_8), ISO_8859_1);
+        return Pattern.compile(Pattern.quote(prefix) + "([^\\x00]{1,255}?\\.go)\\x00")
+                .matcher(Files.readString(binary, ISO_8859_1))
+                .results()
+                .map(match -> Path.of(new String(match.group(1).getBytes(ISO_8859_1), UTF_8)))
+                .distinct()
+                .toList();
+    }
+
+    static String goBuildCommand(Path program, List<Path> sources) {
+        return "go build -o " + quoted(program)
+                + sources.stream().map(file -> " " + quoted(file)).collect(Collectors.joining());
     }
 
     private static String quoted(Path path) {

@@ -1,15 +1,18 @@
 package runner.report;
 
+import hunt.finding.FindingFile;
 import hunt.finding.ReplayFlags;
 import hunt.finding.SavedFinding;
 import hunt.finding.SavedState;
+import hunt.simulated.site.SavedRun;
 import java.io.IOException;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
 import kit.Header;
 import kit.Repository;
 import kit.text.Json;
@@ -32,6 +35,15 @@ record FindingArchive(CaseOutcome outcome, SavedFinding finding, String buildVer
                 MaskedFiles.write(outcome.folder().resolve(finding.name() + ".md"), report);
             }
             Files.write(zip.getPath("finding.json"), Json.indented(portable));
+            if (!contents.buildCommands().isEmpty())
+                Files.write(zip.getPath(SavedFinding.BUILD_SCRIPT), contents.buildCommands());
+            Path run = SavedRun.fileIn(zip.getPath("/"), finding.sighting().cluster());
+            if (Files.exists(run))
+                Files.write(
+                        run,
+                        Json.indented(SavedRun.read(SavedRun.fileIn(
+                                        outcome.folder(), finding.sighting().cluster()))
+                                .withArguments(FindingArchive::portable)));
             MaskedFiles.write(zip.getPath("README.md"), report + FindingReport.contents(contents.listing()));
         }
     }
@@ -45,6 +57,8 @@ record FindingArchive(CaseOutcome outcome, SavedFinding finding, String buildVer
         contents.addSource(Repository.find().folder().resolve(origin.ledger()), origin.ledger(), "the ledger");
         Path foundCase = outcome.folder().resolve(origin.foundCase());
         contents.addSource(foundCase, foundCase.getFileName(), "the case that replays the finding");
+        Path schedule = FindingFile.scheduleOf(finding, outcome.folder());
+        contents.addSource(schedule, schedule.getFileName(), "the steps of the finding");
         Path state =
                 SavedState.of(outcome.folder(), finding.sighting().cluster()).folder();
         for (Path top : SavedFinding.filesOf(finding.sighting().cluster(), outcome.folder())) {
@@ -56,15 +70,25 @@ record FindingArchive(CaseOutcome outcome, SavedFinding finding, String buildVer
     /** The same finding, with paths inside the archive. */
     private SavedFinding portable() {
         SavedFinding.Origin origin = finding.origin();
-        UnaryOperator<String> name = path -> Path.of(path).getFileName().toString();
         return finding.from(new SavedFinding.Origin(
-                name.apply(origin.hunt()),
+                nameOf(origin.hunt()),
                 origin.target(),
                 origin.release(),
-                new ReplayFlags(origin.flags())
-                        .map("--driver", name)
-                        .map("--binary", path -> Path.of(path).toAbsolutePath().toString())
-                        .words(),
+                portable(origin.flags()),
                 origin.foundCase()));
+    }
+
+    /** The first word may be a case. */
+    private static List<String> portable(List<String> arguments) {
+        List<String> words = new ArrayList<>(new ReplayFlags(arguments)
+                .map("--driver", FindingArchive::nameOf)
+                .map("--binary", path -> Path.of(path).toAbsolutePath().toString())
+                .words());
+        if (!words.isEmpty()) words.set(0, nameOf(words.getFirst()));
+        return words;
+    }
+
+    private static String nameOf(String path) {
+        return Path.of(path).getFileName().toString();
     }
 }

@@ -42,7 +42,7 @@ record FindingReport(CaseOutcome outcome, SavedFinding finding, String buildVers
                 + fenced(String.join("\n", finding.recipe().summary()))
                 + (isCrashState() ? RECORDED_STEPS : LIVE_STEPS)
                 + finding.recipe().diskModel() + "\n\nAll settings:\n" + fenced(settings())
-                + "\nUnpack `" + finding.name() + ".zip`, and run there:\n"
+                + "\nRun `casebook replay " + finding.name() + ".zip`. Or unpack it, and run there:\n"
                 + fenced(buildCommands.stream().map(line -> line + "\n").collect(Collectors.joining()) + command())
                 + (isCrashState() ? savedState() : "")
                 + simulation()

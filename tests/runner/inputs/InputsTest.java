@@ -58,6 +58,18 @@ class InputsTest {
     }
 
     @Test
+    void aBuiltGoClientBringsTheSourcesThatItNames() throws IOException {
+        touch("my-client/main.go", "server/main.go", "unrelated.go");
+        for (String program : List.of("my-client", "server"))
+            write("bin/" + program, "\0/usr/lib/go/os.go\0" + folder + "/" + program + "/main.go\0")
+                    .toFile()
+                    .setExecutable(true);
+        Path driver = write("my.yaml", "command: ./bin/server\nclient: ./bin/my-client\n");
+        assertThat(files(driver, Status.INCLUDED), contains("my.yaml", "my-client/main.go"));
+        assertThat(Inputs.of(driver).buildCommands(), contains("go build -o bin/my-client my-client/main.go"));
+    }
+
+    @Test
     void aGoProgramBelowCmdIsBuiltFromItsPackage() throws IOException {
         touch("e/go.mod", "e/cmd/srv/main.go", "e/internal/target/fast.s");
         write("e/bin/srv", "\0").toFile().setExecutable(true);

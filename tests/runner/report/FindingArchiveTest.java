@@ -49,7 +49,8 @@ class FindingArchiveTest {
         """.formatted(SECRET);
 
     @Test
-    void itHasNoSecretAndReplaysByItsOwnCommand(@TempDir Path folder, @TempDir Path elsewhere) throws IOException {
+    void itHasNoSecretAndReplaysFromAnyFolder(@TempDir Path folder, @TempDir Path elsewhere, @TempDir Path empty)
+            throws IOException {
         new UserFolder(folder).newDriver("my.yaml", "--embedded", "--lang", "python");
         Files.writeString(folder.resolve("my.yaml"), DRIVER);
         Files.writeString(folder.resolve("my-engine/engine.py"), ENGINE);
@@ -67,6 +68,11 @@ class FindingArchiveTest {
         String readme = TextFile.of(elsewhere.resolve("README.md"));
         assertThat(readme, stringContainsInOrder("host.py: imported", "prod.env: LEFT OUT", "store.conf: secrets"));
         assertFindsTheBug(elsewhere, StringUtils.substringBetween(readme, "\ncasebook ", "\n"));
+
+        Path finding = folder.resolve("runs/latest/802_engine_hunt").toRealPath();
+        assertFindsTheBug(empty, "replay " + finding);
+        Files.delete(folder.resolve("my.yaml"));
+        assertFindsTheBug(empty, "replay " + finding.resolve("finding.zip"));
     }
 
     private static void assertFindsTheBug(Path folder, String words) throws IOException {

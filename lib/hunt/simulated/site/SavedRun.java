@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import kit.Digests;
 import kit.Leftovers;
@@ -165,6 +166,11 @@ public record SavedRun(
     public static void markRepeated(Path file) {
         SavedRun run = read(file);
         run.with(run.rate, true).write(file);
+    }
+
+    public SavedRun withArguments(UnaryOperator<List<String>> change) {
+        return new SavedRun(
+                change.apply(arguments), schedulerSeed, trace, failedChecks, start, inputs, rate, ofHunt, repeated);
     }
 
     SavedRun with(Rate measured, boolean isRepeated) {
