@@ -165,6 +165,13 @@ class BenchmarkTest {
     }
 
     @Test
+    void aScoreBelowTheMinimumIsRed() {
+        results.put("log@3.0", complete(finding("gapless", "", 1)));
+        run(0, "--min", "1");
+        assertThat(run(1, "--min", "2"), containsString("only 1 bugs were found"));
+    }
+
+    @Test
     void oneFindingCountsForOneBug() {
         results.put("store@1.10", complete(finding("durable", "lost in a panic", 1)));
         assertThat(run(0), containsString("1 of 3 found"));

@@ -47,6 +47,9 @@ public final class Benchmark {
     @Option(names = "--seeds", paramLabel = "N", description = "hunt each release with the seeds 1 to N (default: 1)")
     int seeds = 1;
 
+    @Option(names = "--min", paramLabel = "N", description = "exit with 1 if fewer bugs are found (default: 0)")
+    int leastBugs;
+
     @Option(names = "--simulate", description = "hunt in simulation")
     boolean simulated;
 
@@ -128,7 +131,9 @@ public final class Benchmark {
         }
         var score = new Score(bugs, selected, reported.isEmpty() ? hunt(selected, all) : merge(all));
         new ScoreReport(score, out).print();
-        return score.exitCode();
+        if (score.foundBugs() >= leastBugs) return score.exitCode();
+        err.println("only " + score.foundBugs() + " bugs were found, and --min asks for " + leastBugs);
+        return 1;
     }
 
     private List<Release> select(List<Release> all) {

@@ -50,6 +50,11 @@ record Score(List<Bug> bugs, List<Release> selected, SavedResults results) {
                 .min(Comparator.comparingLong(Finding::firstMs));
     }
 
+    /** The entries that any seed has found. */
+    long foundBugs() {
+        return entries().stream().filter(bug -> !finds(bug).isEmpty()).count();
+    }
+
     /** The hunts that neither found the bug nor ran their full time. */
     List<HuntResult> notRun(Bug bug) {
         return hunts(bug.affected())
