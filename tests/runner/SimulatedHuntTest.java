@@ -100,6 +100,33 @@ class SimulatedHuntTest {
     }
 
     @Test
+    void aSimulatedRunFindsALeak() throws Exception {
+        String body = """
+            String server = "import os, signal\\nkept = []\\n"
+                    + "signal.signal(signal.SIGCONT, lambda *_: kept.append(open(os.devnull)))\\n"
+                    + "print('up', flush=True)\\nwhile True: signal.pause()";
+            hunt.Replay.on("reference").steps("expect no-leak pause 1").of(_ -> hunt.Hunt.run(c, _ -> {
+                var leaking = systems.service.Service.of(c).onLoopback()
+                        .command(_ -> java.util.List.of("python3", "-c", server))
+                        .ready(node -> node.process().logTail().contains("up")).start();
+                return hunt.SimpleTarget.of(leaking, round -> {
+                    try (var writer = java.util.concurrent.Executors.newSingleThreadScheduledExecutor()) {
+                        writer.scheduleAtFixedRate(() -> round.count("write", true, System.nanoTime(), true),
+                                0, 5, java.util.concurrent.TimeUnit.MILLISECONDS);
+                        round.applyFaults();
+                    }
+                    c.check("round.is-checked", 1, is(1));
+                });
+            })).run(c);
+            """;
+        try (var repository = new SyntheticRepository().with(NAME, UNTAGGED, body)) {
+            var ended = repository.run("--simulate", "--no-probes", "--time-scale", "0.1");
+            assertThat(ended.output(), ended.verdicts(), is(Map.of(NAME, "FAIL")));
+            assertThat(ended.output(), containsString("descriptors of all nodes"));
+        }
+    }
+
+    @Test
     void anUnfinishedRunIsAnErrorAndIsKept() throws Exception {
         try (var repository = new SyntheticRepository().with(NAME, TAGGED, hunt("Runtime.getRuntime().halt(0);"))) {
             var ended = repository.run(ONE_RUN);
