@@ -53,7 +53,9 @@ public final class TrafficWatch {
     void resume() {
         if (hit || packetsAtStart.isPresent()) return;
         for (Link link : over) {
-            if (links.impairmentsOf(link).values().stream().anyMatch(Impairment::disables)) {
+            boolean isCut = links.impairmentsOf(link).values().stream().anyMatch(Impairment::disables);
+            // a link on other hosts has no port on this machine
+            if (isCut && links.carrier() instanceof Proxies) {
                 catchFirstAttempt(link);
             } else {
                 BooleanSupplier connected = links.carrier().watchConnections(link);
