@@ -1,4 +1,4 @@
-# casebook 201-231 --driver MyStore.java --on compose:compose.yaml
+# casebook 201-231 --driver MyStore.java --on compose:docs/examples/compose.yaml
 x-node: &node
   image: localhost/mystore:1
   expose: [7000] # the driver's ports(), in their order; on macOS, publish them under ports:

@@ -88,8 +88,8 @@ public class ReplayCommand extends RunnerCommand {
     @Override
     public int execute(ParseResult parsed, PrintStream out, PrintStream err) {
         finding = RunFolders.resolveLatest(finding);
-        Optional<ReplayPlace> elsewhere = otherPlace(parsed, out);
-        if (elsewhere.isPresent()) return elsewhere.get().replay(name(), givenFlags(parsed, true), out);
+        Optional<ReplayPlace> elsewhere = otherPlace(parsed, err);
+        if (elsewhere.isPresent()) return elsewhere.get().replay(name(), givenFlags(parsed, true), out, err);
         List<String> arguments = runArguments(parsed);
         Optional<SavedRun> simulated = simulatedRun().map(SavedRun::read);
         Optional<SavedFinding> saved = simulated.isPresent() ? Optional.empty() : savedFinding();
@@ -110,9 +110,9 @@ public class ReplayCommand extends RunnerCommand {
         return getClass().getAnnotation(Command.class).name();
     }
 
-    private Optional<ReplayPlace> otherPlace(ParseResult parsed, PrintStream out) {
+    private Optional<ReplayPlace> otherPlace(ParseResult parsed, PrintStream err) {
         if (finding.toString().endsWith(".zip") && Files.isRegularFile(finding))
-            return Optional.of(ReplayPlace.unpack(finding, out));
+            return Optional.of(ReplayPlace.unpack(finding, err));
         Optional<SavedFinding> saved = savedFinding();
         Optional<Path> archive = saved.map(it -> FindingFile.folderOf(finding).resolve(it.name() + ".zip"));
         List<String> replaced =
@@ -120,7 +120,7 @@ public class ReplayCommand extends RunnerCommand {
         return saved.map(it -> new ReplayFlags(List.of(it.origin().hunt()))
                         .with(it.origin().flags()))
                 .or(() -> simulatedRun().map(SavedRun::replayFlags))
-                .flatMap(arguments -> ReplayPlace.of(finding, arguments.without(replaced), archive, out));
+                .flatMap(arguments -> ReplayPlace.of(finding, arguments.without(replaced), archive, err));
     }
 
     /** The saved simulation that is to be repeated. */

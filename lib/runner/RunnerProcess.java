@@ -1,6 +1,7 @@
 package runner;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -51,13 +52,18 @@ public final class RunnerProcess {
         return readLines(
                 command,
                 limit,
+                System.err,
                 line -> !isEvent(line) || listener.test(Unchecked.get(() -> Json.MAPPER.readTree(line))));
     }
 
-    /** The same for any output. */
-    static int readLines(ProcessBuilder command, Duration limit, Predicate<String> listener) {
+    /** The same for any output. Standard error goes to the stream, unless the command redirects it. */
+    static int readLines(ProcessBuilder command, Duration limit, PrintStream err, Predicate<String> listener) {
         return Unchecked.get("cannot run the cases", () -> {
             Process process = Lifeline.get().start(command);
+            var errors = Thread.ofPlatform()
+                    .daemon()
+                    .start(() ->
+                            Unchecked.quietly(() -> process.getErrorStream().transferTo(err)));
             var onSignal = new Thread(() -> stop(process), "stop-runner");
             unlessShuttingDown(() -> Runtime.getRuntime().addShutdownHook(onSignal));
             var stopRequest =
@@ -68,6 +74,7 @@ public final class RunnerProcess {
             try (var events = process.inputReader(StandardCharsets.UTF_8)) {
                 for (String line = events.readLine(); line != null; line = events.readLine())
                     if (!listener.test(line)) stopRequest.complete(null);
+                var _ = errors.join(Duration.ofSeconds(1));
                 return process.waitFor();
             } finally {
                 stop(process);

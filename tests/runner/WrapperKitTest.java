@@ -184,7 +184,7 @@ class WrapperKitTest {
         checkout.write(
                 "other/runner/ScriptStart.java",
                 "package runner; class ScriptStart { void main() { IO.println(2); } }");
-        Files.createSymbolicLink(root.resolve("other/incremental"), root.resolve("first/incremental"));
+        Files.createSymbolicLink(root.resolve("other/compile"), root.resolve("first/compile"));
         Files.createSymbolicLink(root.resolve("other/runner/wrapper"), root.resolve("first/runner/wrapper"));
         Files.createSymbolicLink(link, Files.move(link, root.resolve("first")));
         assertThat(start(), is(byTheKit("one", "")));

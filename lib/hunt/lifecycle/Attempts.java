@@ -98,10 +98,6 @@ public final class Attempts {
         refusal = Optional.of(reason);
     }
 
-    int begun() {
-        return begun;
-    }
-
     int passes() {
         return passed / runsPerAttempt;
     }
@@ -125,7 +121,9 @@ public final class Attempts {
     /** The reason for which the passes do not count. */
     Optional<String> gap() {
         if (refusal.isPresent()) return refusal;
-        if (passes() > 0 || !steps.needsPasses()) return missedFault();
+        // a finding's rate decides whether fewer passes are enough
+        int leastPasses = steps.recurrence().isPresent() ? 1 : steps.attempts();
+        if (passes() >= leastPasses || !steps.needsPasses()) return missedFault();
         if (!findings.isEmpty())
             return Optional.of(
                     kept.isPresent() ? "another finding came first" : "a bug of the ledger ended each attempt early");

@@ -3,9 +3,11 @@ package hunt.lifecycle;
 import hunt.coverage.Coverage;
 import hunt.finding.Recurrence;
 import hunt.steps.Script;
+import hunt.steps.StateScript;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import kit.Case;
+import kit.UsageError;
 import kit.simulated.SkippedTime;
 
 /**
@@ -16,6 +18,10 @@ import kit.simulated.SkippedTime;
  * @param recurrence present if the steps are those of a finding
  */
 public record GivenSteps(Script script, int attempts, boolean needsPasses, Optional<Recurrence> recurrence) {
+    public GivenSteps {
+        if (attempts < 1) throw new UsageError("a replay needs at least one attempt, and not " + attempts);
+    }
+
     /** Gives the case its verdict: unless an attempt fails, that of {@link Recurrence}. */
     public void run(HuntState hunt, Backend backend, Coverage coverage) {
         Case c = hunt.c;
@@ -26,7 +32,7 @@ public record GivenSteps(Script script, int attempts, boolean needsPasses, Optio
                         > c.options().limit(c.header()).toMillis();
         var made = new Attempts(this, Optional.empty(), coverage, isOver);
         backend.repeat(script, made);
-        if (made.hasFailed() || made.begun() == 0) return;
+        if (made.hasFailed() || StateScript.opensSavedState(script)) return;
         if (made.ranOutOfTime())
             c.untested("only " + coverage.attemptsBegun
                     + " attempts fit into the time limit: lower --runs, or raise --timeout");

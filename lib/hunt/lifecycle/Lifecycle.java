@@ -75,7 +75,7 @@ public final class Lifecycle {
         }
     }
 
-    /** The back end that can run these steps. */
+    /** The first back end that can run these steps. Only a simulated hunt lacks one for some. */
     public Backend backendOf(Script script) {
         return backends.stream()
                 .filter(backend -> backend.takes(script))
@@ -83,7 +83,7 @@ public final class Lifecycle {
                 .orElseThrow(() -> new Skipped("a simulation has no crash states"));
     }
 
-    /** The seed of a retry would not repeat its earlier attempts, since the draws follow the servers' timing. */
+    /** When the runner retries a case, its seed would not repeat the failure, since draws follow the servers' timing. */
     private void replayEarlierAttempts() {
         for (Path attempt : c.options().hunt().earlierAttempts())
             for (Path schedule : ClusterFiles.schedulesIn(attempt)) {
@@ -100,7 +100,7 @@ public final class Lifecycle {
             new CorpusReplays(hunt, this::backendOf).run(() -> hunt.foundEnough() || c.elapsedMs() > endMs);
     }
 
-    /** The budget is for all findings. Those that come meanwhile keep their first steps. */
+    /** The budget is for all findings. Those that appear meanwhile stay unshrunk. */
     private void shrink(Duration budget) {
         List<Findings.Group> groups = hunt.findings.replayable();
         Map<Findings.Group, Trials> shrinkable = new LinkedHashMap<>();

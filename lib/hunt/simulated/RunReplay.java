@@ -1,6 +1,7 @@
 package hunt.simulated;
 
 import hunt.coverage.Coverage;
+import hunt.coverage.Pace;
 import hunt.finding.Rate;
 import hunt.finding.Recurrence;
 import hunt.finding.SavedFinding;
@@ -100,12 +101,11 @@ final class RunReplay {
         }
         c.announce("trying the same steps under " + Coverage.counted(seeds, "seed"));
         Script script = Script.ofLines(steps).withSettings(c.options().hunt().choices());
-        new GivenSteps(
-                        script,
-                        seeds,
-                        true,
-                        Optional.of(recurrence)
-                                .filter(_ -> !saved.failedChecks().isEmpty()))
-                .run(hunt, backend, hunt.coverage);
+        var ownEvidence = new Coverage(new Pace()); // the faults of the warm-up must not count
+        boolean hadFailure = !saved.failedChecks().isEmpty();
+        new GivenSteps(script, seeds, true, Optional.of(recurrence).filter(_ -> hadFailure))
+                .run(hunt, backend, ownEvidence);
+        hunt.coverage.attemptsBegun.set(ownEvidence.attemptsBegun.get());
+        hunt.coverage.attemptsPassed.set(ownEvidence.attemptsPassed.get());
     }
 }

@@ -87,12 +87,13 @@ public final class Inputs {
         if (!mention.underTest() && !isFolder) addGoSources(folder.relativize(named));
     }
 
-    /** A client in Go needs no manifest, and its binary may lie anywhere. */
+    /** A client in Go needs no manifest, and its binary may lie anywhere. Further packages may be the server's. */
     private void addGoSources(Path program) throws IOException {
         if (!inputs.containsKey(program) || !isMissingBinary(inputs.get(program))) return;
         List<Path> sources = Projects.goSourcesOf(folder.resolve(program), folder);
+        if (sources.stream().map(Path::getParent).distinct().count() != 1) return;
         for (Path source : sources) add(folder.resolve(source), Reason.PROJECT, false);
-        if (!sources.isEmpty() && Projects.manifestOf(program, this::isIncluded).isEmpty())
+        if (Projects.manifestOf(program, this::isIncluded).isEmpty())
             clientBuilds.add(Projects.goBuildCommand(program, sources));
     }
 

@@ -67,6 +67,9 @@ class InputsTest {
         Path driver = write("my.yaml", "command: ./bin/server\nclient: ./bin/my-client\n");
         assertThat(files(driver, Status.INCLUDED), contains("my.yaml", "my-client/main.go"));
         assertThat(Inputs.of(driver).buildCommands(), contains("go build -o bin/my-client my-client/main.go"));
+
+        write("bin/my-client", "\0" + folder + "/my-client/main.go\0" + folder + "/server/main.go\0");
+        assertThat("it shares a package with the server", files(driver, Status.INCLUDED), contains("my.yaml"));
     }
 
     @Test
