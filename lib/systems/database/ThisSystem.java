@@ -1,7 +1,6 @@
 package systems.database;
 
 import cluster.LossyDisks;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -10,51 +9,42 @@ import java.util.stream.Collectors;
 import kit.ByHand;
 import kit.Case;
 import kit.HuntOptions;
-import kit.NumberRange;
 import kit.Options;
 import kit.Repository;
 import kit.SeededDefect;
 import kit.TestedSystem;
-import kit.cli.OptionsShown;
 import kit.text.Secrets;
 import systems.Database;
 import systems.database.planted.Defect;
 
 /** Databases that keep transactions apart: PostgreSQL, MariaDB, MySQL, and whatever speaks as one of them does. */
-public final class ThisSystem implements TestedSystem {
+public final class ThisSystem extends TestedSystem {
     private static final String POSTGRES = "postgres";
-    private static final List<String> PRODUCTS = List.of(POSTGRES, "mariadb", "mysql");
 
-    @Override
-    public String kind() {
-        return "database";
-    }
-
-    @Override
-    public NumberRange numbers() {
-        return new NumberRange(500, 520);
-    }
-
-    @Override
-    public List<String> products() {
-        return PRODUCTS;
-    }
-
-    @Override
-    public Set<String> flags() {
-        Set<String> flags = new HashSet<>(OptionsShown.flagsOf(new DatabaseOptions()));
-        flags.addAll(List.of("--time-scale", "--minutes", "--moment"));
-        return HuntOptions.flagsAnd(flags);
+    public ThisSystem() {
+        super("database", 500, 520);
+        products = List.of(POSTGRES, "mariadb", "mysql");
+        targets = products;
+        versionedTargets = Set.of(POSTGRES);
+        flags = HuntOptions.flagsAnd(Set.of("--time-scale", "--minutes", "--moment"));
+        builder = "Database";
+        byHand = new ByHand(ThisSystem::startByHand, """
+            import systems.*;
+            import systems.database.*;
+            var database = cluster;
+            var session = cluster.session();
+            """);
+        faults = Map.of(
+                "kill", "508",
+                "pause", "508",
+                "partition", "509",
+                "power loss", "512",
+                "clock skew", "520");
     }
 
     @Override
     public Optional<Object> ownOptions() {
         return Optional.of(new DatabaseOptions());
-    }
-
-    @Override
-    public List<String> targets(Repository repository) {
-        return PRODUCTS;
     }
 
     /** Another setting makes another thing of it, of which the ledger knows nothing. */
@@ -83,11 +73,6 @@ public final class ThisSystem implements TestedSystem {
     }
 
     @Override
-    public boolean hasVersions(String target) {
-        return target.equals(POSTGRES);
-    }
-
-    @Override
     public boolean takesBinary(Options options) {
         return true;
     }
@@ -110,31 +95,11 @@ public final class ThisSystem implements TestedSystem {
         return Defect.all(name());
     }
 
-    @Override
-    public Optional<String> builder() {
-        return Optional.of("Database");
-    }
-
-    @Override
-    public Optional<ByHand> byHand() {
-        return Optional.of(new ByHand(ThisSystem::startByHand, """
-            import systems.*;
-            import systems.database.*;
-            var database = cluster;
-            var session = cluster.session();
-            """));
-    }
-
     /** One server, whose links are those of its clients. */
     private static ByHand.Built<?> startByHand(Case c, boolean withFaults) {
         return new ByHand.Built<>(Database.cluster(c), "Database.cluster(c)")
                 .with(withFaults, "links()", Database::links)
                 .with(withFaults && LossyDisks.unavailable(c).isEmpty(), "onLossyDisks()", Database::onLossyDisks)
                 .then("start()", Database::start);
-    }
-
-    @Override
-    public Map<String, String> faults() {
-        return Map.of("kill", "508", "pause", "508", "partition", "509", "power loss", "512", "clock skew", "520");
     }
 }

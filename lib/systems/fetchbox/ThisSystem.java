@@ -9,7 +9,6 @@ import java.util.stream.IntStream;
 import kit.ByHand;
 import kit.Case;
 import kit.HuntOptions;
-import kit.NumberRange;
 import kit.Options;
 import kit.Repository;
 import kit.SeededDefect;
@@ -18,22 +17,13 @@ import systems.FetchBox;
 import systems.products.ReferenceServer;
 
 /** The crawl pipeline: FetchBox, or its reference server. */
-public final class ThisSystem implements TestedSystem {
+public final class ThisSystem extends TestedSystem {
     private static final String FETCHBOX = "fetchbox";
 
-    @Override
-    public String kind() {
-        return "pipeline";
-    }
-
-    @Override
-    public NumberRange numbers() {
-        return new NumberRange(301, 399);
-    }
-
-    @Override
-    public Set<String> flags() {
-        return HuntOptions.flagsAnd(Set.of(
+    public ThisSystem() {
+        super("pipeline", 301, 399);
+        targets = List.of(REFERENCE, FETCHBOX);
+        flags = HuntOptions.flagsAnd(Set.of(
                 "--fetchbox-cmd",
                 "--iggy",
                 "--iggy-binary",
@@ -49,11 +39,18 @@ public final class ThisSystem implements TestedSystem {
                 "--schedule",
                 "--shrink-minutes",
                 "--time-scale"));
-    }
-
-    @Override
-    public List<String> targets(Repository repository) {
-        return List.of(REFERENCE, FETCHBOX);
+        builder = "FetchBox";
+        byHand = new ByHand(ThisSystem::startByHand, """
+            import systems.*;
+            import systems.fetchbox.*;
+            var box = cluster;
+            var origin = Origin.of(c);
+            var faults = new Faults<Part>(c, number -> box.parts().get(number - 1), Part::stop, Part::start);
+            """);
+        faults = Map.of(
+                "kill", "315",
+                "stop", "320",
+                "pause", "314");
     }
 
     /** A command of one's own may have any name: its ledger is yet to be written. */
@@ -86,22 +83,6 @@ public final class ThisSystem implements TestedSystem {
         return options.targetGiven().filter(REFERENCE::equals).isEmpty();
     }
 
-    @Override
-    public Optional<String> builder() {
-        return Optional.of("FetchBox");
-    }
-
-    @Override
-    public Optional<ByHand> byHand() {
-        return Optional.of(new ByHand(ThisSystem::startByHand, """
-            import systems.*;
-            import systems.fetchbox.*;
-            var box = cluster;
-            var origin = Origin.of(c);
-            var faults = new Faults<Part>(c, number -> box.parts().get(number - 1), Part::stop, Part::start);
-            """));
-    }
-
     /** Log, store, API and a worker. */
     private static ByHand.Built<?> startByHand(Case c, boolean withFaults) {
         ByHand.Built<Pipeline> box = new ByHand.Built<>(FetchBox.pipeline(c), "FetchBox.pipeline(c)")
@@ -126,19 +107,11 @@ public final class ThisSystem implements TestedSystem {
         var header = List.of("//TAGS pipeline quick", "//TIMEOUT 240", "//MEMORY_MIB 900");
         var imports = List.of(
                 "systems.FetchBox", "systems.fetchbox.Answer", "systems.fetchbox.Manifest", "systems.fetchbox.Origin");
-        return TestedSystem.newCase(header, "org.hamcrest.Matchers.*", imports, """
+        return newCase(header, "org.hamcrest.Matchers.*", imports, """
             try (var box = FetchBox.pipeline(c).start()) {
                 var origin = Origin.of(c).serve("/a", Answer.ok(c.bytes(100)));
                 c.step("a resource is stored", () -> c.check("job.completes", box.waitForEnd(box.submit(Manifest.of("a", origin.url("/a"))).jobId()).status(), is("completed")));
             }
             """);
-    }
-
-    @Override
-    public Map<String, String> faults() {
-        return Map.of(
-                "kill", "315",
-                "stop", "320",
-                "pause", "314");
     }
 }

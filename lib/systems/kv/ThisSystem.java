@@ -14,69 +14,70 @@ import kit.ByHand;
 import kit.Case;
 import kit.HuntOptions;
 import kit.KvOptions;
-import kit.NumberRange;
 import kit.Options;
 import kit.Repository;
 import kit.SeededDefect;
-import kit.TestedSystem;
 import kit.cli.OptionsShown;
 import kit.program.ProjectProgram;
 import systems.KeyValue;
-import systems.own.BundledDriver;
-import systems.own.OwnServer;
+import systems.own.SystemWithDrivers;
 import systems.own.Topology;
 import systems.products.ReferenceServer;
 
 /** The replicated key-value store: Ferrium or its reference server, or etcd. */
-public final class ThisSystem implements TestedSystem {
+public final class ThisSystem extends SystemWithDrivers<KeyValueServer> {
     private static final String FERRIUM = "ferrium";
     private static final String ETCD = "etcd";
-    private static final String MONGODB = "mongodb";
     private static final String ZOOKEEPER = "zookeeper-kv";
     private static final String JGROUPS_RAFT = "jgroups-raft";
-    private static final String HASHICORP_RAFT = "hashicorp-raft";
-    private static final String DRAGONBOAT = "dragonboat";
     private static final String MICRORAFT = "microraft";
     private static final String SOFA_JRAFT = "sofa-jraft";
     private static final ImmutableMap<String, String> DRIVERS = ImmutableMap.of(
-            MONGODB, "MongoReplicaSet",
-            ZOOKEEPER, "ApacheZooKeeper",
-            JGROUPS_RAFT, "JGroupsRaft",
-            HASHICORP_RAFT, "HashicorpRaft",
-            DRAGONBOAT, "Dragonboat",
-            MICRORAFT, "MicroRaft",
-            SOFA_JRAFT, "SofaJRaft");
+            "mongodb",
+            "MongoReplicaSet",
+            ZOOKEEPER,
+            "ApacheZooKeeper",
+            JGROUPS_RAFT,
+            "JGroupsRaft",
+            "hashicorp-raft",
+            "HashicorpRaft",
+            "dragonboat",
+            "Dragonboat",
+            MICRORAFT,
+            "MicroRaft",
+            SOFA_JRAFT,
+            "SofaJRaft");
     /** Targets whose nodes read a configuration file. */
     public static final Set<String> HAVE_FILES = Set.of(REFERENCE, FERRIUM);
+
+    public ThisSystem() {
+        super("key-value store", 201, 299, KeyValueServer.class);
+        bundledDrivers = DRIVERS;
+        targets = Stream.concat(Stream.of(REFERENCE, FERRIUM, ETCD), DRIVERS.keySet().stream())
+                .toList();
+        versionedTargets = Set.of(ETCD, ZOOKEEPER, JGROUPS_RAFT, MICRORAFT, SOFA_JRAFT);
+        products = List.of(ETCD);
+        builder = "KeyValue";
+        byHand = new ByHand(ThisSystem::startByHand, """
+            import systems.*;
+            import systems.kv.*;
+            var client = cluster.client();
+            var faults = new Faults<KvNode>(c, cluster::node, KvNode::stop, KvNode::restart);
+            """);
+        faults = Map.of(
+                "kill", "206",
+                "stop", "210",
+                "pause", "231",
+                "partition", "211",
+                "power loss", "234",
+                "full disk", "235",
+                "clock skew", "237",
+                "upgrade", "236");
+    }
 
     @Override
     public String name() {
         return FERRIUM;
-    }
-
-    @Override
-    public String kind() {
-        return "key-value store";
-    }
-
-    @Override
-    public NumberRange numbers() {
-        return new NumberRange(201, 299);
-    }
-
-    @Override
-    public List<String> products() {
-        return List.of(ETCD);
-    }
-
-    @Override
-    public Optional<Class<?>> driverKind() {
-        return Optional.of(KeyValueServer.class);
-    }
-
-    @Override
-    public void tryDriver(Path driver, Repository repository) {
-        OwnServer.of(driver, KeyValueServer.class, repository);
     }
 
     @Override
@@ -99,17 +100,6 @@ public final class ThisSystem implements TestedSystem {
     }
 
     @Override
-    public List<String> targets(Repository repository) {
-        return Stream.concat(Stream.of(REFERENCE, FERRIUM, ETCD), DRIVERS.keySet().stream())
-                .toList();
-    }
-
-    @Override
-    public Optional<Path> driverOf(String target) {
-        return Optional.ofNullable(DRIVERS.get(target)).map(BundledDriver::original);
-    }
-
-    @Override
     public String target(Options options) {
         return options.targetGiven()
                 .or(() -> options.kv().etcdBinary().map(_ -> ETCD))
@@ -127,18 +117,8 @@ public final class ThisSystem implements TestedSystem {
     }
 
     @Override
-    public boolean hasVersions(String target) {
-        return Set.of(ETCD, ZOOKEEPER, JGROUPS_RAFT, MICRORAFT, SOFA_JRAFT).contains(target);
-    }
-
-    @Override
     public boolean takesAt(Options options) {
         return options.driver().isPresent();
-    }
-
-    @Override
-    public Optional<String> builder() {
-        return Optional.of("KeyValue");
     }
 
     @Override
@@ -156,16 +136,6 @@ public final class ThisSystem implements TestedSystem {
             case ETCD -> options.kv().etcdBinary().or(() -> options.binary(this));
             default -> options.binary(this);
         };
-    }
-
-    @Override
-    public Optional<ByHand> byHand() {
-        return Optional.of(new ByHand(ThisSystem::startByHand, """
-            import systems.*;
-            import systems.kv.*;
-            var client = cluster.client();
-            var faults = new Faults<KvNode>(c, cluster::node, KvNode::stop, KvNode::restart);
-            """));
     }
 
     /** Three nodes, or as many as {@code --nodes} says. Ferrium and its reference server get mutual TLS. */
@@ -190,23 +160,10 @@ public final class ThisSystem implements TestedSystem {
     public String skeleton() {
         var header = List.of("//TAGS quick", "//TIMEOUT 240", "//MEMORY_MIB 900");
         var imports = List.of("systems.KeyValue", "systems.kv.Answer");
-        return TestedSystem.newCase(header, "org.hamcrest.Matchers.*", imports, """
+        return newCase(header, "org.hamcrest.Matchers.*", imports, """
             try (var cluster = KeyValue.cluster(c).nodes(3).start()) {
                 c.step("a value is acknowledged", () -> c.check("set.acked", cluster.client().set(cluster.key("a"), "b").said(), is(Answer.ACKED)));
             }
             """);
-    }
-
-    @Override
-    public Map<String, String> faults() {
-        return Map.of(
-                "kill", "206",
-                "stop", "210",
-                "pause", "231",
-                "partition", "211",
-                "power loss", "234",
-                "full disk", "235",
-                "clock skew", "237",
-                "upgrade", "236");
     }
 }

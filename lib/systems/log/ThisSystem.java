@@ -12,51 +12,46 @@ import kit.ByHand;
 import kit.Case;
 import kit.HuntOptions;
 import kit.LogOptions;
-import kit.NumberRange;
 import kit.Options;
 import kit.Repository;
 import kit.SeededDefect;
-import kit.TestedSystem;
 import kit.cli.OptionsShown;
 import kit.program.ProjectProgram;
 import systems.ReplicatedLog;
 import systems.kafka.planted.Defect;
-import systems.own.OwnServer;
+import systems.own.SystemWithDrivers;
 import systems.own.Topology;
 
 /** The replicated log: Apache Kafka, Chronik, or one of your own. */
-public final class ThisSystem implements TestedSystem {
+public final class ThisSystem extends SystemWithDrivers<LogServer> {
     private static final String KAFKA = "kafka";
     private static final String CHRONIK = "chronik";
+
+    public ThisSystem() {
+        super("replicated log", 101, 199, LogServer.class);
+        targets = List.of(KAFKA, CHRONIK, REFERENCE);
+        products = List.of(CHRONIK);
+        builder = "ReplicatedLog";
+        byHand = new ByHand(ThisSystem::startByHand, """
+            import systems.*;
+            import systems.log.*;
+            var topic = cluster.createTopic();
+            var producer = cluster.producer();
+            var faults = new Faults<LogNode>(c, cluster::node, LogNode::stop, LogNode::restart);
+            """);
+        faults = Map.of(
+                "kill", "102",
+                "stop", "129",
+                "partition", "115",
+                "slow network", "122",
+                "power loss", "138",
+                "clock skew", "142",
+                "upgrade", "139");
+    }
 
     @Override
     public String name() {
         return KAFKA;
-    }
-
-    @Override
-    public String kind() {
-        return "replicated log";
-    }
-
-    @Override
-    public NumberRange numbers() {
-        return new NumberRange(101, 199);
-    }
-
-    @Override
-    public List<String> products() {
-        return List.of(CHRONIK);
-    }
-
-    @Override
-    public Optional<Class<?>> driverKind() {
-        return Optional.of(LogServer.class);
-    }
-
-    @Override
-    public void tryDriver(Path driver, Repository repository) {
-        OwnServer.of(driver, LogServer.class, repository);
     }
 
     @Override
@@ -72,11 +67,6 @@ public final class ThisSystem implements TestedSystem {
                 "--build-if-missing",
                 "--toxiproxy-bin"));
         return HuntOptions.flagsAnd(flags);
-    }
-
-    @Override
-    public List<String> targets(Repository repository) {
-        return List.of(KAFKA, CHRONIK, REFERENCE);
     }
 
     /** Kafka is what other systems have a reference server for. */
@@ -100,11 +90,6 @@ public final class ThisSystem implements TestedSystem {
     }
 
     @Override
-    public Optional<String> builder() {
-        return Optional.of("ReplicatedLog");
-    }
-
-    @Override
     public List<ProjectProgram> projectPrograms(Options options) {
         boolean isOpen = options.targetGiven().orElse(CHRONIK).equals(CHRONIK)
                 && options.chronikBinary().isEmpty()
@@ -117,17 +102,6 @@ public final class ThisSystem implements TestedSystem {
         return options.chronikBinary()
                 .filter(_ -> target(options).equals(CHRONIK))
                 .or(() -> options.binary(this));
-    }
-
-    @Override
-    public Optional<ByHand> byHand() {
-        return Optional.of(new ByHand(ThisSystem::startByHand, """
-            import systems.*;
-            import systems.log.*;
-            var topic = cluster.createTopic();
-            var producer = cluster.producer();
-            var faults = new Faults<LogNode>(c, cluster::node, LogNode::stop, LogNode::restart);
-            """));
     }
 
     /** Three nodes, or as many as {@code --nodes} says. */
@@ -150,23 +124,11 @@ public final class ThisSystem implements TestedSystem {
     public String skeleton() {
         var header = List.of("//TAGS replication", "//TIMEOUT 300", "//MEMORY_MIB 1250");
         var imports = List.of("systems.ReplicatedLog", "systems.log.Topic");
-        return TestedSystem.newCase(header, "org.hamcrest.Matchers.*", imports, """
+        return newCase(header, "org.hamcrest.Matchers.*", imports, """
             try (var cluster = ReplicatedLog.cluster(c).nodes(3).links().start()) { // links() allows partitions
                 Topic topic = cluster.createTopic();
                 c.step("a record is acknowledged", () -> c.check("write.acked", cluster.producer().send(topic, c.bytes(100)).acked(), is(true)));
             }
             """);
-    }
-
-    @Override
-    public Map<String, String> faults() {
-        return Map.of(
-                "kill", "102",
-                "stop", "129",
-                "partition", "115",
-                "slow network", "122",
-                "power loss", "138",
-                "clock skew", "142",
-                "upgrade", "139");
     }
 }

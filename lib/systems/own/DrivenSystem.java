@@ -14,19 +14,23 @@ import kit.HuntOptions;
 import kit.Options;
 import kit.Repository;
 import kit.SeededDefect;
-import kit.TestedSystem;
 
 /** A kind of server that is judged through driver files alone: its default target is a file of {@code drivers/}. */
-public abstract class DrivenSystem<T extends SessionServer> implements TestedSystem {
-    private final Class<T> kind;
-    private final String usualDriver;
-    private final Map<String, String> libraries;
+public abstract class DrivenSystem<T extends SessionServer> extends SystemWithDrivers<T> {
+    private Map<String, String> libraries;
 
-    /** The map has, for each name that {@code --target} takes, the library whose version it chooses. */
-    protected DrivenSystem(Class<T> kind, String usualDriver, Map<String, String> libraries) {
-        this.kind = kind;
-        this.usualDriver = usualDriver;
-        this.libraries = new TreeMap<>(libraries);
+    protected DrivenSystem(String kind, int firstNumber, int lastNumber, Class<T> driverType) {
+        super(kind, firstNumber, lastNumber, driverType);
+        flags = HuntOptions.flagsAnd(
+                Set.of("--nodes", "--time-scale", "--toxiproxy-bin", "--runs", "--schedule", "--shrink-minutes"));
+    }
+
+    /** Sets the default driver. The map has, for each target, the library whose version it chooses. */
+    protected final void useDriver(String driver, Map<String, String> librariesByTarget) {
+        libraries = new TreeMap<>(librariesByTarget);
+        defaultTarget = driver;
+        targets = Stream.concat(Stream.of(driver), libraries.keySet().stream()).toList();
+        versionedTargets = libraries.keySet();
     }
 
     /** The defects that {@code --defect} can plant, in any driver of this kind. */
@@ -34,52 +38,20 @@ public abstract class DrivenSystem<T extends SessionServer> implements TestedSys
 
     /** Loads the file of {@code --driver}, or else the usual one in this version. */
     OwnServer<T> load(Case c, Optional<String> version) {
-        Path file = c.options().driver().orElseGet(() -> BundledDriver.original(usualDriver));
-        return OwnServer.inRelease(c, this, file, kind, version);
+        Path file = c.options().driver().orElseGet(() -> BundledDriver.original(defaultTarget));
+        return OwnServer.inRelease(c, this, file, driverType, version);
     }
 
     @Override
     public Optional<DriverCopy> driverOf(String target, String release) {
         return Optional.ofNullable(libraries.get(target))
-                .map(library -> BundledDriver.ofLibrary(usualDriver, library + ":" + release)
+                .map(library -> BundledDriver.ofLibrary(defaultTarget, library + ":" + release)
                         .copy());
     }
 
     @Override
-    public List<String> targets(Repository repository) {
-        return Stream.concat(Stream.of(usualDriver), libraries.keySet().stream())
-                .toList();
-    }
-
-    @Override
     public String target(Options options) {
-        return options.driver().flatMap(_ -> options.targetGiven()).orElse(usualDriver);
-    }
-
-    @Override
-    public boolean hasVersions(String target) {
-        return libraries.containsKey(target);
-    }
-
-    @Override
-    public boolean takesBinary(Options options) {
-        return options.driver().isPresent();
-    }
-
-    @Override
-    public Set<String> flags() {
-        return HuntOptions.flagsAnd(
-                Set.of("--nodes", "--time-scale", "--toxiproxy-bin", "--runs", "--schedule", "--shrink-minutes"));
-    }
-
-    @Override
-    public Optional<Class<?>> driverKind() {
-        return Optional.of(kind);
-    }
-
-    @Override
-    public void tryDriver(Path driver, Repository repository) {
-        OwnServer.of(driver, kind, repository);
+        return options.driver().flatMap(_ -> options.targetGiven()).orElse(defaultTarget);
     }
 
     @Override

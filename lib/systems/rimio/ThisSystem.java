@@ -10,7 +10,6 @@ import java.util.stream.Stream;
 import kit.ByHand;
 import kit.Case;
 import kit.HuntOptions;
-import kit.NumberRange;
 import kit.Options;
 import kit.Repository;
 import kit.SeededDefect;
@@ -21,24 +20,14 @@ import kit.program.ProjectProgram;
 import systems.products.ReferenceServer;
 
 /** The object store: Rimio, its older name Amberio, and whoever else keeps docs/contracts/object-store.md. */
-public final class ThisSystem implements TestedSystem {
+public final class ThisSystem extends TestedSystem {
     private static final String LEDGER = ".yaml";
     private static final String RIMIO = "rimio";
     private static final String AMBERIO = "amberio";
 
-    @Override
-    public String kind() {
-        return "object store";
-    }
-
-    @Override
-    public NumberRange numbers() {
-        return new NumberRange(1, 99);
-    }
-
-    @Override
-    public Set<String> flags() {
-        return HuntOptions.flagsAnd(Set.of(
+    public ThisSystem() {
+        super("object store", 1, 99);
+        flags = HuntOptions.flagsAnd(Set.of(
                 "--profile",
                 "--redis-url",
                 "--etcd-endpoints",
@@ -60,6 +49,24 @@ public final class ThisSystem implements TestedSystem {
                 "--runs",
                 "--schedule",
                 "--shrink-minutes"));
+        builder = "Rimio";
+        byHand = new ByHand(ThisSystem::startByHand, """
+            import systems.redis.*;
+            import systems.rimio.*;
+            var s3 = cluster.node(1).s3();
+            var blobs = cluster.node(1).blobs();
+            var redis = cluster.redis();
+            var faults = new Faults<RimioNode>(c, cluster::node, RimioNode::stop, RimioNode::start);
+            """);
+        faults = Map.of(
+                "kill", "032",
+                "stop", "005",
+                "pause", "034",
+                "partition", "076",
+                "power loss", "057",
+                "full disk", "067",
+                "clock skew", "068",
+                "upgrade", "058");
     }
 
     /** Every name with a ledger is one, but for the targets of other systems. */
@@ -104,11 +111,6 @@ public final class ThisSystem implements TestedSystem {
         return true;
     }
 
-    @Override
-    public Optional<String> builder() {
-        return Optional.of("Rimio");
-    }
-
     /** The target or the profile chooses between the two, if one is given. */
     @Override
     public List<ProjectProgram> projectPrograms(Options options) {
@@ -141,18 +143,6 @@ public final class ThisSystem implements TestedSystem {
                 .filter(_ -> !ignored.isEmpty());
     }
 
-    @Override
-    public Optional<ByHand> byHand() {
-        return Optional.of(new ByHand(ThisSystem::startByHand, """
-            import systems.redis.*;
-            import systems.rimio.*;
-            var s3 = cluster.node(1).s3();
-            var blobs = cluster.node(1).blobs();
-            var redis = cluster.redis();
-            var faults = new Faults<RimioNode>(c, cluster::node, RimioNode::stop, RimioNode::start);
-            """));
-    }
-
     /** Three nodes, or as many as {@code --nodes} says, that acknowledge a write when two have it. */
     private static ByHand.Built<?> startByHand(Case c, boolean withFaults) {
         int nodes = c.options().nodesOr(3);
@@ -172,32 +162,11 @@ public final class ThisSystem implements TestedSystem {
     public String skeleton() {
         var header = List.of("//NEEDS redis", "//TAGS quick");
         var imports = List.of("systems.rimio.Rimio");
-        return TestedSystem.newCase(header, "org.hamcrest.Matchers.*", imports, """
+        return newCase(header, "org.hamcrest.Matchers.*", imports, """
             try (var cluster = Rimio.cluster(c).nodes(3).minWriteReplicas(2).start()) {
                 c.step("every node answers", () -> cluster.nodes().forEach(node ->
                     c.check("health.answers-200", node.blobs().healthz().status(), is(200))));
             }
             """);
-    }
-
-    @Override
-    public Map<String, String> faults() {
-        return Map.of(
-                "kill",
-                "032",
-                "stop",
-                "005",
-                "pause",
-                "034",
-                "partition",
-                "076",
-                "power loss",
-                "057",
-                "full disk",
-                "067",
-                "clock skew",
-                "068",
-                "upgrade",
-                "058");
     }
 }

@@ -8,7 +8,6 @@ import java.util.Set;
 import kit.ByHand;
 import kit.Case;
 import kit.HuntOptions;
-import kit.NumberRange;
 import kit.Options;
 import kit.Repository;
 import kit.SeededDefect;
@@ -21,28 +20,28 @@ import systems.s3.products.S3Product;
 import systems.s3.products.S3Products;
 
 /** Any S3 server. */
-public final class ThisSystem implements TestedSystem {
+public final class ThisSystem extends TestedSystem {
     /** Of a server that runs already, unless it is named by {@code --target}, too. */
     private static final String ANY = "s3";
 
-    @Override
-    public String kind() {
-        return "S3 server";
-    }
-
-    @Override
-    public NumberRange numbers() {
-        return new NumberRange(401, 499);
+    public ThisSystem() {
+        super("S3 server", 401, 499);
+        flags = HuntOptions.flagsAnd(Set.of("--s3-bucket", "--s3-region", "--s3-access-key", "--s3-secret-key"));
+        builder = "JudgedBucket";
+        byHand = new ByHand(ThisSystem::startByHand, """
+            import systems.s3.*;
+            var s3 = cluster;
+            """);
+        faults = Map.of(
+                "kill", "428",
+                "pause", "429",
+                "power loss", "431",
+                "clock skew", "435");
     }
 
     @Override
     public List<String> products() {
         return S3Products.names();
-    }
-
-    @Override
-    public Set<String> flags() {
-        return HuntOptions.flagsAnd(Set.of("--s3-bucket", "--s3-region", "--s3-access-key", "--s3-secret-key"));
     }
 
     @Override
@@ -112,7 +111,7 @@ public final class ThisSystem implements TestedSystem {
     @Override
     public String skeleton() {
         var imports = List.of("software.amazon.awssdk.core.ResponseBytes", "systems.s3.JudgedBucket");
-        return TestedSystem.newCase(List.of("//TAGS quick"), "kit.SameBytes.sameBytes", imports, """
+        return newCase(List.of("//TAGS quick"), "kit.SameBytes.sameBytes", imports, """
             var s3 = JudgedBucket.of(c);
             c.step("what is put is read", () -> {
                 byte[] body = c.bytes(100);
@@ -120,19 +119,6 @@ public final class ThisSystem implements TestedSystem {
                 c.check("get.whole-body", s3.get("a").value(ResponseBytes::asByteArray), sameBytes(body));
             });
             """);
-    }
-
-    @Override
-    public Optional<String> builder() {
-        return Optional.of("JudgedBucket");
-    }
-
-    @Override
-    public Optional<ByHand> byHand() {
-        return Optional.of(new ByHand(ThisSystem::startByHand, """
-            import systems.s3.*;
-            var s3 = cluster;
-            """));
     }
 
     /** A bucket, whose links are those of its clients. */
@@ -143,14 +129,5 @@ public final class ThisSystem implements TestedSystem {
                 LinkedBucket.of(c, isLossy ? JudgedBucket.onLossyDisk(c) : JudgedBucket.alone(c))
                         .bucket(),
                 "LinkedBucket.of(c, JudgedBucket." + (isLossy ? "onLossyDisk" : "alone") + "(c)).bucket()");
-    }
-
-    @Override
-    public Map<String, String> faults() {
-        return Map.of(
-                "kill", "428",
-                "pause", "429",
-                "power loss", "431",
-                "clock skew", "435");
     }
 }

@@ -4,41 +4,32 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import kit.HuntOptions;
-import kit.NumberRange;
 import kit.Options;
-import kit.Repository;
 import kit.TestedSystem;
 
 /** Any server of one's own, whatever it does: a case says how it is started, and what it promises. */
-public final class ThisSystem implements TestedSystem {
-    @Override
-    public String kind() {
-        return "service";
-    }
-
-    @Override
-    public NumberRange numbers() {
-        return new NumberRange(801, 899);
-    }
-
-    @Override
-    public List<String> targets(Repository repository) {
-        return List.of(name());
-    }
-
-    @Override
-    public String target(Options options) {
-        return options.targetGiven().orElse(name());
+public final class ThisSystem extends TestedSystem {
+    public ThisSystem() {
+        super("service", 801, 899);
+        defaultTarget = "service";
+        targets = List.of(defaultTarget);
+        flags = HuntOptions.flagsAnd(Set.of("--runs", "--schedule", "--shrink-minutes", "--minutes", "--moment"));
+        faults = Map.of(
+                "kill", "node.kill()",
+                "stop", "node.stop()",
+                "pause", "node.pause()",
+                "partition", "network().isolate()",
+                "slow network", "network().delay()",
+                "power loss", "node.losePower()",
+                "full disk", "node.fillDisk()",
+                "slow disk", "node.slowDisk()",
+                "clock skew", "node.clock()",
+                "upgrade", "node.upgrade()");
     }
 
     @Override
     public boolean takesBinary(Options options) {
         return true;
-    }
-
-    @Override
-    public Set<String> flags() {
-        return HuntOptions.flagsAnd(Set.of("--runs", "--schedule", "--shrink-minutes", "--minutes", "--moment"));
     }
 
     @Override
@@ -54,7 +45,7 @@ public final class ThisSystem implements TestedSystem {
     @Override
     public String skeleton() {
         var imports = List.of("history.models.Lock", "java.time.Duration", "systems.service.Service");
-        return TestedSystem.newCase(List.of("//TAGS quick"), "history.linear.Linearizable.linearizable", imports, """
+        return newCase(List.of("//TAGS quick"), "history.linear.Linearizable.linearizable", imports, """
             var locks = Service.of(c).nodes(3)
                 // 1. The command that starts a node, such as List.of("python3", "locks.py", n.address(), n.peer(1))
                 .command(n -> n.java("systems.service.LockServer", n.address(), n.peer(1)))
@@ -79,20 +70,5 @@ public final class ThisSystem implements TestedSystem {
             });
             c.check("lock.held-by-one", held.judge(), linearizable());
             """);
-    }
-
-    @Override
-    public Map<String, String> faults() {
-        return Map.of(
-                "kill", "node.kill()",
-                "stop", "node.stop()",
-                "pause", "node.pause()",
-                "partition", "network().isolate()",
-                "slow network", "network().delay()",
-                "power loss", "node.losePower()",
-                "full disk", "node.fillDisk()",
-                "slow disk", "node.slowDisk()",
-                "clock skew", "node.clock()",
-                "upgrade", "node.upgrade()");
     }
 }
