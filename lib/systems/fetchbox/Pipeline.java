@@ -51,9 +51,6 @@ public final class Pipeline extends JudgedCluster {
     }
 
     /** Starts one, whose workers share the tasks already. A case asks {@link systems.FetchBox} for it. */
-    public static Pipeline start(Case c, PipelineConfig config, Wanted wanted) { return start(c, config, wanted, Set.of()); }
-
-    /** As above, prepared for more faults. */
     public static Pipeline start(Case c, PipelineConfig config, Wanted wanted, Set<Equipment> equipment) {
         var pipeline = c.closeAtEnd(new Pipeline(c, new Processes(c, config, wanted, equipment)));
         boolean mayLackJobs = !ThisSystem.startsReference(c.options()) && wanted.workers() > 0;

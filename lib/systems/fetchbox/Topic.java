@@ -16,9 +16,6 @@ public enum Topic {
         this.retentionDays = retentionDays;
     }
 
-    /** In the usual namespace. */
-    public String full() { return in(NAMESPACE); }
-
     String in(String namespace) { return namespace + "." + text; }
 
     /** As the contract wants it. */

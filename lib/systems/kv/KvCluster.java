@@ -8,7 +8,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Function;
@@ -68,12 +67,9 @@ public final class KvCluster extends ElectingCluster<KvNode> {
     /** Whether it is ready now, in words: "ready", or what is missing. */
     public String readiness(Set<Integer> voters) { return readiness.ready(voters).words(); }
 
-    /** This cluster with the workload of a hunt. */
-    public Target huntTarget() { return new KvTarget(this, driver, sampler, Optional.empty()); }
-
-    /** As {@link #huntTarget()}, with backups. The function starts a new cluster from one. */
+    /** This cluster with the workload of a hunt. The function starts a new cluster from a backup. */
     public Target huntTarget(Function<Path, KvCluster> restore) {
-        return new KvTarget(this, driver, sampler, Optional.of(new KvBackups(this, driver, restore)));
+        return new KvTarget(this, driver, sampler, new KvBackups(this, driver, restore));
     }
 
     public KvConfig config() { return config; }

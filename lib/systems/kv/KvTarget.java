@@ -31,7 +31,7 @@ final class KvTarget implements Target {
     private final KvCluster cluster;
     private final Driver driver;
     private final LeaderSampler sampler;
-    private final Optional<KvBackups> backups;
+    private final KvBackups backups;
     private final KeyAccess access;
     private final KeyWorkload keys;
     private final RevisionWorkloads revisions;
@@ -40,7 +40,7 @@ final class KvTarget implements Target {
     private final Map<Integer, OptionalInt> claimedTerms = new ConcurrentHashMap<>();
     private volatile boolean hasBegunMemberChange;
 
-    KvTarget(KvCluster cluster, Driver driver, LeaderSampler sampler, Optional<KvBackups> backups) {
+    KvTarget(KvCluster cluster, Driver driver, LeaderSampler sampler, KvBackups backups) {
         this.backups = backups;
         this.cluster = cluster;
         this.driver = driver;
@@ -70,7 +70,7 @@ final class KvTarget implements Target {
     public void run(Round round) throws Exception {
         List<Workload> workloads = new ArrayList<>(List.of(keys.in(round)));
         workloads.addAll(revisions.in(round));
-        backups.flatMap(it -> it.in(round, access)).ifPresent(workloads::add);
+        backups.in(round, access).ifPresent(workloads::add);
         boolean hasFirstChange =
                 !hasBegunMemberChange && round.faults().stream().anyMatch(ActionNames::changesMembers);
         if (hasFirstChange && voterAgreement.isPresent()) voterAgreement.get().countVoters();

@@ -8,8 +8,7 @@ import java.util.function.BiFunction;
  *
  * @param path to which it is posted
  * @param body of a write of a key and a value
- * @param fields the object within the body that has the fields {@code key} and {@code value}
  */
-public record RawWrite(String path, BiFunction<String, String, ObjectNode> body, java.util.function.UnaryOperator<ObjectNode> fields) {
+public record RawWrite(String path, BiFunction<String, String, ObjectNode> body) {
     public ObjectNode of(String key, String value) { return body.apply(key, value); }
 }

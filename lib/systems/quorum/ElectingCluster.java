@@ -33,10 +33,6 @@ public abstract class ElectingCluster<N extends Machine> extends JudgedCluster i
     private int leaderChanges;
 
     /** @param name begins the names of its files; @param view asks one node for its leader */
-    protected ElectingCluster(Case c, String name, Set<Integer> all, IntFunction<NodeView> view) {
-        this(c, Deployment.local(c), name, all, view);
-    }
-
     protected ElectingCluster(
             Case c, Deployment deployment, String name, Set<Integer> all, IntFunction<NodeView> view) {
         super(c, deployment);

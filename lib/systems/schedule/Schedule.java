@@ -63,11 +63,6 @@ public record Schedule(long seed, int nodes, List<Step> steps) {
                 steps.stream().map(step -> ScheduleStep.parse(step.toString())).toList());
     }
 
-    /** The start of a SHA-256 of everything but the seed. */
-    public String hash() {
-        return stored().hash();
-    }
-
     private static String words(List<Step> steps) {
         return steps.stream().map(Step::toString).collect(Collectors.joining(", "));
     }

@@ -26,7 +26,7 @@ class ScheduleTest {
     @Property void theSameSeedGivesTheSameSchedule(@ForAll long seed, @ForAll Alphabet alphabet) {
         Schedule first = Schedule.drawn(seed, alphabet, 7);
         assertThat(Schedule.drawn(seed, alphabet, 7).toString(), is(first.toString()));
-        assertThat(Schedule.drawn(seed, alphabet, 7).hash(), is(first.hash()));
+        assertThat(Schedule.drawn(seed, alphabet, 7).stored().hash(), is(first.stored().hash()));
     }
 
     /** On any machine, and for as long as a seed that somebody noted should mean anything. */

@@ -215,7 +215,7 @@ public final class EtcdDriver extends EtcdProcesses {
 
     @Override public List<String> storingLike(int id) { return List.of("--data-dir", dataFolder(id).toString()); }
 
-    @Override public RawWrite rawWrite() { return new RawWrite("/v3/kv/put", EtcdDriver::pair, tree -> tree); }
+    @Override public RawWrite rawWrite() { return new RawWrite("/v3/kv/put", EtcdDriver::pair); }
 
     /** A request of an operator. */
     JsonNode operate(int id, String path, Object body) throws IOException {

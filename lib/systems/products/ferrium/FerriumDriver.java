@@ -202,7 +202,9 @@ public final class FerriumDriver extends HttpDriver {
 
     @Override public List<String> storingLike(int id) { return List.of("--data-dir", dataFolder(id).toString()); }
 
-    @Override public RawWrite rawWrite() { return new RawWrite("/write", (key, value) -> FerriumHttp.write("Set", key, value), tree -> (com.fasterxml.jackson.databind.node.ObjectNode) tree.get("Set")); }
+    @Override public RawWrite rawWrite() {
+        return new RawWrite("/write", (key, value) -> FerriumHttp.write("Set", key, value));
+    }
 
     /** Leaders open the streams to their followers. */
     @Override public Link feed(int leader, int follower) { return links().named(addresses.name("raft", leader, follower)); }
