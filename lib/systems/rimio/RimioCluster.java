@@ -230,7 +230,7 @@ public final class RimioCluster extends JudgedCluster implements Breakable {
     @Override public List<String> whereabouts() { return nodes.stream().flatMap(n -> n.whereabouts().stream()).toList(); }
 
     @Override protected void end() {
-        nodes.forEach(RimioNode::close);
+        nodes.forEach(RimioNode::closeClients);
         deployment.close();
     }
 }

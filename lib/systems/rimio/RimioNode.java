@@ -72,11 +72,6 @@ public final class RimioNode extends BreakableNode {
         write(configFile, config.yaml(id()));
     }
 
-    /** Ends what this node has open. */
-    void close() {
-        closeClients();
-    }
-
     private static void write(Path file, String text) { Unchecked.run(() -> Files.writeString(file, text)); }
 
     /** Runs the program with {@code --init} to its end. Returns the exit code. */
@@ -241,7 +236,8 @@ public final class RimioNode extends BreakableNode {
         probe = new Http(id(), "http://" + address(), Duration.ofSeconds(5), Listener.NONE);
     }
 
-    private void closeClients() {
+    /** Ends what this node has open. */
+    void closeClients() {
         if (http != null) http.close();
         if (probe != null) probe.close();
         if (sdk != null) sdk.close();

@@ -92,15 +92,7 @@ public final class SlotDisk {
     public List<Map<String, Object>> query(int slot, String sql, Object... arguments) {
         Path database = database(slot);
         if (!Files.exists(database)) throw SetupError.ofServer("disk.database-can-be-read", "there is no " + database, ""); // a look would make an empty one
-        try (Connection c = connect(database)) {
-            return query(c, sql, arguments);
-        } catch (SQLException e) {
-            throw SetupError.ofServer("disk.database-can-be-read", database + ": " + sql + ": " + e.getMessage(), "");
-        }
-    }
-
-    public static List<Map<String, Object>> query(Connection c, String sql, Object... arguments) throws SQLException {
-        try (var statement = c.prepareStatement(sql)) {
+        try (Connection c = connect(database); var statement = c.prepareStatement(sql)) {
             for (int i = 0; i < arguments.length; i++) statement.setObject(i + 1, arguments[i]);
             ResultSet rows = statement.executeQuery();
             List<Map<String, Object>> found = new ArrayList<>();
@@ -110,6 +102,8 @@ public final class SlotDisk {
                 found.add(row);
             }
             return found;
+        } catch (SQLException e) {
+            throw SetupError.ofServer("disk.database-can-be-read", database + ": " + sql + ": " + e.getMessage(), "");
         }
     }
 

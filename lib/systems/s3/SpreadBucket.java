@@ -19,8 +19,8 @@ import kit.Skipped;
 import links.Link;
 import links.Links;
 import links.Question;
-import systems.s3.products.S3Cluster;
 import systems.s3.products.S3Place;
+import systems.s3.products.SeaweedFs;
 
 /** A bucket on three nodes, two of which keep each object. Node 1 serves S3; the others can be broken, and are reached over links. */
 public final class SpreadBucket implements Deployed {
@@ -28,7 +28,7 @@ public final class SpreadBucket implements Deployed {
     private static final Duration START_LIMIT = Duration.ofSeconds(60);
     private static final Duration LOOK_LIMIT = Duration.ofSeconds(2);
     private final Case c;
-    private final S3Cluster product;
+    private final SeaweedFs product;
     private final S3Start start;
     private final ServedS3 first;
     private final List<Link> wanted = new ArrayList<>();
@@ -36,7 +36,7 @@ public final class SpreadBucket implements Deployed {
     private final Deployment deployment;
     private final JudgedBucket bucket;
 
-    private SpreadBucket(Case c, S3Cluster product) {
+    private SpreadBucket(Case c, SeaweedFs product) {
         this.c = c;
         this.product = product;
         start = new S3Start(c, product, c.options().binary());
@@ -52,14 +52,14 @@ public final class SpreadBucket implements Deployed {
 
     /** Skipped for a product that is one process, and for a server of others. */
     public static SpreadBucket of(Case c) {
-        if (JudgedServer.product(c.options()) instanceof S3Cluster cluster) return new SpreadBucket(c, cluster);
+        if (JudgedServer.product(c.options()) instanceof SeaweedFs cluster) return new SpreadBucket(c, cluster);
         throw new Skipped(
                 JudgedServer.product(c.options()).name() + " is one process; --target seaweedfs can have more");
     }
 
     private Node prepare(int id) {
         var pair = c.closeAtEnd(new Addresses(List.of(1, id), true, ""));
-        for (int i = 0; i < product.portsOfOthers(); i++)
+        for (int i = 0; i < SeaweedFs.PORTS_OF_OTHERS; i++)
             pair.forPeers("port" + i, i == 0 ? Question.HTTP : Question.HTTP2, 0);
         pair.between().stream().filter(link -> link.from().equals("1")).forEach(wanted::add);
         List<Port> ports = pair.boundBy(id);
@@ -102,7 +102,7 @@ public final class SpreadBucket implements Deployed {
     }
 
     private boolean answers(Node node) {
-        return Http.probe(node.address(), product.health(), LOOK_LIMIT).isPresent();
+        return Http.probe(node.address(), SeaweedFs.HEALTH, LOOK_LIMIT).isPresent();
     }
 
     public JudgedBucket bucket() {

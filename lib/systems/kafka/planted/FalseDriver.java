@@ -35,14 +35,7 @@ public final class FalseDriver extends KafkaDriver {
 
     /** With what the command line asks for. */
     public FalseDriver(Case c, Deployment deployment, ClusterConfig config) {
-        this(
-                c,
-                deployment,
-                config,
-                Set.copyOf(SeededDefect.named(Defect.class, c.options().defects())));
-    }
-
-    private FalseDriver(Case c, Deployment deployment, ClusterConfig config, Set<Defect> planted) {
+        Set<Defect> planted = Set.copyOf(SeededDefect.named(Defect.class, c.options().defects()));
         super(c, deployment, spoilt(config, planted));
         this.planted = planted;
         last = config.nodeCount();

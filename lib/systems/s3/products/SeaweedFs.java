@@ -11,7 +11,12 @@ import kit.ChildProcess;
 import kit.text.Json;
 
 /** SeaweedFS: master, volume server, filer and gateway in one process, beside which there may be more volume servers. */
-public final class SeaweedFs implements S3Cluster {
+public final class SeaweedFs implements S3Product {
+    /** How many ports a further volume server has. At the first it answers {@link #HEALTH}. */
+    public static final int PORTS_OF_OTHERS = 2;
+    /** The path that is answered 200 as long as it serves. */
+    public static final String HEALTH = "/healthz";
+
     private static final int MASTER = 4; // the first of its two ports
 
     @Override
@@ -85,7 +90,7 @@ public final class SeaweedFs implements S3Cluster {
                 .toList();
     }
 
-    @Override
+    /** As {@link #strays}, of a further volume server. */
     public List<Path> straysOfOther(S3Place own) {
         return List.of(socket("volume-grpc-" + own.port(1)));
     }
@@ -94,17 +99,11 @@ public final class SeaweedFs implements S3Cluster {
         return Path.of("/tmp/seaweedfs-" + name + ".sock");
     }
 
-    @Override
-    public int portsOfOthers() {
-        return 2;
-    }
-
-    @Override
-    public String health() {
-        return "/healthz";
-    }
-
-    @Override
+    /**
+     * The command line of a further volume server, after the program.
+     *
+     * @param known the address by which all others know it, with the same ports
+     */
     public List<String> joining(S3Place first, S3Place own, String known) throws IOException {
         return List.of(
                 "-logtostderr=true",
