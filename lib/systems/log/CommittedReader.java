@@ -62,20 +62,8 @@ final class CommittedReader implements AutoCloseable {
         partitions = topics.stream()
                 .flatMap(topic -> topic.topicPartitions().stream())
                 .toList();
-        client = log.driver()
-                .consumer(Map.of(
-                        "bootstrap.servers",
-                        log.bootstrap(),
-                        "isolation.level",
-                        "read_committed",
-                        "auto.offset.reset",
-                        "earliest",
-                        "request.timeout.ms",
-                        1500,
-                        "default.api.timeout.ms",
-                        5000,
-                        "fetch.max.wait.ms",
-                        100));
+        Map<String, Object> committed = Map.of("isolation.level", "read_committed", "auto.offset.reset", "earliest");
+        client = log.driver().consumer(LogReader.settings(log.bootstrap(), committed));
         client.assign(partitions);
     }
 

@@ -26,9 +26,8 @@ public final class GroupReader implements AutoCloseable {
     }
 
     static Map<String, Object> settings(String bootstrap, String group) {
-        return Map.of("bootstrap.servers", bootstrap, "group.id", group, "auto.offset.reset", "earliest",
-            "enable.auto.commit", false, "session.timeout.ms", 6000, "request.timeout.ms", 1500,
-            "default.api.timeout.ms", 5000, "fetch.max.wait.ms", 100);
+        return LogReader.settings(bootstrap, Map.of("group.id", group, "auto.offset.reset", "earliest",
+            "enable.auto.commit", false, "session.timeout.ms", 6000));
     }
 
     private void run() {

@@ -85,8 +85,7 @@ public class KafkaAdmin implements LogAdmin {
     @Override
     public Map<String, Long> ends(Collection<Topic> topics) throws Exception {
         Map<TopicPartition, OffsetSpec> asked = new HashMap<>();
-        for (Topic t : topics)
-            for (int p : t.numbers()) asked.put(new TopicPartition(t.name(), p), OffsetSpec.latest());
+        for (Topic t : topics) t.topicPartitions().forEach(p -> asked.put(p, OffsetSpec.latest()));
         Map<String, Long> ends = new TreeMap<>();
         get(client.listOffsets(asked).all())
                 .forEach((p, told) -> ends.put(p.topic() + "-" + p.partition(), told.offset()));

@@ -5,6 +5,7 @@ import history.Entry;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -30,8 +31,16 @@ final class LogReader implements AutoCloseable {
 
     LogReader(Driver driver, String bootstrap, Appends history) {
         this.history = history;
-        client = driver.consumer(Map.of("bootstrap.servers", bootstrap, "client.id", name, "enable.auto.commit", false, "request.timeout.ms", 1500,
-            "default.api.timeout.ms", 5000, "fetch.max.wait.ms", 100, "max.partition.fetch.bytes", 4 << 20, "max.poll.records", 5000));
+        client = driver.consumer(settings(bootstrap, Map.of("client.id", name, "enable.auto.commit", false,
+            "max.partition.fetch.bytes", 4 << 20, "max.poll.records", 5000)));
+    }
+
+    /** The settings that all consumers share, and these further ones. */
+    static Map<String, Object> settings(String bootstrap, Map<String, Object> more) {
+        Map<String, Object> settings = new HashMap<>(Map.of("bootstrap.servers", bootstrap,
+            "request.timeout.ms", 1500, "default.api.timeout.ms", 5000, "fetch.max.wait.ms", 100));
+        settings.putAll(more);
+        return settings;
     }
 
     /** By partition, everything up to the end at the time of the call; what did not come within the limit is missing. */

@@ -1,10 +1,11 @@
 package systems.quorum;
 
+import deploy.Deployed;
 import java.time.Duration;
 import java.util.Set;
 
 /** A cluster whose nodes and links a random run breaks and mends. */
-public interface Breakable {
+public interface Breakable extends Deployed {
     /** SIGKILL for these, all at the same time. */
     void kill(Integer... ids);
 
@@ -18,10 +19,10 @@ public interface Breakable {
     default void waitForAnswers(Set<Integer> among) {}
 
     /** SIGSTOP. */
-    default void pause(int id) { throw new UnsupportedOperationException("nodes of this cluster are not paused"); }
+    default void pause(int id) { node(id).pause(); }
 
     /** SIGCONT. */
-    default void resume(int id) { throw new UnsupportedOperationException("nodes of this cluster are not paused"); }
+    default void resume(int id) { node(id).resume(); }
 
     /** A voter leaves; returns when the others have agreed upon it, and its process is gone. */
     default void remove(int id) { throw new UnsupportedOperationException("members of this cluster stay"); }
@@ -32,5 +33,5 @@ public interface Breakable {
     void pass(Duration time);
 
     /** Of a cluster that was asked for with links. */
-    LinkFaults network();
+    @Override LinkFaults network();
 }

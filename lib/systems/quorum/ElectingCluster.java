@@ -73,9 +73,6 @@ public abstract class ElectingCluster<N extends Machine> extends JudgedCluster i
     }
 
     @Override
-    public abstract LinkFaults network();
-
-    @Override
     public N node(int id) {
         if (!nodes.containsKey(id)) throw new SetupError("no node " + id + " among " + nodes.keySet());
         return nodes.get(id);
@@ -152,16 +149,6 @@ public abstract class ElectingCluster<N extends Machine> extends JudgedCluster i
     @Override
     public void kill(Integer... ids) {
         Together.each(List.of(ids), id -> node(id).kill());
-    }
-
-    @Override
-    public void pause(int id) {
-        node(id).pause();
-    }
-
-    @Override
-    public void resume(int id) {
-        node(id).resume();
     }
 
     /** These lose power, all at the same time. */

@@ -221,10 +221,6 @@ public final class RimioCluster extends JudgedCluster implements Breakable {
         awaitReady();
     }
 
-    @Override public void pause(int id) { node(id).pause(); }
-
-    @Override public void resume(int id) { node(id).resume(); }
-
     @Override public LinkFaults network() { return network; }
 
     @Override public List<String> whereabouts() { return nodes.stream().flatMap(n -> n.whereabouts().stream()).toList(); }

@@ -235,12 +235,7 @@ public final class JudgedBucket implements Deployed, Running, AutoCloseable {
 
     /** Whether the server serves. */
     public boolean answers() {
-        return signed("HEAD")
-                .within(LOOK_LIMIT)
-                .request()
-                .attempt()
-                .filter(r -> r.status() == 200)
-                .isPresent();
+        return signed("HEAD").within(LOOK_LIMIT).succeeds();
     }
 
     /** As the server knows it. */

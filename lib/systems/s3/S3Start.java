@@ -121,11 +121,7 @@ record S3Start(Case c, S3Product product, Optional<Path> binary) {
 
     private static boolean answers(S3Bucket bucket) {
         try (var http = bucket.client(PROBE_LIMIT, Listener.NONE)) {
-            return new SignedRequest(http, bucket, "GET", "/")
-                    .request()
-                    .attempt()
-                    .filter(reply -> reply.status() == 200)
-                    .isPresent();
+            return new SignedRequest(http, bucket, "GET", "/").succeeds();
         }
     }
 

@@ -109,6 +109,11 @@ public final class SignedRequest {
         return request().send();
     }
 
+    /** Whether it is answered 200; false without an answer. */
+    boolean succeeds() {
+        return request().attempt().filter(reply -> reply.status() == 200).isPresent();
+    }
+
     Http.Request request() {
         Map<String, String> signed = signed();
         Http.Request request = http.request(method, target());

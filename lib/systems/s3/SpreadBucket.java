@@ -80,11 +80,7 @@ public final class SpreadBucket implements Deployed {
         c.closeAtEnd(new Cluster(nodes));
         deployment.launch(OTHERS);
         for (Node node : nodes)
-            Wait.until(
-                    node.id() + " serves",
-                    START_LIMIT,
-                    node,
-                    () -> answers(node) ? Seen.done(true) : Seen.notYet("no answer"));
+            Wait.until(node.id() + " serves", START_LIMIT, node, () -> Seen.when(answers(node), "no answer"));
         try (var http = new Http("s3", first.bucket().endpoint(), START_LIMIT, c.trail())) {
             Wait.until("objects are stored on two nodes", START_LIMIT, first.node(), () -> {
                 int status = new SignedRequest(

@@ -10,8 +10,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.ObjIntConsumer;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import kit.UsageError;
+import search.ScheduleStep;
 import systems.quorum.Breakable;
 
 /** One thing that happens to a cluster in a random run (docs/reference/runner.md#random-runs), written in a few words such as {@code kill 3}. */
@@ -106,10 +106,11 @@ public sealed interface Step {
 
         @Override public Set<Integer> nodes() { return options.containsKey(NODE) ? Set.of(number(NODE)) : Set.of(); }
 
-        private static Ask parse(String[] words) {
+        private static Ask of(ScheduleStep step) {
             Map<String, String> options = new LinkedHashMap<>();
-            Stream.of(words).skip(1).map(word -> word.split("=", 2)).forEach(word -> options.put(word[0], word.length == 2 ? word[1] : ""));
-            return new Ask(words[0], options);
+            step.arguments().stream().map(word -> word.split("=", 2))
+                .forEach(word -> options.put(word[0], word.length == 2 ? word[1] : ""));
+            return new Ask(step.name(), options);
         }
 
         @Override public String toString() { return operation + options.entrySet().stream().map(o -> " " + o).collect(Collectors.joining()); }
@@ -123,28 +124,24 @@ public sealed interface Step {
 
     /** Reads what {@link #toString} wrote. @throws UsageError for anything else */
     static Step parse(String text) {
-        try {
-            String[] words = text.strip().split("\\s+");
-            if (text.contains("=")) return Ask.parse(words);
-            int[] numbers = Stream.of(words).skip(1).mapToInt(Integer::parseInt).toArray();
-            for (Change change : Change.values())
-                if (words[0].equals(change.toString()) && numbers.length == 1) return change.of(numbers[0]);
-            return switch (words[0] + "/" + numbers.length) {
-                case "wait/1" -> new Pass(numbers[0]);
-                case "cut-one-way/2" -> new CutOneWay(numbers[0], numbers[1]);
-                case "latency/2" -> new Latency(numbers[0], numbers[1]);
-                case "heal/0" -> new Heal();
-                default -> group(text, words[0], numbers);
-            };
-        } catch (NumberFormatException e) {
-            throw new UsageError("'" + text + "' is not a schedule step: " + e.getMessage());
-        }
+        ScheduleStep step = ScheduleStep.parse(text);
+        if (text.contains("=")) return Ask.of(step);
+        List<Integer> numbers = step.numbers();
+        for (Change change : Change.values())
+            if (step.name().equals(change.toString()) && numbers.size() == 1) return change.of(numbers.getFirst());
+        return switch (step.name() + "/" + numbers.size()) {
+            case "wait/1" -> new Pass(numbers.get(0));
+            case "cut-one-way/2" -> new CutOneWay(numbers.get(0), numbers.get(1));
+            case "latency/2" -> new Latency(numbers.get(0), numbers.get(1));
+            case "heal/0" -> new Heal();
+            default -> group(text, step.name(), numbers);
+        };
     }
 
-    private static Step group(String text, String word, int[] numbers) {
-        Set<Integer> group = new TreeSet<>();
-        for (int n : numbers) group.add(n);
-        if (!word.equals("cut") || group.isEmpty() || group.size() < numbers.length) throw new UsageError("'" + text + "' is not a schedule step");
+    private static Step group(String text, String word, List<Integer> numbers) {
+        Set<Integer> group = new TreeSet<>(numbers);
+        if (!word.equals("cut") || group.isEmpty() || group.size() < numbers.size())
+            throw new UsageError("'" + text + "' is not a schedule step");
         return new Cut(group);
     }
 }
