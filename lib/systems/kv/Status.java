@@ -1,5 +1,6 @@
 package systems.kv;
 
+import com.google.common.collect.Sets;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
@@ -20,11 +21,7 @@ public record Status(NodeView view, String state, Set<Integer> voters, Set<Integ
     public static Status of(NodeView view) { return new Status(view, "", Set.of(), Set.of(), false, OptionalLong.empty(), OptionalLong.empty(), OptionalLong.empty()); }
 
     /** With and without a vote. */
-    public Set<Integer> members() {
-        Set<Integer> all = new TreeSet<>(voters);
-        all.addAll(learners);
-        return all;
-    }
+    public Set<Integer> members() { return new TreeSet<>(Sets.union(voters, learners)); }
 
     @Override public String toString() {
         return view + (view.answered() ? ", " + state + ", voters " + voters + ", learners " + learners + (changing ? ", changing" : "") + ", applied " + (applied.isPresent() ? "" + applied.getAsLong() : "unknown") : "");

@@ -1,5 +1,6 @@
 package systems.rimio;
 
+import com.google.common.collect.Sets;
 import history.linear.Action;
 import history.linear.Answer;
 import history.linear.Budget;
@@ -87,11 +88,7 @@ public final class BlobClients extends KeyClients {
     public int refused() { return refused.size(); }
 
     /** Values that somebody read though their PUT was answered 503; not for while they are at work. */
-    public Set<String> refusedAndRead() {
-        var both = new TreeSet<>(refused);
-        both.retainAll(read);
-        return both;
-    }
+    public Set<String> refusedAndRead() { return new TreeSet<>(Sets.intersection(refused, read)); }
 
     /** Paths that nodes answer differently, or one of them not at all, when nobody is at work any more, each with the answers. These reads are in the history, too. */
     public List<String> differences() {

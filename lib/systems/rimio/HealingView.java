@@ -1,11 +1,13 @@
 package systems.rimio;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.google.common.collect.Sets;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import kit.text.Json;
 
 /** One replica of one slot as its heal routes tell it (docs/contracts/object-store.md#routes-between-nodes). Every call asks anew. */
@@ -55,11 +57,7 @@ public final class HealingView {
 
     /** Paths whose heads differ, or that only one of the two has. */
     public Set<String> differenceTo(HealingView other) {
-        Map<String, String> mine = heads();
-        Map<String, String> theirs = other.heads();
-        Set<String> paths = new TreeSet<>(mine.keySet());
-        paths.addAll(theirs.keySet());
-        paths.removeIf(p -> mine.containsKey(p) && mine.get(p).equals(theirs.get(p)));
-        return paths;
+        return Sets.symmetricDifference(heads().entrySet(), other.heads().entrySet()).stream()
+            .map(Map.Entry::getKey).collect(Collectors.toCollection(TreeSet::new));
     }
 }
