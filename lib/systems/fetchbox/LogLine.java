@@ -15,8 +15,6 @@ public record LogLine(JsonNode json) {
 
     public long offset() { return json.path("offset").asLong(-1); }
 
-    public String traceId() { return json.path("trace_id").asText(); }
-
     /** Message and values of all fields, for checks on what it names: how fields are called is not specified. */
     public String words() {
         var words = new StringBuilder(json.path("message").asText());

@@ -1,6 +1,5 @@
 package systems.kv;
 
-import cluster.Wait;
 import history.linear.Recorder;
 import java.time.Duration;
 import java.util.Collection;
@@ -91,11 +90,6 @@ public final class KvClient {
 
     /** Asks the node to make a cluster of itself. */
     public Answer initialize() { return call(new Request.Initialize()); }
-
-    /** Waits until a read is answered. */
-    public void waitForReady(Duration bound) {
-        Wait.until("a client is served", bound, () -> {}, () -> get("ready").seen());
-    }
 
     /** One attempt, by a client that follows at the node that served it last; a refusal is remembered for the next one. */
     Answer once(Request request) {
