@@ -66,7 +66,9 @@ class VocabularyTest {
     @Test
     void aSeedMeansTheseSteps() {
         assertThat(words(true).drawn(7).toString(), is(words(true).drawn(7).toString()));
-        assertThat(words(true).drawn(7).stored().hash(), is(not(words(true).drawn(8).stored().hash())));
+        assertThat(
+                words(true).drawn(7).stored().hash(),
+                is(not(words(true).drawn(8).stored().hash())));
     }
 
     @Test

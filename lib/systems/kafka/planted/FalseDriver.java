@@ -35,7 +35,8 @@ public final class FalseDriver extends KafkaDriver {
 
     /** With what the command line asks for. */
     public FalseDriver(Case c, Deployment deployment, ClusterConfig config) {
-        Set<Defect> planted = Set.copyOf(SeededDefect.named(Defect.class, c.options().defects()));
+        Set<Defect> planted =
+                Set.copyOf(SeededDefect.named(Defect.class, c.options().defects()));
         super(c, deployment, spoilt(config, planted));
         this.planted = planted;
         last = config.nodeCount();
