@@ -4,9 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import driver.AnyClient;
 import driver.Place;
-import driver.Told;
 import java.io.IOException;
-import java.net.Socket;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -97,10 +95,6 @@ public final class YamlCustom extends YamlServer {
         new ProgramClient(this, node).call(action, hasLeader() ? Map.of("leader", leader) : Map.of());
     }
 
-    public int nodes() {
-        return file.nodes;
-    }
-
     public boolean hasLeader() {
         return has("leader");
     }
@@ -119,14 +113,6 @@ public final class YamlCustom extends YamlServer {
         String name = "the " + key + " '" + String.join(" ", file.command(key)) + "'";
         return Optional.of(c.closeAtEnd(new CheckerProgram(
                 c, name, programCommand(c, key), c.workspace().privateFile(key + ".log"))));
-    }
-
-    @Override
-    public Told tell(Place node) throws Exception {
-        if (hasLeader()) return super.tell(node);
-        requireReady(node);
-        new Socket(node.hostOf(ports().getFirst()), node.portOf(ports().getFirst())).close();
-        return Told.noLeader();
     }
 
     @Override

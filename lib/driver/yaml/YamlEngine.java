@@ -2,7 +2,6 @@ package driver.yaml;
 
 import driver.EmbeddedServer;
 import driver.Place;
-import driver.Told;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import kit.UsageError;
+import search.Choices;
 
 /** A driver of {@code kind: engine}. Its program hosts a storage library, and needs no client. */
 final class YamlEngine extends YamlServer implements EmbeddedServer {
@@ -21,9 +21,9 @@ final class YamlEngine extends YamlServer implements EmbeddedServer {
 
     YamlEngine(DriverFile file) throws IOException {
         super(file, List.of());
-        List<String> claimed = file.among(
-                "guarantees", guarantees.stream().map(YamlServer::name).toList());
-        if (file.has("guarantees")) guarantees.removeIf(guarantee -> !claimed.contains(name(guarantee)));
+        List<String> claimed =
+                file.among("guarantees", guarantees.stream().map(Choices::word).toList());
+        if (file.has("guarantees")) guarantees.removeIf(guarantee -> !claimed.contains(Choices.word(guarantee)));
         if (file.map("env").containsKey(ADDRESS))
             throw new IOException("env must not have " + ADDRESS + ", which Casebook sets");
     }
@@ -64,10 +64,5 @@ final class YamlEngine extends YamlServer implements EmbeddedServer {
         Map<String, String> variables = new LinkedHashMap<>(super.environment(node));
         variables.put(ADDRESS, node.at(ports().getFirst()));
         return variables;
-    }
-
-    @Override
-    public Told tell(Place node) throws Exception {
-        return EmbeddedServer.super.tell(node);
     }
 }

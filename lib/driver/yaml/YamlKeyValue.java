@@ -53,11 +53,6 @@ final class YamlKeyValue extends YamlServer implements KeyValueServer {
     }
 
     @Override
-    public int clusterSize() {
-        return file.nodes;
-    }
-
-    @Override
     public Set<Feature> features() {
         return declared(Feature.values());
     }

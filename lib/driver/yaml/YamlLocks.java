@@ -3,7 +3,6 @@ package driver.yaml;
 import com.fasterxml.jackson.databind.JsonNode;
 import driver.CoordinationServer;
 import driver.Place;
-import driver.Told;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -31,17 +30,6 @@ final class YamlLocks extends YamlServer implements CoordinationServer {
     @Override
     public Set<Feature> features() {
         return declared(Feature.values());
-    }
-
-    @Override
-    public int nodes() {
-        return file.nodes;
-    }
-
-    @Override
-    public Told tell(Place node) throws Exception {
-        requireReady(node);
-        return CoordinationServer.super.tell(node);
     }
 
     @Override

@@ -14,11 +14,6 @@ final class YamlLog extends YamlServer implements LogServer {
     }
 
     @Override
-    public int clusterSize() {
-        return file.nodes;
-    }
-
-    @Override
     public Set<Feature> features() {
         return declared(Feature.values());
     }

@@ -2,7 +2,6 @@ package driver.yaml;
 
 import driver.Place;
 import driver.QueueServer;
-import driver.Told;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -18,17 +17,6 @@ final class YamlQueue extends YamlServer implements QueueServer {
     @Override
     public Set<Feature> features() {
         return declared(Feature.values());
-    }
-
-    @Override
-    public int nodes() {
-        return file.nodes;
-    }
-
-    @Override
-    public Told tell(Place node) throws Exception {
-        requireReady(node);
-        return QueueServer.super.tell(node);
     }
 
     @Override

@@ -2,12 +2,15 @@ package driver.yaml;
 
 import deploy.guard.WriteGuard;
 import driver.FaultModel;
+import driver.KeyValueServer;
+import driver.LogServer;
 import driver.Place;
 import driver.Server;
 import driver.Told;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.Proxy;
+import java.net.Socket;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,7 +18,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -25,6 +27,7 @@ import kit.Case;
 import kit.ChildProcess;
 import kit.UsageError;
 import kit.text.Secrets;
+import search.Choices;
 
 /** What the YAML drivers of all kinds share: how a node starts, and the client program. */
 public abstract class YamlServer implements Server {
@@ -41,7 +44,7 @@ public abstract class YamlServer implements Server {
         this.file = file;
         features = file.among(
                 "features",
-                Stream.concat(ofInterface.stream().map(YamlServer::name), Stream.of(others))
+                Stream.concat(ofInterface.stream().map(Choices::word), Stream.of(others))
                         .toList());
     }
 
@@ -145,11 +148,16 @@ public abstract class YamlServer implements Server {
     }
 
     <E extends Enum<E>> Set<E> declared(E[] all) {
-        return Stream.of(all).filter(it -> has(name(it))).collect(Collectors.toSet());
+        return Stream.of(all).filter(it -> has(Choices.word(it))).collect(Collectors.toSet());
     }
 
-    static String name(Enum<?> constant) {
-        return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
+    public int nodes() {
+        return file.nodes;
+    }
+
+    /** The name that key-value stores and logs have for {@link #nodes}. */
+    public int clusterSize() {
+        return nodes();
     }
 
     @Override
@@ -228,9 +236,15 @@ public abstract class YamlServer implements Server {
         }
     }
 
+    /** A node of a server without leaders serves when its first port takes a connection. */
     @Override
     public Told tell(Place node) throws Exception {
         requireReady(node);
+        boolean namesLeaders = this instanceof KeyValueServer || this instanceof LogServer || has("leader");
+        if (!namesLeaders) {
+            new Socket(node.hostOf(ports().getFirst()), node.portOf(ports().getFirst())).close();
+            return Told.noLeader();
+        }
         Reply status = new ProgramClient(this, node).call("status");
         Told told = status.has("leader") && status.number("leader") > 0
                 ? Told.leader(Math.toIntExact(status.number("leader")))

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import search.Choices;
 
 /** {@code kind: sql}. Its client is JDBC, and its features are the guarantees that it claims. */
 final class YamlSql extends YamlServer implements SqlServer {
@@ -15,9 +16,9 @@ final class YamlSql extends YamlServer implements SqlServer {
     YamlSql(DriverFile file) throws IOException {
         super(file, List.of(Guarantee.values()));
         List<String> named = file.among(
-                "isolation", Stream.of(Isolation.values()).map(YamlServer::name).toList());
+                "isolation", Stream.of(Isolation.values()).map(Choices::word).toList());
         isolation = Stream.of(Isolation.values())
-                .filter(it -> named.contains(name(it)))
+                .filter(it -> named.contains(Choices.word(it)))
                 .findFirst()
                 .orElse(Isolation.SERIALIZABLE);
     }
@@ -40,11 +41,6 @@ final class YamlSql extends YamlServer implements SqlServer {
     @Override
     public boolean hasSinglePrimary() {
         return file.singleLeader;
-    }
-
-    @Override
-    public int nodes() {
-        return file.nodes;
     }
 
     @Override

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import search.Choices;
 
 /** A client of the client program that only watches. */
 final class YamlWatchSession extends ProgramClient implements WatchSession {
@@ -44,7 +45,7 @@ final class YamlWatchSession extends ProgramClient implements WatchSession {
     @Override
     public Set<Watch.Kind> kinds() {
         return Stream.of(Watch.Kind.values())
-                .filter(kind -> server.has(YamlServer.name(kind) + "-watches"))
+                .filter(kind -> server.has(Choices.word(kind) + "-watches"))
                 .collect(Collectors.toSet());
     }
 
@@ -55,7 +56,7 @@ final class YamlWatchSession extends ProgramClient implements WatchSession {
 
     @Override
     public void add(Watch watch) throws Exception {
-        String kind = YamlServer.name(watch.kind());
+        String kind = Choices.word(watch.kind());
         call("watch", Map.of("watch", watch.id(), "kind", kind, "key", watch.key(), "revision", watch.revision()));
     }
 
