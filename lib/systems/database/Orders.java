@@ -4,6 +4,7 @@ import static kit.FailureKind.safety;
 import static org.hamcrest.Matchers.empty;
 import static org.hamcrest.Matchers.is;
 
+import com.google.common.collect.Sets;
 import history.transactions.Ending;
 import history.transactions.Level;
 import java.util.List;
@@ -107,7 +108,7 @@ public final class Orders {
 
     /** The first of these orders that a database lacks. */
     public static List<String> missing(DatabaseCluster from, Set<Long> owed) {
-        return Few.of(without(owed, rows(from).orders()));
+        return Few.of(new TreeSet<>(Sets.difference(owed, rows(from).orders())));
     }
 
     /** Checks that a copy shows the database as it was at some moment: whole transactions, in the order of commits. */
@@ -122,8 +123,7 @@ public final class Orders {
     }
 
     private void judgeWhole(Rows rows) {
-        Set<Long> halves = without(rows.orders(), rows.invoices());
-        halves.addAll(without(rows.invoices(), rows.orders()));
+        Set<Long> halves = new TreeSet<>(Sets.symmetricDifference(rows.orders(), rows.invoices()));
         c.check("order-and-invoice.whole", Few.of(halves), safety(is(empty())));
         List<Long> revived = rows.orders().stream().filter(rolledBack::contains).toList();
         c.check("rolled-back.gone", Few.of(revived), safety(is(empty())));
@@ -137,11 +137,5 @@ public final class Orders {
                     all.tailSet(0L),
                     new TreeSet<>(all.headSet(0L).stream().map(id -> -id).toList()));
         }
-    }
-
-    private static Set<Long> without(Set<Long> all, Set<Long> some) {
-        Set<Long> rest = new TreeSet<>(all);
-        rest.removeAll(some);
-        return rest;
     }
 }

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import kit.Unchecked;
+import org.apache.commons.lang3.function.FailableFunction;
 import workload.Op;
 
 /** A connection whose client begins and ends transactions in SQL, as two-phase commit and some DDL require. */
@@ -15,12 +16,6 @@ public final class Statements implements AutoCloseable {
     private final Connection connection;
     private final Dialect dialect;
     private final Consumer<SQLException> errors;
-
-    /** Makes a value of the current row. */
-    @FunctionalInterface
-    public interface RowReader<T> {
-        T read(ResultSet row) throws SQLException;
-    }
 
     /** Statements that set a workload up or end it. They must be safe to repeat. */
     record Administer(List<String> statements) implements Op.Write<Statements, Void> {
@@ -68,11 +63,11 @@ public final class Statements implements AutoCloseable {
         for (String sql : statements) execute(sql);
     }
 
-    public <T> List<T> query(String sql, RowReader<T> reader) throws SQLException {
+    public <T> List<T> query(String sql, FailableFunction<ResultSet, T, SQLException> reader) throws SQLException {
         try (var statement = connection.createStatement();
                 ResultSet rows = statement.executeQuery(sql)) {
             List<T> found = new ArrayList<>();
-            while (rows.next()) found.add(reader.read(rows));
+            while (rows.next()) found.add(reader.apply(rows));
             return found;
         } catch (SQLException e) {
             errors.accept(e);

@@ -29,6 +29,7 @@ import kit.Unchecked;
 import kit.simulated.Simulator;
 import kit.text.Causes;
 import kit.verdict.RequestOutcome;
+import org.apache.commons.lang3.function.FailableFunction;
 
 /** Clients of one node that are kept between requests, each for one request at a time: two who ask at once never wait for each other. */
 final class Clients<C extends AnyClient> implements AutoCloseable {
@@ -48,20 +49,14 @@ final class Clients<C extends AnyClient> implements AutoCloseable {
     /** To which the idle ones are connected. */
     private long incarnation;
 
-    /** What is asked of a client. */
-    @FunctionalInterface
-    interface Question<C, A> {
-        A ask(C client) throws Exception;
-    }
-
     Clients(Trail trail, Callable<C> connect, Node process) {
         this.trail = trail;
         this.connect = connect;
         this.process = process;
     }
 
-    /** As {@link #ask(Question, Duration)}, and the log of the case has it: "asked get k on n2 -> absent after 3 ms". */
-    <A> A ask(String what, Question<C, A> question, Duration limit) throws NotTaken, IOException {
+    /** As the method below, and the log of the case has it: "asked get k on n2 -> absent after 3 ms". */
+    <A> A ask(String what, FailableFunction<C, A, Exception> question, Duration limit) throws NotTaken, IOException {
         long start = System.nanoTime();
         Function<Object, String> told = came -> "asked " + what + " on " + process + " -> " + came + " after "
                 + (System.nanoTime() - start) / 1_000_000 + " ms";
@@ -83,7 +78,7 @@ final class Clients<C extends AnyClient> implements AutoCloseable {
      *
      * @throws NotTaken when the server surely has not carried it out; @throws IOException when nobody knows
      */
-    <A> A ask(Question<C, A> question, Duration usualLimit) throws NotTaken, IOException {
+    <A> A ask(FailableFunction<C, A, Exception> question, Duration usualLimit) throws NotTaken, IOException {
         Duration limit = Processors.stretched(usualLimit);
         long deadline = System.nanoTime() + limit.toNanos();
         C client;
@@ -99,7 +94,7 @@ final class Clients<C extends AnyClient> implements AutoCloseable {
         }
         C asked = client;
         try {
-            A answer = within(threads, deadline, () -> question.ask(asked));
+            A answer = within(threads, deadline, () -> question.apply(asked));
             giveBack(asked);
             return answer;
         } catch (ExecutionException e) {

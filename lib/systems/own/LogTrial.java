@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import kit.Case;
+import org.apache.commons.lang3.function.FailableFunction;
 import systems.log.Bounds;
 import systems.log.ClusterConfig;
 
@@ -45,7 +46,7 @@ record LogTrial(OwnLog driver, LogServer server, Duration request) implements Tr
         return "read()";
     }
 
-    private Response said(int id, Clients.Question<Client, String> question, Duration limit) {
+    private Response said(int id, FailableFunction<Client, String, Exception> question, Duration limit) {
         try {
             return Response.of(driver.ask(id, question, limit));
         } catch (NotTaken | IOException e) {

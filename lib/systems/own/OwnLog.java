@@ -29,6 +29,7 @@ import kit.Patience;
 import kit.Processors;
 import kit.Unchecked;
 import links.Link;
+import org.apache.commons.lang3.function.FailableFunction;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.producer.Producer;
 import systems.log.Capability;
@@ -84,7 +85,7 @@ public final class OwnLog extends OwnNodes implements Driver {
         return new TreeSet<>(deployment.ids());
     }
 
-    <A> A ask(int id, Clients.Question<Client, A> question, Duration limit) throws NotTaken, IOException {
+    <A> A ask(int id, FailableFunction<Client, A, Exception> question, Duration limit) throws NotTaken, IOException {
         return clients.get(id).ask(question, limit);
     }
 
@@ -117,11 +118,13 @@ public final class OwnLog extends OwnNodes implements Driver {
     }
 
     /** Of the first of these nodes that answers. @throws IOException when none does in time */
-    <A> A askAny(List<Integer> ids, Clients.Question<Client, A> question, Duration limit) throws IOException {
+    <A> A askAny(List<Integer> ids, FailableFunction<Client, A, Exception> question, Duration limit)
+            throws IOException {
         return askAny(ids, question, limit, Duration.ZERO);
     }
 
-    private <A> A askAny(List<Integer> ids, Clients.Question<Client, A> question, Duration limit, Duration readTime)
+    private <A> A askAny(
+            List<Integer> ids, FailableFunction<Client, A, Exception> question, Duration limit, Duration readTime)
             throws IOException {
         long deadline = System.nanoTime() + Processors.stretched(limit).toNanos();
         String last = "no node was asked";

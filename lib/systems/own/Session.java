@@ -16,6 +16,8 @@ import kit.Processors;
 import kit.SetupError;
 import kit.text.Causes;
 import kit.verdict.RequestOutcome;
+import org.apache.commons.lang3.function.FailableConsumer;
+import org.apache.commons.lang3.function.FailableFunction;
 
 /**
  * One client of a driver, with a thread and a line of its own. Each request has a time-out and stands in the case's
@@ -30,19 +32,8 @@ public abstract class Session<C extends AnyClient> implements AutoCloseable {
     private volatile C client;
     private Call last;
 
-    /** A call of the driver that has an answer. */
-    @FunctionalInterface
-    public interface Question<T, A> {
-        A ask(T of) throws Exception;
-    }
-
-    /** A call of the driver that has none. */
-    @FunctionalInterface
-    public interface Command<T> {
-        void give(T to) throws Exception;
-    }
-
-    protected Session(DrivenCluster<?, ?> cluster, int node, Class<C> type, Question<Place, C> connect) {
+    protected Session(
+            DrivenCluster<?, ?> cluster, int node, Class<C> type, FailableFunction<Place, C, Exception> connect) {
         this.cluster = cluster;
         name = "c" + cluster.clientsSoFar.incrementAndGet();
         line = new ClientLine(name, cluster.own, cluster.idsFrom(node));
@@ -51,7 +42,7 @@ public abstract class Session<C extends AnyClient> implements AutoCloseable {
             tell("connect", _ -> {
                 Thread.currentThread()
                         .setContextClassLoader(cluster.server.getClass().getClassLoader());
-                client = type.cast(cluster.defects.apply(connect.ask(line.place())));
+                client = type.cast(cluster.defects.apply(connect.apply(line.place())));
                 while (!client.isConnected()) Thread.sleep(10);
             });
         } catch (SetupError e) {
@@ -60,11 +51,12 @@ public abstract class Session<C extends AnyClient> implements AutoCloseable {
         }
     }
 
-    protected final <A> A ask(String what, Question<C, A> question, Function<A, String> shown) {
+    protected final <A> A ask(String what, FailableFunction<C, A, Exception> question, Function<A, String> shown) {
         return request(what, question, shown, call -> last = call);
     }
 
-    private <A> A request(String what, Question<C, A> question, Function<A, String> shown, Consumer<Call> ended) {
+    private <A> A request(
+            String what, FailableFunction<C, A, Exception> question, Function<A, String> shown, Consumer<Call> ended) {
         long asked = cluster.now();
         String came;
         RequestOutcome outcome;
@@ -89,13 +81,13 @@ public abstract class Session<C extends AnyClient> implements AutoCloseable {
         throw SetupError.ofServer("request.gets-an-answer", told, "");
     }
 
-    protected final <A> A ask(String what, Question<C, A> question) {
+    protected final <A> A ask(String what, FailableFunction<C, A, Exception> question) {
         return ask(what, question, String::valueOf);
     }
 
-    protected final void tell(String what, Command<C> command) {
+    protected final void tell(String what, FailableConsumer<C, Exception> command) {
         ask(what, it -> {
-            command.give(it);
+            command.accept(it);
             return "done";
         });
     }
@@ -111,10 +103,10 @@ public abstract class Session<C extends AnyClient> implements AutoCloseable {
         }
     }
 
-    private <A> A inTime(Question<C, A> question) throws ExecutionException, TimeoutException {
+    private <A> A inTime(FailableFunction<C, A, Exception> question) throws ExecutionException, TimeoutException {
         long deadline = System.nanoTime()
                 + Processors.stretched(cluster.driver.request(cluster.c)).toNanos();
-        return Clients.within(thread, deadline, () -> question.ask(client));
+        return Clients.within(thread, deadline, () -> question.apply(client));
     }
 
     private String end(String words, long asked, Consumer<Call> ended) {

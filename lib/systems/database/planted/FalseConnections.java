@@ -1,9 +1,8 @@
 package systems.database.planted;
 
-import java.lang.reflect.InvocationHandler;
+import com.google.common.reflect.Reflection;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
-import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
@@ -27,11 +26,7 @@ public final class FalseConnections implements UnaryOperator<Connection> {
 
     @Override
     public Connection apply(Connection sound) {
-        return instead(Connection.class, sound, (proxy, method, arguments) -> call(sound, method, arguments));
-    }
-
-    private static <T> T instead(Class<T> type, T sound, InvocationHandler handler) {
-        return type.cast(Proxy.newProxyInstance(sound.getClass().getClassLoader(), new Class<?>[] {type}, handler));
+        return Reflection.newProxy(Connection.class, (proxy, method, arguments) -> call(sound, method, arguments));
     }
 
     private Object call(Connection sound, Method method, Object[] arguments) throws Throwable {
@@ -57,9 +52,8 @@ public final class FalseConnections implements UnaryOperator<Connection> {
     }
 
     private <T extends Statement> T statement(Class<T> type, T sound) {
-        return instead(
+        return Reflection.newProxy(
                 type,
-                sound,
                 (proxy, method, arguments) -> invoke(
                         sound,
                         method,
