@@ -20,7 +20,7 @@ public final class Coordination extends DrivenCluster<CoordinationServer, Partic
     final Grants grants = new Grants();
 
     private Coordination(Case c, List<Enum<?>> needs) {
-        super(c, new ThisSystem(), needs);
+        super(c, new ThisSystem(), Feature.SYNCS, needs);
     }
 
     /** Starts the cluster, or skips the case where the server lacks a feature or a {@link Need}. */
@@ -42,11 +42,6 @@ public final class Coordination extends DrivenCluster<CoordinationServer, Partic
         long lease = Math.min(
                 Processors.stretched(seconds(4)).toSeconds(), seconds(12).toSeconds());
         return new Participant(this, node, server, Duration.ofSeconds(Math.max(4, lease)), grants);
-    }
-
-    @Override
-    protected boolean syncsBeforeAcknowledging() {
-        return has(Feature.SYNCS);
     }
 
     /** A client whose lease outlasts the case, so that no fault excuses the loss of what it holds. */

@@ -71,7 +71,8 @@ public abstract class DrivenCluster<T extends SessionServer, S extends Session<?
     private boolean served;
     private long progressSinceNanos = began;
 
-    protected DrivenCluster(Case c, DrivenSystem<T> system, List<Enum<?>> needs) {
+    /** @param syncs the feature of a server that keeps what it has acknowledged through a power loss */
+    protected DrivenCluster(Case c, DrivenSystem<T> system, Enum<?> syncs, List<Enum<?>> needs) {
         super(c, RemoteSite.deployment(c));
         defects = Planted.chosen(c, system.planted());
         driver = c.settingUp(() -> system.load(c, c.options().targetVersion()));
@@ -97,13 +98,12 @@ public abstract class DrivenCluster<T extends SessionServer, S extends Session<?
         deployment
                 .withLinks(needs.contains(Need.LINKS) || ((all || needs.contains(Need.AVAILABLE_LINKS)) && hasPeers))
                 .onLossyDisks(needs.contains(Need.LOSSY_DISKS)
-                        || (all
-                                && syncsBeforeAcknowledging()
-                                && LossyDisks.unavailable(c).isEmpty()));
+                        || (all && has(syncs) && LossyDisks.unavailable(c).isEmpty()));
         own = new OwnNodes(c, deployment, NodeGroup.numbered("", ids), driver);
         if (deployment.hasLinks()) deployment.network().requireTraffic();
         nodes = ids.stream()
-                .map(id -> deployment.manage(NodeGroup.NODE, new DrivenNode(this, id)))
+                .map(id -> new DrivenNode(c, own, id, own.process(id).id(), bound(), seconds(30)))
+                .map(node -> deployment.manage(NodeGroup.NODE, node))
                 .toList();
         older.ifPresent(deployment::beginAs);
         consistsOf(new Cluster(ids.stream().map(own::process).toList()));
@@ -135,11 +135,6 @@ public abstract class DrivenCluster<T extends SessionServer, S extends Session<?
         boolean connected = Patience.lastWhile(
                 seen -> !seen, seconds(3), () -> links.all().stream().anyMatch(link -> links.connections(link) > 0));
         if (!connected) throw new Skipped(driver.name() + " has no links between nodes that could be partitioned");
-    }
-
-    /** Whether the server promises to keep what it has acknowledged through a power loss. */
-    protected boolean syncsBeforeAcknowledging() {
-        return false;
     }
 
     /** Connects a client at this node, counted round and round. */

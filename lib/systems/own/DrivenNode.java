@@ -2,34 +2,40 @@ package systems.own;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import kit.Case;
 import kit.Leftovers;
 import kit.SetupError;
 import kit.Skipped;
 import kit.Unchecked;
 import systems.quorum.Machine;
 
-/** One node of a {@link DrivenCluster}. */
+/** One node of a {@link DrivenCluster} or a {@link PlainCluster}. */
 public final class DrivenNode extends Machine {
-    private final DrivenCluster<?, ?> cluster;
+    private final OwnNodes own;
+    private final String name;
+    private final Duration startLimit;
     private final Set<Path> configuration;
 
-    DrivenNode(DrivenCluster<?, ?> cluster, int id) {
-        super(cluster.c, cluster.own, id, cluster.seconds(30));
-        this.cluster = cluster;
+    DrivenNode(Case c, OwnNodes own, int id, String name, Duration startLimit, Duration stopLimit) {
+        super(c, own, id, stopLimit);
+        this.own = own;
+        this.name = name;
+        this.startLimit = startLimit;
         configuration = Set.copyOf(files());
     }
 
     @Override
     protected boolean answers() {
-        return runs() && cluster.own.view(id()).answered();
+        return runs() && own.view(id()).answered();
     }
 
     @Override
     protected void awaitAnswer() {
         try {
-            cluster.own.awaitAnswer(id(), cluster.bound());
+            own.awaitAnswer(id(), startLimit);
         } catch (DriverCheck.Wrong e) {
             throw SetupError.ofServer("cluster.answers-in-time", e.getMessage(), "");
         }
@@ -43,21 +49,21 @@ public final class DrivenNode extends Machine {
 
     /** Kills it and deletes all that it wrote, as when a container without a volume is replaced. */
     public void loseData() {
-        if (!cluster.deployment().site().isLocal()) throw new Skipped("only a local node can lose its data");
+        if (!own.isLocal()) throw new Skipped("only a local node can lose its data");
         kill();
         List<Path> data =
                 files().stream().filter(file -> !configuration.contains(file)).toList();
         data.reversed().forEach(file -> Unchecked.run(() -> Files.delete(file)));
         c.trail().note(this + " lost " + data.size() + " files and folders");
-        cluster.own.startsAnew(id());
+        own.startsAnew(id());
     }
 
     private List<Path> files() {
-        return Leftovers.tree(cluster.own.place(id()).folder()).toList();
+        return Leftovers.tree(own.place(id()).folder()).toList();
     }
 
     @Override
     public String toString() {
-        return process().id();
+        return name;
     }
 }

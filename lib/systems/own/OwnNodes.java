@@ -276,6 +276,10 @@ public class OwnNodes extends DeployedDriver {
         return namesLeaders || !isOneNode() ? leader : OptionalInt.of(ids.getFirst());
     }
 
+    final boolean isLocal() {
+        return deployment.site().isLocal();
+    }
+
     final boolean isOneNode() {
         return deployment.ids().size() == 1;
     }

@@ -11,10 +11,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 import kit.Case;
-import kit.SetupError;
 import kit.UsageError;
 import systems.quorum.JudgedCluster;
-import systems.quorum.Machine;
 
 /** The nodes of a driver in a hunt, without any knowledge of their operations. */
 public final class PlainCluster extends JudgedCluster {
@@ -33,7 +31,10 @@ public final class PlainCluster extends JudgedCluster {
         if (links && server.peerPorts().isEmpty()) deployment.requirePrivateNetwork("the driver names no peer ports");
         deployment.withLinks(links).onLossyDisks(lossyDisks);
         own = new OwnNodes(c, deployment, NodeGroup.numbered("", ids), driver);
-        ids.forEach(id -> deployment.manage(NodeGroup.NODE, new PlainNode(c, own, id)));
+        Duration startLimit = c.options().requestTimeout(START_LIMIT);
+        Duration stopLimit = c.options().requestTimeout(STOP_LIMIT);
+        for (int id : ids)
+            deployment.manage(NodeGroup.NODE, new DrivenNode(c, own, id, "node " + id, startLimit, stopLimit));
         consistsOf(new Cluster(ids.stream().map(own::process).toList()));
     }
 
@@ -64,29 +65,5 @@ public final class PlainCluster extends JudgedCluster {
     protected void end() {
         deployment.nodes().forEach(node -> node.process().discard());
         deployment.close();
-    }
-
-    private static final class PlainNode extends Machine {
-        private final OwnNodes own;
-
-        PlainNode(Case c, OwnNodes own, int id) {
-            super(c, own, id, c.options().requestTimeout(STOP_LIMIT));
-            this.own = own;
-        }
-
-        @Override
-        protected boolean answers() {
-            return runs() && own.view(id()).answered();
-        }
-
-        @Override
-        protected void awaitAnswer() {
-            try {
-                own.awaitAnswer(id(), c.options().requestTimeout(START_LIMIT));
-            } catch (DriverCheck.Wrong e) {
-                throw SetupError.ofServer("cluster.answers-in-time", e.getMessage(), "");
-            }
-            isBack();
-        }
     }
 }

@@ -35,7 +35,7 @@ public final class Queues extends DrivenCluster<QueueServer, QueueClient> {
     private Optional<QueueWorkload> undrained = Optional.empty();
 
     private Queues(Case c, List<Enum<?>> needs) {
-        super(c, new ThisSystem(), needs);
+        super(c, new ThisSystem(), QueueServer.Feature.SYNCS, needs);
     }
 
     /** Starts the cluster, or skips the case where the server lacks a feature or a {@link Need}. */
@@ -63,11 +63,6 @@ public final class Queues extends DrivenCluster<QueueServer, QueueClient> {
     @Override
     protected QueueClient open(int node) {
         return new QueueClient(this, node, server, history);
-    }
-
-    @Override
-    protected boolean syncsBeforeAcknowledging() {
-        return has(QueueServer.Feature.SYNCS);
     }
 
     /** The time in which a message that is due must reach a consumer. */
