@@ -25,6 +25,7 @@ public final class ClientGroup<C> {
     int saturatedCount;
     int restMs = DEFAULT_REST_MS;
     boolean roams;
+    boolean isImpatient;
     BooleanSupplier hasEnough = () -> false;
     Optional<Rhythm> rhythm = Optional.empty();
 
@@ -82,6 +83,12 @@ public final class ClientGroup<C> {
     /** Once the condition holds, they run as under a light load. It bounds what their checker has to take. */
     public ClientGroup<C> lightWhen(BooleanSupplier condition) {
         hasEnough = condition;
+        return this;
+    }
+
+    /** For writers, which a request that was lost with a leader would otherwise block for most of the round. */
+    public ClientGroup<C> impatient() {
+        isImpatient = true;
         return this;
     }
 

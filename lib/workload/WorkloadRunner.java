@@ -22,6 +22,7 @@ import kit.Processors;
 import kit.SetupError;
 import kit.Unchecked;
 import kit.simulated.Simulator;
+import org.apache.commons.lang3.ObjectUtils;
 import org.apache.commons.lang3.exception.ExceptionUtils;
 import search.Dice;
 
@@ -29,6 +30,7 @@ import search.Dice;
 public final class WorkloadRunner implements AutoCloseable {
     private static final int SWEEP_MS = Simulator.isInside() ? 250 : 50;
     private static final Duration CLOSING = Duration.ofSeconds(2);
+    private static final Duration FAILOVER_MARGIN = Duration.ofMillis(500);
     private static final Duration POLL = Duration.ofMillis(5);
     /** A last turn may consist of several operations. */
     private static final int TIMEOUTS_PER_TURN = 3;
@@ -73,7 +75,11 @@ public final class WorkloadRunner implements AutoCloseable {
     }
 
     private Duration timeout(RunningGroup<?> group) {
-        return Processors.stretched(c.options().requestTimeout(group.spec.connector.timeout()));
+        Duration limit = group.spec.connector.timeout();
+        if (group.spec.isImpatient)
+            limit = ObjectUtils.min(
+                    limit, control.failoverTime().multipliedBy(2).plus(FAILOVER_MARGIN));
+        return Processors.stretched(c.options().requestTimeout(limit));
     }
 
     synchronized Dice newDice() {

@@ -43,7 +43,8 @@ final class Compactor {
 
     /** The first workload that asks gets a client, and draws the revisions. */
     ClientGroup<Client> clients(RevisionedStore store, ToLongFunction<Dice> draw) {
-        return ClientGroup.background("compactor", store.impatient(), store.nodes(), caller -> compact(caller, draw))
+        return ClientGroup.background("compactor", store.connector(), store.nodes(), caller -> compact(caller, draw))
+                .impatient()
                 .count(offered && !hasClient.getAndSet(true) ? 1 : 0)
                 .restingMs(REST_MS)
                 .roaming();

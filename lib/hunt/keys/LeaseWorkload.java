@@ -140,7 +140,8 @@ final class LeaseWorkload implements Workload {
     @Override
     public List<ClientGroup<?>> clients() {
         return List.of(ClientGroup.background(
-                        "holder", store.impatient(), store.nodes(), Generator.perClient(_ -> new Holder()))
+                        "holder", store.connector(), store.nodes(), Generator.perClient(_ -> new Holder()))
+                .impatient()
                 .count(store.nodes().size())
                 .restingMs(round.isLean() ? LEAN_REST_MS : REST_MS)
                 .roaming());

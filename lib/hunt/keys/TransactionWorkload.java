@@ -116,7 +116,8 @@ final class TransactionWorkload implements Workload {
     @Override
     public List<ClientGroup<?>> clients() {
         return List.of(
-                ClientGroup.writers("transactor", store.impatient(), store.nodes(), this::transact)
+                ClientGroup.writers("transactor", store.connector(), store.nodes(), this::transact)
+                        .impatient()
                         .restingMs(REST_MS)
                         .saturatedBy(SATURATING_WRITERS),
                 ClientGroup.readers("range-reader", store.connector(), store.nodes(), this::read)

@@ -176,7 +176,8 @@ final class WatchWorkload implements Workload {
     @Override
     public List<ClientGroup<?>> clients() {
         return List.of(
-                ClientGroup.writers("changer", store.impatient(), store.nodes(), Generator.perClient(Writer::new))
+                ClientGroup.writers("changer", store.connector(), store.nodes(), Generator.perClient(Writer::new))
+                        .impatient()
                         .count(WRITERS)
                         .lightWhen(() -> revisions.size() > MAX_FAST_WRITES)
                         .roaming(),
