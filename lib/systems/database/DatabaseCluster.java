@@ -49,11 +49,6 @@ public final class DatabaseCluster extends JudgedCluster {
     private DatabaseNode down;
 
     /** @param servers in any order; at least one takes writes; @param between what stands between the clients and their connections */
-    public DatabaseCluster(Case c, List<Server> servers, UnaryOperator<Connection> between) {
-        this(c, Deployment.local(c), servers, between);
-    }
-
-    /** As above, for servers that were prepared in this deployment. */
     public DatabaseCluster(Case c, Deployment deployment, List<Server> servers, UnaryOperator<Connection> between) {
         super(c, deployment);
         Optional<String> parameters = c.options().environment(Address.PARAMETERS);
@@ -85,12 +80,7 @@ public final class DatabaseCluster extends JudgedCluster {
         linked.put(server, new Address(url, direct.user(), direct.password()));
     }
 
-    /** Starts what does not run yet, and waits until it answers. */
-    public void start() {
-        start(null);
-    }
-
-    /** As {@link #start()}, for servers that this driver has prepared. */
+    /** Starts what does not run yet, and waits until it answers. The driver is null for servers of {@code --at}. */
     public void start(Driver theirs) {
         driver = theirs;
         launch();

@@ -20,7 +20,7 @@ import kit.Unchecked;
 import kit.os.OperatingSystem;
 
 /** Where a node is: its addresses, those of other nodes as it finds them, and its folder. */
-public final class ServicePlace implements AutoCloseable {
+public final class ServicePlace {
     private static final String FIRST = NodeContext.CLIENT_PORT;
     private final Case c;
     private final Deployment deployment;
@@ -214,8 +214,4 @@ public final class ServicePlace implements AutoCloseable {
                 : "there is no program " + program + ", neither on the PATH nor beside the case in " + beside;
         throw new SetupError("cannot start " + name() + ": " + reason);
     }
-
-    /** Does nothing: the deployment releases the ports. */
-    @Override
-    public void close() {}
 }

@@ -4,6 +4,7 @@ import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.*;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import deploy.Deployment;
 import history.transactions.Ending;
 import history.transactions.Level;
 import java.nio.file.Path;
@@ -71,11 +72,11 @@ class DatabaseOfOthersTest {
     }
 
     private static DatabaseCluster standing(Case c, Address address) {
-        return new DatabaseCluster(c, List.of(Server.standing(address)), connection -> connection);
+        return new DatabaseCluster(c, Deployment.local(c), List.of(Server.standing(address)), connection -> connection);
     }
 
     private static String refusal(Class<? extends Exception> type, DatabaseCluster database) {
-        return assertThrows(type, database::start).getMessage();
+        return assertThrows(type, () -> database.start(null)).getMessage();
     }
 
     /** @param setUp makes what reacts to every new table; @param undo takes it away again */
@@ -114,7 +115,7 @@ class DatabaseOfOthersTest {
                     "drop event trigger noted");
             ask(owner, "create publication a_few for table mine");
             try (var database = standing(c, owner)) {
-                database.start();
+                database.start(null);
             }
         });
     }
@@ -160,7 +161,7 @@ class DatabaseOfOthersTest {
                     "alter user hasty set idle_in_transaction_session_timeout = 50",
                     "alter user hasty set transaction_timeout = 200");
             try (var database = standing(c, new Address(owner.url(), "hasty", "hasty"))) {
-                database.start();
+                database.start(null);
                 Story story = database.story(Level.READ_COMMITTED);
                 Actor first = story.begin().append("x").does(t -> t.column("select pg_sleep(0.3)"));
                 story.begin().append("x").commit();
@@ -186,7 +187,7 @@ class DatabaseOfOthersTest {
             String privileges = "select d::text from pg_default_acl d order by 1";
             List<String> before = ask(owner, privileges);
             try (var database = standing(c, new Address(owner.url(), "app", "app"))) {
-                database.start();
+                database.start(null);
                 assertThat(
                         database.session()
                                 .transact(Level.SERIALIZABLE, t -> t.append("x"))
@@ -203,7 +204,7 @@ class DatabaseOfOthersTest {
         onPostgres((c, owner) -> {
             c.options().withEnvironment(Map.of("DATABASE_PARAMETERS", "options=-c%20work_mem=77MB"));
             try (var database = standing(c, owner)) {
-                database.start();
+                database.start(null);
                 assertThat(database.session().ask("show work_mem"), contains("77MB"));
             }
         });
@@ -214,7 +215,7 @@ class DatabaseOfOthersTest {
         onPostgres((c, owner) -> {
             var secret = new Address(owner.url() + "?sslpassword=of-a-key", owner.user(), owner.password());
             try (var database = standing(c, secret)) {
-                database.start();
+                database.start(null);
                 try (var child = database.judgedBy("503", "child")) {
                     String listed = ChildProcess.run(ChildProcess.of(List.of("ps", "-Awwo", "args")))
                             .text()

@@ -3,6 +3,7 @@ package systems.database;
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.*;
 
+import deploy.Deployment;
 import history.transactions.Level;
 import history.transactions.Order;
 import java.nio.file.Path;
@@ -116,11 +117,12 @@ class DatabaseTest {
             try (var ours = Database.cluster(c).replicas(1).start();
                     var named = new DatabaseCluster(
                             c,
+                            Deployment.local(c),
                             ours.servers.reversed().stream()
                                     .map(s -> Server.standing(s.address()))
                                     .toList(),
                             UnaryOperator.identity())) {
-                named.start();
+                named.start(null);
                 try (Session session = named.session()) {
                     c.check(
                             "named.takes-writes",
@@ -156,7 +158,8 @@ class DatabaseTest {
 
     private static String refusal(Case c, Address address) {
         try {
-            new DatabaseCluster(c, List.of(Server.standing(address)), connection -> connection).start();
+            new DatabaseCluster(c, Deployment.local(c), List.of(Server.standing(address)), connection -> connection)
+                    .start(null);
             return "none";
         } catch (SetupError e) {
             return e.getMessage();
@@ -167,8 +170,9 @@ class DatabaseTest {
     void aStandingDatabaseKeepsWhatItHad() {
         good((c, database) -> {
             List<Object> before = schemas(database);
-            var second = new DatabaseCluster(c, List.of(Server.standing(database.address())), connection -> connection);
-            second.start();
+            var second = new DatabaseCluster(
+                    c, Deployment.local(c), List.of(Server.standing(database.address())), connection -> connection);
+            second.start(null);
             assertThat(schemas(database), hasSize(before.size() + 1));
             second.close();
             assertThat(schemas(database), is(before));
