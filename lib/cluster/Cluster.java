@@ -18,9 +18,6 @@ public final class Cluster implements AutoCloseable, Wait.Server {
 
     public List<Node> nodes() { return nodes; }
 
-    /** Spawns all; the caller waits until they are ready. */
-    public void startAll() { nodes.forEach(Node::start); }
-
     /** Throws when a node ended by itself. */
     @Override public void requireAlive() { nodes.forEach(Node::requireAlive); }
 

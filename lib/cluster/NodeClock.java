@@ -15,9 +15,6 @@ import trace.clock.ClockSetting;
  * as it is.
  */
 public final class NodeClock {
-    /** Begins what {@link #reading} says of a process that reads the clock as it was set. */
-    public static final String AS_SET = "pid ";
-
     private final Supplier<ClockControl> control;
     private ClockSetting setting = ClockSetting.RIGHT;
 
@@ -64,14 +61,6 @@ public final class NodeClock {
         control.get().nodeStarted();
     }
 
-    /**
-     * The time that a process of the node is being told, and whether that is as the clock was set.
-     * @param request that makes it ask for the time
-     */
-    public String reading(Runnable request) {
-        return observe(request).text();
-    }
-
     /** The time that a process read, and whether it matches the setting. */
     public record Reading(boolean isAsSet, String text) {
         @Override
@@ -80,14 +69,17 @@ public final class NodeClock {
         }
     }
 
-    /** As {@link #reading}, with its outcome. */
+    /**
+     * The time that a process of the node is being told, and whether that is as the clock was set.
+     * @param request that makes it ask for the time
+     */
     public synchronized Reading observe(Runnable request) {
         String idle = "none of its processes asks for the time; give an idle service a ready() that sends a request";
         return control.get().sample(request).map(this::told).orElse(new Reading(false, idle));
     }
 
     private Reading told(ClockControl.Sample sample) {
-        String told = AS_SET + sample.pid() + " reads " + time(sample.shownNanos()) + " where it is "
+        String told = "pid " + sample.pid() + " reads " + time(sample.shownNanos()) + " where it is "
                 + time(sample.machineNanos());
         return sample.shownNanos() == setting.shows(sample.machineNanos())
                 ? new Reading(true, told)

@@ -35,7 +35,7 @@ public final class TraceReplay {
     }
 
     /** @param reason the violated invariant, and which event, counted from 1, stopped being legal and why */
-    public record Judgement(Outcome outcome, String reason, String tlcOutput, Path folder, Duration took) {}
+    public record Judgement(Outcome outcome, String reason) {}
 
     /**
      * Replays a trace that starts on an empty store. Time grows with the square of the number of events:
@@ -46,14 +46,8 @@ public final class TraceReplay {
      * @throws IllegalStateException if TLC gives no verdict (its last lines are in the message), or on the timeout
      * @throws UncheckedIOException if the folder cannot be written
      */
-    public static Judgement check(Path folder, List<TraceEvent> events, int minWriteReplicas, int replicaCount,
-                                  Path tlcJar, Duration timeout) {
-        return check(folder, events, new TraceJudge(minWriteReplicas, replicaCount, tlcJar, timeout));
-    }
-
     static Judgement check(Path folder, List<TraceEvent> events, TraceJudge by) {
         if (!Files.isRegularFile(by.tlcJar())) throw new IllegalStateException("no TLC jar at " + by.tlcJar());
-        long begin = System.nanoTime();
         try {
             Path home = Files.createDirectories(folder).toAbsolutePath();
             layOut(home, events, Math.clamp(by.minWriteReplicas(), 1, by.replicaCount()));
@@ -61,12 +55,10 @@ public final class TraceReplay {
             int exit = run(tlc(home, by.tlcJar(), events.size() + 1), log, by.limit());
             String output = TextFile.of(log);
             String refusal = TlcLog.refusal(output, events);
-            Duration took = Duration.ofNanos(System.nanoTime() - begin);
             if (exit == EXIT_REJECTED && refusal != null)
-                return new Judgement(Outcome.REJECTED, refusal, output, folder, took);
+                return new Judgement(Outcome.REJECTED, refusal);
             if (exit == 0 && output.contains("every event was replayed"))
-                return new Judgement(Outcome.ACCEPTED, "all " + events.size() + " events are legal",
-                    output, folder, took);
+                return new Judgement(Outcome.ACCEPTED, "all " + events.size() + " events are legal");
             throw new IllegalStateException("TLC gave no verdict (exit code %d), see %s; its output ends:%n%s"
                 .formatted(exit, log, output.substring(Math.max(0, output.length() - ERROR_TAIL_CHARS))));
         } catch (IOException e) {

@@ -215,10 +215,7 @@ public final class Links implements AutoCloseable {
         return found;
     }
 
-    /** Asks over a link what its question is; 5 seconds for an answer. */
-    public Probe probe(Link link) { return probe(link, Deviations.ANSWER_LIMIT); }
-
-    /** As above; without an answer by then the link is silent. */
+    /** Asks over a link what its question is; without an answer within the limit, the link is silent. */
     public Probe probe(Link link, Duration limit) {
         return unwatched(() -> Probe.of(link.listen(), link.question(), 0, limit));
     }
@@ -238,7 +235,7 @@ public final class Links implements AutoCloseable {
             this.impairment = impairment;
         }
 
-        /** Takes back this, and leaves what others do to the same links; after {@link Links#healAll} or another release nothing. */
+        /** Takes back this, and leaves what others do to the same links; a second call does nothing. */
         public void release() {
             synchronized (Links.this) {
                 List<Link> still = over.stream().filter(link -> impairmentsOf(link).containsKey(id)).toList();
@@ -274,12 +271,6 @@ public final class Links implements AutoCloseable {
      * link whose server does not even answer when asked directly owes no answer.
      */
     public List<String> deviations() { return unwatched(carrier::deviations); }
-
-    /** Undoes everything at once. Prove it by {@link #deviations}. */
-    public synchronized void healAll() {
-        for (Link link : impaired())
-            impairmentsOf(link).forEach((id, impairment) -> new Impaired(id, List.of(link), impairment).release());
-    }
 
     /** The links that are impaired at present. */
     public synchronized List<Link> impaired() {

@@ -94,9 +94,6 @@ public final class Latencies {
     /** Corrected, in milliseconds; infinite where there was no right answer, so that no limit holds. */
     public double percentileMs(double percentile) { return right() == 0 ? Double.POSITIVE_INFINITY : corrected.getValueAtPercentile(percentile) / 1e6; }
 
-    /** As {@link #percentileMs}, from the moment of sending. */
-    public double servicePercentileMs(double percentile) { return right() == 0 ? Double.POSITIVE_INFINITY : service.getValueAtPercentile(percentile) / 1e6; }
-
     /**
      * The latency within which so many per cent of all requests got a right answer, in milliseconds: an error takes for ever.
      *

@@ -36,10 +36,6 @@ public final class Search {
         void run(Trial trial) throws Exception;
     }
 
-    public Search(Case c, ScheduleRules rules) {
-        this(c, rules, c.options().limit(c.header()));
-    }
-
     public Search(Case c, ScheduleRules rules, Duration maxShrinkTime) {
         this.c = c;
         this.rules = rules;

@@ -5,10 +5,8 @@ import java.net.Socket;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.X509ExtendedKeyManager;
@@ -112,15 +110,6 @@ public final class ClientTls {
             context.init(new X509ExtendedKeyManager[] {key()}, new X509ExtendedTrustManager[] {trust()}, null);
             return context;
         });
-    }
-
-    /** For a connection to this host; empty for plain text. */
-    public Optional<SSLEngine> engine(String host, int port) {
-        if (!on) return Optional.empty();
-        SSLEngine engine = context().createSSLEngine(host, port);
-        engine.setUseClientMode(true);
-        engine.setSSLParameters(restricted(engine.getSSLParameters()));
-        return Optional.of(engine);
     }
 
     private SSLParameters restricted(SSLParameters parameters) {

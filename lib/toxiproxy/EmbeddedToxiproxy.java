@@ -17,7 +17,8 @@ public final class EmbeddedToxiproxy implements ProxyCommands, AutoCloseable {
     /** No socket has such a number, so that none is taken for a Toxiproxy, or for this. */
     private static final AtomicInteger PORTS = new AtomicInteger(1 << 16);
 
-    private final int port;
+    /** By which {@link ProxyApi} finds it in this JVM. */
+    private final int port = PORTS.getAndIncrement();
     private final Map<String, Proxy> proxies = new TreeMap<>();
 
     private record Toxic(ToxicSpec spec, ToxicDirection stream, Effects effects) {}
@@ -42,10 +43,8 @@ public final class EmbeddedToxiproxy implements ProxyCommands, AutoCloseable {
         }
     }
 
-    /** @param port by which {@link ProxyApi} finds it in this JVM; 0 for one that no other has */
-    public EmbeddedToxiproxy(int port) {
-        this.port = port == 0 ? PORTS.getAndIncrement() : port;
-        HERE.put(this.port, this);
+    public EmbeddedToxiproxy() {
+        HERE.put(port, this);
     }
 
     static Optional<ProxyCommands> at(int port) {

@@ -84,7 +84,7 @@ public record ToxiproxyServer(int port, String origin, boolean shared, Optional<
     public static ToxiproxyServer running(int port) { return new ToxiproxyServer(port, "found running", true, Optional.empty()); }
 
     private static ToxiproxyServer embedded(Case c) {
-        var server = c.closeAtEnd(new EmbeddedToxiproxy(0));
+        var server = c.closeAtEnd(new EmbeddedToxiproxy());
         return new ToxiproxyServer(server.port(), "embedded", false, Optional.of(server));
     }
 

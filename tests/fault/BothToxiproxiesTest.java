@@ -47,16 +47,16 @@ class BothToxiproxiesTest {
         Links links = ring.links();
         for (CutMode mode : CutMode.values()) {
             Cut.isolating(links, mode, ids("1")).in(c).undo();
-            Cut.partition(links, mode, ids("1"), ids("2"), ids("3")).in(c).undo();
+            new Cut(links, links.across(List.of(ids("1"), ids("2"), ids("3"))), mode).in(c).undo();
             new OneWayCut(links, "2", "1", mode).in(c).undo();
         }
-        try (var slow = Latency.around(links, "2", 40).in(c); var cut = Cut.between(links, CutMode.REFUSE, "2", "3").in(c)) {
+        try (var slow = new Latency(links, links.isolating(ids("2")), 40, 0).in(c); var cut = new Cut(links, links.between(ids("2"), ids("3")), CutMode.REFUSE).in(c)) {
             c.check("slow.there", ring.tookMs("l1_2_ctl"), greaterThanOrEqualTo(40L));
             c.check("cut.there", ring.outcome("l2_3_ctl").toString(), is("refuses"));
         }
         new Bandwidth(links, links.oneWay(ids("1"), ids("2")), 100).in(c).undo();
         new Reset(links, links.oneWay(ids("1"), ids("2"))).in(c).undo();
-        new Flapping(Cut.between(links, CutMode.REFUSE, "1", "3"), 2, Duration.ofMillis(10), Duration.ofMillis(10)).in(c);
+        new Flapping(new Cut(links, links.between(ids("1"), ids("3")), CutMode.REFUSE), 2, Duration.ofMillis(10), Duration.ofMillis(10)).in(c);
         c.check("whole.at-last", links.deviations(), is(empty()));
     }
 

@@ -75,7 +75,7 @@ abstract class LinkFaultContract {
     @Test void aCutByABlackHoleKeepsConnectionsOpenAndSilent() {
         passes((c, ring) -> {
             try (Socket open = ring.connect("l1_2_ctl")) {
-                try (var cut = Cut.partition(ring.links(), CutMode.BLACKHOLE, ids("1"), ids("2", "3")).in(c)) {
+                try (var cut = new Cut(ring.links(), ring.links().across(List.of(ids("1"), ids("2", "3"))), CutMode.BLACKHOLE).in(c)) {
                     c.check("cut.is-silent", ring.outcome("l1_2_ctl"), is(Outcome.SILENT));
                     c.check("cut.keeps-connections", ring.links().connections(ring.links().named("l1_2_ctl")), greaterThanOrEqualTo(1));
                 }
@@ -107,10 +107,10 @@ abstract class LinkFaultContract {
 
     @Test void latencyIsMeasured() {
         var fault = passes((c, ring) -> {
-            try (var slow = Latency.around(ring.links(), "2", 120).in(c)) {
+            try (var slow = new Latency(ring.links(), ring.links().isolating(ids("2")), 120, 0).in(c)) {
                 c.check("slow.there", ring.tookMs("l1_2_ctl"), greaterThanOrEqualTo(120L));
                 c.check("slow.and-back", ring.tookMs("l2_1_ctl"), greaterThanOrEqualTo(120L));
-                Latency.oneWay(ring.links(), "1", "2", 60, 10).in(c).undo();
+                new Latency(ring.links(), ring.links().oneWay(ids("1"), ids("2")), 60, 10).in(c).undo();
             }
         }).faults();
         assertThat(fault.getFirst().witness(), is("l1_2_ctl l2_1_ctl l2_3_ctl l3_2_ctl take 120 ms and more, and the 3 others are as before"));
@@ -139,7 +139,7 @@ abstract class LinkFaultContract {
 
     @Test void flapsAreEachProven() {
         var fault = passes((c, ring) -> {
-            new Flapping(Cut.between(ring.links(), CutMode.REFUSE, "1", "2"), 3, Duration.ofMillis(20), Duration.ofMillis(20)).in(c);
+            new Flapping(new Cut(ring.links(), ring.links().between(ids("1"), ids("2")), CutMode.REFUSE), 3, Duration.ofMillis(20), Duration.ofMillis(20)).in(c);
             c.check("flapped.is-whole", ring.answers("l1_2_ctl"), is(true));
         }).faults().getFirst();
         assertThat(fault.witness(), startsWith("3 times: l1_2_ctl l2_1_ctl refuse, and"));
@@ -149,9 +149,9 @@ abstract class LinkFaultContract {
     @Test void faultsStackAndGoOneByOne() {
         passes((c, ring) -> {
             var all = Cut.isolating(ring.links(), CutMode.REFUSE, ids("1")).in(c);
-            var one = Cut.between(ring.links(), CutMode.REFUSE, "1", "2").in(c);
-            var slow = Latency.around(ring.links(), "2", 50).in(c);
-            var hole = Cut.between(ring.links(), CutMode.BLACKHOLE, "2", "3").in(c);
+            var one = new Cut(ring.links(), ring.links().between(ids("1"), ids("2")), CutMode.REFUSE).in(c);
+            var slow = new Latency(ring.links(), ring.links().isolating(ids("2")), 50, 0).in(c);
+            var hole = new Cut(ring.links(), ring.links().between(ids("2"), ids("3")), CutMode.BLACKHOLE).in(c);
             all.undo();
             c.check("left.cut", ring.outcome("l1_2_ctl"), is(Outcome.REFUSED));
             c.check("left.not", ring.answers("l1_3_ctl"), is(true));
@@ -163,35 +163,26 @@ abstract class LinkFaultContract {
         });
     }
 
-    @Test void healingEverythingLeavesNothingToUndo() {
-        passes((c, ring) -> {
-            Cut.isolating(ring.links(), CutMode.BLACKHOLE, ids("1")).in(c);
-            Latency.around(ring.links(), "1", 20).in(c);
-            ring.links().healAll();
-            c.check("healed.all", ring.links().deviations(), is(empty()));
-        });
-    }
-
     @Test void aFaultThatIsNoneIsInconclusive() {
         inconclusive("no links from", (c, ring) -> Cut.isolating(ring.links(), CutMode.REFUSE, ids("9")).in(c));
         inconclusive("no links from", (c, ring) -> Cut.isolating(ring.links(), CutMode.REFUSE, ids()).in(c));
         inconclusive("no links from", (c, ring) -> Cut.isolating(ring.links(), CutMode.REFUSE, ids("1", "2", "3")).in(c));
         inconclusive("no links from", (c, ring) -> new OneWayCut(ring.links(), "1", "9", CutMode.REFUSE).in(c));
         inconclusive("no links to impair", (c, ring) -> new Reset(ring.links(), List.of()).in(c));
-        inconclusive("a latency of 0 ms", (c, ring) -> Latency.around(ring.links(), "1", 0).in(c));
+        inconclusive("a latency of 0 ms", (c, ring) -> new Latency(ring.links(), ring.links().isolating(ids("1")), 0, 0).in(c));
         inconclusive("a bandwidth of 0 KB/s", (c, ring) -> new Bandwidth(ring.links(), ring.links().all(), 0).in(c));
-        inconclusive("0 times", (c, ring) -> new Flapping(Cut.between(ring.links(), CutMode.REFUSE, "1", "2"), 0, Duration.ZERO, Duration.ZERO).in(c));
+        inconclusive("0 times", (c, ring) -> new Flapping(new Cut(ring.links(), ring.links().between(ids("1"), ids("2")), CutMode.REFUSE), 0, Duration.ZERO, Duration.ZERO).in(c));
         inconclusive("is none of these links", (c, ring) -> new Reset(ring.links(), List.of(Link.of("1", "2", "ctl", "127.0.0.1:1", "127.0.0.1:2", Question.HTTP))).in(c));
     }
 
     @Test void aProxyRemovedBehindTheBackIsNoticed() {
         inconclusive("l1_3_ctl: its proxy is gone", (c, ring) -> {
-            Cut.between(ring.links(), CutMode.REFUSE, "1", "2").in(c);
+            new Cut(ring.links(), ring.links().between(ids("1"), ids("2")), CutMode.REFUSE).in(c);
             command(ring.links(), api -> api.delete("l1_3_ctl"));
         });
         inconclusive("its proxy is gone", (c, ring) -> {
             command(ring.links(), api -> api.delete("l1_3_ctl"));
-            Cut.between(ring.links(), CutMode.REFUSE, "1", "2").in(c);
+            new Cut(ring.links(), ring.links().between(ids("1"), ids("2")), CutMode.REFUSE).in(c);
         });
         inconclusive("proxy not found", (c, ring) -> {
             var cut = new OneWayCut(ring.links(), "1", "2", CutMode.REFUSE).in(c);
@@ -202,7 +193,7 @@ abstract class LinkFaultContract {
 
     @Test void aToxicRemovedBehindTheBackIsNoticed() {
         inconclusive("toxic not found", (c, ring) -> {
-            var slow = Latency.oneWay(ring.links(), "1", "2", 50, 0).in(c);
+            var slow = new Latency(ring.links(), ring.links().oneWay(ids("1"), ids("2")), 50, 0).in(c);
             command(ring.links(), ProxyApi::reset);
             slow.undo();
         });

@@ -50,7 +50,7 @@ class BlameTest {
                 c.workspace().file("n1.log"),
                 c.trail());
         var cluster = new Cluster(List.of(c.closeAtEnd(node)));
-        cluster.startAll();
+        node.start();
         return cluster;
     }
 

@@ -99,14 +99,14 @@ abstract class LinksContract {
         });
     }
 
-    @Test void healingUndoesAllAtOnce() {
+    @Test void aSecondReleaseDoesNothing() {
         passes(c -> {
             Links links = new Ring(c).links();
             var cut = links.impair(links.isolating(ids("1")), new Impairment.Refusal());
-            links.impair(links.isolating(ids("2")), new Impairment.Silence());
-            links.impair(links.all(), new Impairment.Delay(50, 10));
+            var silence = links.impair(links.isolating(ids("2")), new Impairment.Silence());
+            var delay = links.impair(links.all(), new Impairment.Delay(50, 10));
             assertThat(links.deviations(), is(empty()));
-            links.healAll();
+            List.of(cut, silence, delay).forEach(Links.Impaired::release);
             assertThat(links.deviations(), is(empty()));
             cut.release();
             assertThat(links.deviations(), is(empty()));
@@ -170,8 +170,7 @@ abstract class LinksContract {
             try (var api = new ProxyApi(server.host(), server.port())) {
                 api.populate(List.of(new ProxySpec("l1_2_ctl", "127.0.0.1:0", "127.0.0.1:1", false, Map.of())));
                 Links links = new Ring(c, server).links();
-                links.impair(links.all(), new Impairment.Refusal());
-                links.healAll();
+                links.impair(links.all(), new Impairment.Refusal()).release();
                 assertThat(links.deviations(), is(empty()));
                 links.close();
                 assertThat(api.proxies().keySet(), contains("l1_2_ctl"));

@@ -49,9 +49,9 @@ public final class Ring implements AutoCloseable {
     /** What a probe meets; one that gets no answer is given up soon. */
     public Outcome outcome(String link) { return links.probe(links.named(link), SILENCE).outcome(); }
 
-    public boolean answers(String link) { return links.probe(links.named(link)).outcome() == Outcome.ANSWERS; }
+    public boolean answers(String link) { return links.probe(links.named(link), Deviations.ANSWER_LIMIT).outcome() == Outcome.ANSWERS; }
 
-    public long tookMs(String link) { return links.probe(links.named(link)).tookNanos() / 1_000_000; }
+    public long tookMs(String link) { return links.probe(links.named(link), Deviations.ANSWER_LIMIT).tookNanos() / 1_000_000; }
 
     /** As in {@code Set.of}, for tests that name many. */
     public static Set<String> ids(String... ids) { return Set.of(ids); }

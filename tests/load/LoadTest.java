@@ -45,8 +45,8 @@ class LoadTest {
             assertThat(result.told(), result.all().right(), is(400L));
             assertThat("a hundred fell due while it stood still", result.all().percentileMs(99), is(greaterThan(800.0)));
             assertThat(result.all().percentileMs(85), is(greaterThan(200.0)));
-            Speed.bound("but a single one was sent then", result.all().servicePercentileMs(99), is(lessThan(400.0)));
-            assertThat(result.all().servicePercentileMs(100), is(greaterThan(990.0)));
+            Speed.bound("but a single one was sent then", result.all().service().getValueAtPercentile(99) / 1e6, is(lessThan(400.0)));
+            assertThat(result.all().service().getValueAtPercentile(100) / 1e6, is(greaterThan(990.0)));
         }
     }
 

@@ -31,7 +31,7 @@ class SearchTest {
     private Result search(BiConsumer<Case, List<ScheduleStep>> body) {
         return TestCase.run(
                 folder,
-                c -> new Search(c, schedule -> schedule)
+                c -> new Search(c, schedule -> schedule, c.options().limit(c.header()))
                         .run(
                                 "run",
                                 new Trial("run", BOTH),

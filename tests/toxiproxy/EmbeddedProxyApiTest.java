@@ -4,7 +4,7 @@ import org.junit.jupiter.api.AfterAll;
 
 /** The proxies of this JVM. */
 class EmbeddedProxyApiTest extends ProxyApiContract {
-    private static final EmbeddedToxiproxy SERVER = new EmbeddedToxiproxy(0);
+    private static final EmbeddedToxiproxy SERVER = new EmbeddedToxiproxy();
 
     @Override
     int port() {

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 
 /** toxiproxy-java commands the proxies of this JVM. */
 class ProxyEndpointTest {
-    private final EmbeddedToxiproxy proxies = new EmbeddedToxiproxy(0);
+    private final EmbeddedToxiproxy proxies = new EmbeddedToxiproxy();
     private final ProxyEndpoint endpoint = new ProxyEndpoint(proxies);
     private final ToxiproxyClient client = new ToxiproxyClient("127.0.0.1", endpoint.port());
     private Echo echo;
