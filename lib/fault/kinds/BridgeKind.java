@@ -6,7 +6,6 @@ import fault.kinds.FaultSyntax.Aim;
 import java.util.List;
 import kit.Case;
 import links.Link;
-import search.Dice;
 import search.ScheduleStep;
 
 /** Two nodes are cut off from each other, and both still reach all others. */
@@ -16,11 +15,6 @@ final class BridgeKind extends NetworkKind {
         super(FaultDescription.onLinks("cut-between", Aim.PAIR)
                 .labelled("partition", "cut")
                 .with(Trait.PARTITIONS));
-    }
-
-    @Override
-    public List<ScheduleStep> draw(Dice dice, Deployment deployment, List<Integer> targets) {
-        return List.of(ScheduleStep.of(name(), dice.oneOf(targets), dice.oneOf(deployment.ids())));
     }
 
     @Override

@@ -6,16 +6,16 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import kit.Case;
-import search.Dice;
 import search.ScheduleStep;
 
 /** The clock of a node jumps ahead, or back for a negative number. */
 final class ClockSkewKind extends FaultKind {
     private static final List<Integer> SECONDS = List.of(-3600, -60, -2, 2, 60, 3600);
+    private static final Parameter JUMP = new Parameter("SECONDS", it -> it != 0, _ -> false, dice -> dice.oneOf(SECONDS));
 
     /** It is on request, since many servers document that they need synchronized clocks. */
     ClockSkewKind() {
-        super(FaultDescription.onNode("clock-skew", "reset-clock", new Parameter("SECONDS", it -> it != 0, _ -> false))
+        super(FaultDescription.onNode("clock-skew", "reset-clock", JUMP)
                 .labelled("clock skew", "wrong clock")
                 .with(Trait.ON_REQUEST));
     }
@@ -24,11 +24,6 @@ final class ClockSkewKind extends FaultKind {
     public Optional<String> unavailable(Deployment deployment, ScheduleStep step) {
         if (deployment.node(step.number(0)).process().pid() > 0) return Optional.empty();
         return Optional.of("only a process on this machine can get another clock");
-    }
-
-    @Override
-    public List<ScheduleStep> draw(Dice dice, Deployment deployment, List<Integer> targets) {
-        return List.of(ScheduleStep.of(name(), dice.oneOf(targets), dice.oneOf(SECONDS)));
     }
 
     @Override

@@ -7,11 +7,9 @@ import fault.CrashPoint;
 import fault.CrashPointTries;
 import fault.Injected;
 import fault.kinds.FaultSyntax.Parameter;
-import java.util.List;
 import java.util.Optional;
 import kit.Case;
 import probe.NodeProbe;
-import search.Dice;
 import search.ScheduleStep;
 
 /** A node loses power at a {@link CrashPoint}, or in the middle of its next fsync. */
@@ -28,20 +26,13 @@ final class CrashPointKind extends DiskKind {
 
     private static FaultDescription describe(boolean torn) {
         if (torn)
-            return FaultDescription.untilRestart("torn-write", Parameter.positive("PERCENT"))
+            return FaultDescription.untilRestart("torn-write", Parameter.positive("PERCENT").drawnBetween(30, 99))
                     .labelled("power loss", "torn write");
-        return FaultDescription.untilRestart(
-                        "power-loss-at", Parameter.positiveOrName("POINT", word -> word.matches(NAMED_POINT)))
+        Parameter point = Parameter.positiveOrName("POINT", word -> word.matches(NAMED_POINT))
+                .drawnBy(dice -> dice.between(1, dice.between(1, MAX_POINT)));
+        return FaultDescription.untilRestart("power-loss-at", point)
                 .labelled("power loss", "crash point")
                 .with(Trait.CHOOSES_POINT);
-    }
-
-    @Override
-    public List<ScheduleStep> draw(Dice dice, Deployment deployment, List<Integer> targets) {
-        return List.of(ScheduleStep.of(
-                name(),
-                dice.oneOf(targets),
-                torn ? dice.between(30, 99) : dice.between(1, dice.between(1, MAX_POINT))));
     }
 
     @Override

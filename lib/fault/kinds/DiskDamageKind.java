@@ -5,14 +5,13 @@ import fault.BreakableNode;
 import fault.DiskDamage;
 import fault.Injected;
 import fault.kinds.FaultSyntax.Parameter;
-import java.util.List;
 import java.util.Optional;
 import kit.Case;
-import search.Dice;
 import search.ScheduleStep;
 
 /** A node is killed, and its files are damaged before its restart. */
 final class DiskDamageKind extends DiskKind {
+    private static final Parameter SEED = Parameter.positive("SEED").drawnBetween(1, 9999);
 
     private final DiskDamage.Type type;
 
@@ -25,8 +24,8 @@ final class DiskDamageKind extends DiskKind {
 
     private static FaultDescription describe(DiskDamage.Type type) {
         return switch (type) {
-            case FLIP_BIT -> FaultDescription.untilRestart("flip-bit", Parameter.positive("SEED"));
-            case TRUNCATE_FILE -> FaultDescription.untilRestart("truncate-file", Parameter.positive("SEED"));
+            case FLIP_BIT -> FaultDescription.untilRestart("flip-bit", SEED);
+            case TRUNCATE_FILE -> FaultDescription.untilRestart("truncate-file", SEED);
             case WIPE_DISK -> FaultDescription.untilRestart("wipe-disk");
         };
     }
@@ -35,12 +34,6 @@ final class DiskDamageKind extends DiskKind {
     public Optional<String> unavailable(Deployment deployment, ScheduleStep step) {
         if (deployment.ids().size() < 3) return Optional.of("it is for a minority of at least three nodes");
         return super.unavailable(deployment, step);
-    }
-
-    @Override
-    public List<ScheduleStep> draw(Dice dice, Deployment deployment, List<Integer> targets) {
-        if (type == DiskDamage.Type.WIPE_DISK) return super.draw(dice, deployment, targets);
-        return List.of(ScheduleStep.of(name(), dice.oneOf(targets), dice.between(1, 9999)));
     }
 
     @Override

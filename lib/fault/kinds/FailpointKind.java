@@ -11,7 +11,6 @@ import java.util.Optional;
 import kit.Case;
 import kit.Patience;
 import probe.NodeProbe;
-import search.Dice;
 import search.ScheduleStep;
 
 /** A thread is held at a function. Then its node is killed or loses power, or the thread continues. */
@@ -48,7 +47,7 @@ final class FailpointKind extends FaultKind {
     /** A result lists the failpoint under its own name, and its kill or power loss as an ordinary one. */
     private static FaultDescription describe(Effect effect) {
         Parameter[] parameters = {
-            Parameter.positiveOrName("FUNCTION", _ -> true), Parameter.positive("CALL"), Parameter.positive("MS")
+            Parameter.positiveOrName("FUNCTION", _ -> true).drawnBy(_ -> NodeProbe.ANY), Parameter.positive("CALL"), Parameter.positive("MS").drawnFrom(effect == Effect.DELAY ? DELAYS_MS : HOLDS_MS)
         };
         FaultDescription ofEffect = switch (effect) {
             case KILL -> FaultDescription.untilRestart("kill-at", parameters);
@@ -68,17 +67,6 @@ final class FailpointKind extends FaultKind {
                 .or(() -> has(Trait.NEEDS_LOSSY_DISK)
                         ? new PowerLossKind().unavailable(deployment, step)
                         : Optional.empty());
-    }
-
-    @Override
-    public List<ScheduleStep> draw(Dice dice, Deployment deployment, List<Integer> targets) {
-        return List.of(new ScheduleStep(
-                name(),
-                List.of(
-                        "" + dice.oneOf(targets),
-                        NodeProbe.ANY,
-                        "1",
-                        "" + dice.oneOf(has(Trait.DISABLES_NODE) ? HOLDS_MS : DELAYS_MS))));
     }
 
     @Override

@@ -1,6 +1,9 @@
 package fault.kinds;
 
 import deploy.Deployment;
+import fault.kinds.FaultSyntax.Aim;
+import fault.kinds.FaultSyntax.Parameter;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import kit.Case;
@@ -39,7 +42,11 @@ public abstract class FaultKind {
 
     /** Draws a step for one of the targets, or several steps that follow each other without a wait. */
     public List<ScheduleStep> draw(Dice dice, Deployment deployment, List<Integer> targets) {
-        return List.of(ScheduleStep.of(name(), dice.oneOf(targets)));
+        List<String> arguments = new ArrayList<>();
+        if (syntax().aim() != Aim.NONE) arguments.add("" + dice.oneOf(targets));
+        if (syntax().aim() == Aim.PAIR) arguments.add("" + dice.oneOf(deployment.ids()));
+        for (Parameter parameter : syntax().parameters()) arguments.add("" + parameter.draw().apply(dice));
+        return List.of(new ScheduleStep(name(), arguments));
     }
 
     /** Injects the fault and proves it. */

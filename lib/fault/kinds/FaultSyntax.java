@@ -2,11 +2,13 @@ package fault.kinds;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import search.Dice;
 import search.ScheduleStep;
 
 /** The form of a fault's step: its name, its nodes, and its parameters. */
@@ -38,14 +40,27 @@ public record FaultSyntax(String name, Aim aim, List<Parameter> parameters) {
         }
     }
 
-    /** An argument after the nodes, with the numbers and the names that it may be. */
-    public record Parameter(String usage, IntPredicate numbers, Predicate<String> names) {
+    /** An argument after the nodes, with the numbers and the names that it may be, and how a nemesis draws it. */
+    public record Parameter(String usage, IntPredicate numbers, Predicate<String> names, Function<Dice, ?> draw) {
+        /** It is drawn as 1, unless {@link #drawnBy} follows. */
         static Parameter positive(String usage) {
             return positiveOrName(usage, _ -> false);
         }
 
         static Parameter positiveOrName(String usage, Predicate<String> names) {
-            return new Parameter(usage, number -> number > 0, names);
+            return new Parameter(usage, number -> number > 0, names, _ -> 1);
+        }
+
+        Parameter drawnBy(Function<Dice, ?> other) {
+            return new Parameter(usage, numbers, names, other);
+        }
+
+        Parameter drawnFrom(List<Integer> values) {
+            return drawnBy(dice -> dice.oneOf(values));
+        }
+
+        Parameter drawnBetween(int least, int most) {
+            return drawnBy(dice -> dice.between(least, most));
         }
     }
 

@@ -4,9 +4,7 @@ import deploy.Deployment;
 import fault.kinds.FaultSyntax.Aim;
 import fault.kinds.FaultSyntax.Parameter;
 import java.time.Duration;
-import java.util.List;
 import kit.Case;
-import search.Dice;
 import search.ScheduleStep;
 
 /** All links of a node are slow, but well below the usual election time-outs. */
@@ -15,13 +13,8 @@ final class LatencyKind extends NetworkKind {
     private static final int MAX_MS = 200;
 
     LatencyKind() {
-        super(FaultDescription.onLinks("latency", Aim.NODE, Parameter.positive("MS"))
+        super(FaultDescription.onLinks("latency", Aim.NODE, Parameter.positive("MS").drawnBetween(MIN_MS, MAX_MS))
                 .labelled("slow network", "latency", "bandwidth"));
-    }
-
-    @Override
-    public List<ScheduleStep> draw(Dice dice, Deployment deployment, List<Integer> targets) {
-        return List.of(ScheduleStep.of(name(), dice.oneOf(targets), dice.between(MIN_MS, MAX_MS)));
     }
 
     @Override

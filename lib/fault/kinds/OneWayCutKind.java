@@ -6,7 +6,6 @@ import fault.kinds.FaultSyntax.Aim;
 import java.util.List;
 import kit.Case;
 import links.Link;
-import search.Dice;
 import search.ScheduleStep;
 
 /** Connections that one node opens to another are refused. */
@@ -21,11 +20,6 @@ final class OneWayCutKind extends NetworkKind {
     @Override
     List<Link> links(Network network, ScheduleStep step) {
         return network.linksFrom(step.number(0), step.number(1));
-    }
-
-    @Override
-    public List<ScheduleStep> draw(Dice dice, Deployment deployment, List<Integer> targets) {
-        return List.of(ScheduleStep.of(name(), dice.oneOf(targets), dice.oneOf(deployment.ids())));
     }
 
     @Override

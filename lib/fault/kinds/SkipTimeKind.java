@@ -11,7 +11,6 @@ import kit.Case;
 import kit.NoWitness;
 import kit.UsageError;
 import kit.simulated.SkippedTime;
-import search.Dice;
 import search.ScheduleStep;
 
 /** All machines, also that of the clients, are suspended while their clocks go on. */
@@ -20,7 +19,7 @@ final class SkipTimeKind extends SimulatedKind {
     private static final long MAX_MINUTES = Duration.ofDays(60).toMinutes();
 
     SkipTimeKind() {
-        super(FaultDescription.onCluster("sim.skip-time", "resume", Parameter.positive("MINUTES"))
+        super(FaultDescription.onCluster("sim.skip-time", "resume", Parameter.positive("MINUTES").drawnFrom(MINUTES))
                 .aimedFormOf("pause")
                 .labelled("pause", "time skip")
                 .with(Trait.MOMENTARY));
@@ -31,11 +30,6 @@ final class SkipTimeKind extends SimulatedKind {
         if (deployment.faultModel().redundancy().maxDown() < deployment.ids().size())
             return Optional.of("the fault model does not let all nodes pause");
         return super.unavailable(deployment, step);
-    }
-
-    @Override
-    public List<ScheduleStep> draw(Dice dice, Deployment deployment, List<Integer> targets) {
-        return List.of(ScheduleStep.of(name(), dice.oneOf(MINUTES)));
     }
 
     @Override

@@ -3,9 +3,7 @@ package fault.kinds;
 import deploy.Deployment;
 import fault.kinds.FaultSyntax.Parameter;
 import java.time.Duration;
-import java.util.List;
 import kit.Case;
-import search.Dice;
 import search.ScheduleStep;
 
 /** Each fsync of a node takes longer. */
@@ -14,13 +12,8 @@ final class SlowDiskKind extends DiskKind {
     private static final int MAX_MS = 300;
 
     SlowDiskKind() {
-        super(FaultDescription.onNode("slow-disk", "fast-disk", Parameter.positive("MS"))
+        super(FaultDescription.onNode("slow-disk", "fast-disk", Parameter.positive("MS").drawnBetween(MIN_MS, MAX_MS))
                 .with(Trait.SHARES_NODE));
-    }
-
-    @Override
-    public List<ScheduleStep> draw(Dice dice, Deployment deployment, List<Integer> targets) {
-        return List.of(ScheduleStep.of(name(), dice.oneOf(targets), dice.between(MIN_MS, MAX_MS)));
     }
 
     @Override

@@ -7,7 +7,6 @@ import fault.kinds.FaultSyntax.Aim;
 import fault.kinds.FaultSyntax.Parameter;
 import java.util.List;
 import kit.Case;
-import search.Dice;
 import search.ScheduleStep;
 
 /** The links of a node carry so little that messages queue up. They arrive late, when the links are healed. */
@@ -15,13 +14,8 @@ final class ThrottleKind extends NetworkKind {
     private static final List<Integer> RATES_KBPS = List.of(1, 5, 50);
 
     ThrottleKind() {
-        super(FaultDescription.onLinks("throttle", Aim.NODE, Parameter.positive("KBPS"))
+        super(FaultDescription.onLinks("throttle", Aim.NODE, Parameter.positive("KBPS").drawnFrom(RATES_KBPS))
                 .labelled("slow network", "bandwidth"));
-    }
-
-    @Override
-    public List<ScheduleStep> draw(Dice dice, Deployment deployment, List<Integer> targets) {
-        return List.of(ScheduleStep.of(name(), dice.oneOf(targets), dice.oneOf(RATES_KBPS)));
     }
 
     @Override
