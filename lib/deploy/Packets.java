@@ -1,16 +1,26 @@
 package deploy;
 
+import fault.Fault;
+import fault.Impact;
 import fault.Injected;
+import fault.InlineFault;
+import fault.Witness;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kit.Case;
 import kit.UsageError;
+import links.TrafficWatch;
+import links.netns.AppliedRule;
+import links.netns.Fabric;
 import links.netns.PacketAction;
 import links.netns.PacketRule;
 
@@ -145,7 +155,22 @@ public final class Packets {
                         selection.port,
                         action.get()))
                 .toList();
-        return deployment.network().begin(new PacketFault(name, toString(), rules));
+        return deployment.network().begin(faultOf(name, rules));
+    }
+
+    /** Witnesses: the router confirms the rules, and they count the packets that they affect. */
+    private Fault faultOf(String name, List<PacketRule> rules) {
+        List<AppliedRule> applied = new CopyOnWriteArrayList<>();
+        LongSupplier affected = () -> applied.stream().mapToLong(AppliedRule::affected).sum();
+        Impact impact = () -> Optional.of(TrafficWatch.NO_PACKETS).filter(_ -> affected.getAsLong() == 0);
+        return new InlineFault(name, toString(), impact, () -> {
+            Fabric fabric = Fabric.here();
+            applied.addAll(fabric.apply(rules));
+            return new Witness(fabric.routerName() + " diverts " + rules.size() + " directions", () -> {
+                fabric.release(applied);
+                return affected.getAsLong() + " packets were affected";
+            });
+        });
     }
 
     private static String names(List<Integer> ids) {

@@ -3,8 +3,8 @@ package exchange;
 import exchange.protocol.Dependency;
 import fault.BreakableNode;
 import fault.Fault;
-import fault.Impact;
 import fault.Injected;
+import fault.InlineFault;
 import fault.Witness;
 import java.io.IOException;
 import java.time.Duration;
@@ -123,40 +123,23 @@ public final class Exchanges {
     }
 
     Injected arm(Trap trap, String target) {
-        return new Fault() {
-            @Override
-            public String name() {
-                return Choices.word(trap.fault).replace('-', ' ');
-            }
+        String name = Choices.word(trap.fault).replace('-', ' ');
+        Fault fault = new InlineFault(name, target, () -> disarm(trap), () -> {
+            traps.add(trap);
+            return new Witness("the proxy waits for that exchange", () -> {
+                traps.remove(trap);
+                return trap.effect().orElse("it did not come");
+            });
+        });
+        return fault.in(c);
+    }
 
-            @Override
-            public String target() {
-                return target;
-            }
-
-            @Override
-            public Impact watch() {
-                return () -> {
-                    trap.disarm();
-                    return trap.effect().isPresent()
-                            ? Optional.empty()
-                            : Optional.of("no such exchange came; there were "
-                                    + recorded().stream()
-                                            .map(Exchange::label)
-                                            .distinct()
-                                            .toList());
-                };
-            }
-
-            @Override
-            public Witness inject() {
-                traps.add(trap);
-                return new Witness("the proxy waits for that exchange", () -> {
-                    traps.remove(trap);
-                    return trap.effect().orElse("it did not come");
-                });
-            }
-        }.in(c);
+    /** Returns the reason if the trap has not fired. */
+    private Optional<String> disarm(Trap trap) {
+        trap.disarm();
+        if (trap.effect().isPresent()) return Optional.empty();
+        List<String> labels = recorded().stream().map(Exchange::label).distinct().toList();
+        return Optional.of("no such exchange came; there were " + labels);
     }
 
     void startRun() {

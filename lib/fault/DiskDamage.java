@@ -19,18 +19,13 @@ import kit.Unchecked;
  *
  * @param seed chooses the file and the place in it
  */
-public record DiskDamage(LossyDisk disk, Type type, long seed) implements Fault {
+public record DiskDamage(LossyDisk disk, Type type, long seed) implements DiskFault {
     private static final int MAX_SCANNED_BYTES = 8 << 20;
 
     public enum Type {
         FLIP_BIT,
         TRUNCATE_FILE,
         WIPE_DISK
-    }
-
-    @Override
-    public String target() {
-        return disk.name();
     }
 
     @Override

@@ -8,12 +8,7 @@ import java.util.Optional;
  *
  * @param call "write" or "fsync"; the pages of a failed fsync stay readable but are never written, as on ext4 and XFS
  */
-public record DiskError(LossyDisk disk, String call) implements Fault {
-    @Override
-    public String target() {
-        return disk.name();
-    }
-
+public record DiskError(LossyDisk disk, String call) implements DiskFault {
     @Override
     public Impact watch() {
         long before = disk.failedCalls();

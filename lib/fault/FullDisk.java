@@ -4,13 +4,8 @@ import cluster.LossyDisk;
 import java.util.Optional;
 
 /** So many more bytes fit on the disk of a node. Witness: a file of our own that is a byte longer, before and after. */
-public record FullDisk(LossyDisk disk, int room) implements Fault {
+public record FullDisk(LossyDisk disk, int room) implements DiskFault {
     private static final String WRITTEN = "written";
-
-    @Override
-    public String target() {
-        return disk.name();
-    }
 
     @Override
     public Impact watch() {

@@ -18,11 +18,6 @@ import kit.NoWitness;
  * @param answers whether the node answers a request; asked after a start
  */
 public record PowerLoss(Node node, LossyDisk disk, BooleanSupplier answers) implements NodeEnd {
-    @Override
-    public String name() {
-        return "power loss";
-    }
-
     /** A server that never calls fsync here may keep only a log on this disk, and its data elsewhere. */
     @Override
     public Impact watch() {

@@ -3,14 +3,10 @@ package fault;
 import cluster.LossyDisk;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Each fsync on the disk of a node takes so much longer. Witnesses: how long one of our own took, before and after. */
-public record SlowDisk(LossyDisk disk, Duration longer) implements Fault {
-    @Override
-    public String target() {
-        return disk.name();
-    }
-
+public record SlowDisk(LossyDisk disk, Duration longer) implements DiskFault {
     @Override
     public Impact watch() {
         long before = disk.activity().fsyncs();
@@ -23,24 +19,14 @@ public record SlowDisk(LossyDisk disk, Duration longer) implements Fault {
     public Witness inject() {
         disk.slow(longer.toMillis());
         if (!disk.all().seeAllProcesses()) return onTracedDisk();
-        return new Witness(
-                "an fsync took "
-                        + Witness.of(
-                                "an fsync is slow",
-                                DiskFile.LIMIT,
-                                this::tookMs,
-                                ms -> Long.parseLong(ms) >= longer.toMillis())
-                        + " ms",
-                () -> {
-                    disk.slow(0);
-                    return "an fsync took "
-                            + Witness.of(
-                                    "an fsync is fast again",
-                                    DiskFile.LIMIT,
-                                    this::tookMs,
-                                    ms -> Long.parseLong(ms) < longer.toMillis())
-                            + " ms";
-                });
+        return new Witness(awaitFsync("an fsync is slow", ms -> ms >= longer.toMillis()), () -> {
+            disk.slow(0);
+            return awaitFsync("an fsync is fast again", ms -> ms < longer.toMillis());
+        });
+    }
+
+    private String awaitFsync(String what, Predicate<Long> proof) {
+        return "an fsync took " + Witness.of(what, DiskFile.LIMIT, this::tookMs, proof) + " ms";
     }
 
     /** Such a disk does not see our own fsync. Its witness is the number of the server's that it has delayed. */
@@ -52,9 +38,9 @@ public record SlowDisk(LossyDisk disk, Duration longer) implements Fault {
         });
     }
 
-    private String tookMs() {
+    private long tookMs() {
         long from = System.nanoTime();
         DiskFile.triedIn(disk.folder(), 0);
-        return String.valueOf(Duration.ofNanos(System.nanoTime() - from).toMillis());
+        return Duration.ofNanos(System.nanoTime() - from).toMillis();
     }
 }

@@ -4,12 +4,7 @@ import cluster.LossyDisk;
 import java.time.Duration;
 
 /** No fsync on the disk of a node returns. Witness: the number of fsyncs that the server began meanwhile. */
-public record StalledDisk(LossyDisk disk) implements Fault {
-    @Override
-    public String target() {
-        return disk.name();
-    }
-
+public record StalledDisk(LossyDisk disk) implements DiskFault {
     @Override
     public Impact watch() {
         return new SlowDisk(disk, Duration.ZERO).watch();

@@ -19,12 +19,7 @@ public record Witness(String effect, Supplier<String> undoing) {
      *
      * @param what for the message of {@link NoWitness} when the time is over, as in "pid 4711 is stopped"
      */
-    public static String of(String what, Duration limit, Supplier<String> measure, Predicate<String> proof) {
-        return measured(what, limit, measure, proof);
-    }
-
-    /** As {@link #of}, for a measurement of any type. */
-    static <T> T measured(String what, Duration limit, Supplier<T> measure, Predicate<T> proof) {
+    public static <T> T of(String what, Duration limit, Supplier<T> measure, Predicate<T> proof) {
         T seen = Patience.lastWhile(proof.negate(), limit, () -> {
             WaitObserver.poll(what);
             return measure.get();

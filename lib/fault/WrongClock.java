@@ -65,7 +65,7 @@ public record WrongClock(Node node, Duration ahead, double gain, BooleanSupplier
     /** Requests are what makes many a server ask for the time. */
     @SuppressWarnings("ReturnValueIgnored") // that the node was asked is enough
     private String read() {
-        return Witness.measured(
+        return Witness.of(
                         node.id() + " reads the clock that it was given",
                         LIMIT,
                         () -> node.clock().observe(answers::getAsBoolean),

@@ -3,6 +3,7 @@ package fault.kinds;
 import deploy.Deployment;
 import fault.Fault;
 import fault.Impact;
+import fault.InlineFault;
 import fault.Witness;
 import fault.kinds.FaultSyntax.Aim;
 import fault.kinds.FaultSyntax.Parameter;
@@ -11,6 +12,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import kit.Case;
 import kit.simulated.SimulatedNetwork;
@@ -92,41 +94,16 @@ final class ConnectionKind extends SimulatedKind {
         var aimed = step.arguments().get(PACKET).equals(ALL) ? onAll : onAll.onConnectionOf(step.number(PACKET));
         Supplier<SimulatedNetwork.Rule> rule = () ->
                 SimulatedNetwork.apply(machine(deployment, step.number(0)), machine(deployment, step.number(1)), aimed);
-        return FaultHandle.of(new RuleFault(step, rule).in(c));
+        return FaultHandle.of(faultOf(step, rule).in(c));
     }
 
     /** Its witness is the simulator's count of packets. */
-    private final class RuleFault implements Fault {
-        private final ScheduleStep step;
-        private final Supplier<SimulatedNetwork.Rule> rule;
-        private Optional<SimulatedNetwork.Rule> applied = Optional.empty();
-
-        RuleFault(ScheduleStep step, Supplier<SimulatedNetwork.Rule> rule) {
-            this.step = step;
-            this.rule = rule;
-        }
-
-        @Override
-        public String name() {
-            return effect.faultName();
-        }
-
-        @Override
-        public String target() {
-            return step.number(0) + " to " + step.number(1);
-        }
-
-        @Override
-        public Impact watch() {
-            return () -> applied.filter(it -> it.affected() == 0).map(_ -> "its packet was not sent");
-        }
-
-        @Override
-        public Witness inject() {
-            applied = Optional.of(rule.get());
-            return new Witness(
-                    "the simulator awaits its packet",
-                    () -> applied.orElseThrow().release() + " packets were affected");
-        }
+    private Fault faultOf(ScheduleStep step, Supplier<SimulatedNetwork.Rule> rule) {
+        var applied = new AtomicReference<SimulatedNetwork.Rule>();
+        Impact impact = () -> Optional.ofNullable(applied.get()).filter(it -> it.affected() == 0).map(_ -> "its packet was not sent");
+        return new InlineFault(effect.faultName(), step.number(0) + " to " + step.number(1), impact, () -> {
+            applied.set(rule.get());
+            return new Witness("the simulator awaits its packet", () -> applied.get().release() + " packets were affected");
+        });
     }
 }

@@ -3,6 +3,7 @@ package fault.kinds;
 import fault.BreakableNode;
 import fault.Injected;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** A fault that was applied. It knows whether it hit the server, and undoes it. */
 public interface FaultHandle {
@@ -37,6 +38,10 @@ public interface FaultHandle {
     }
 
     static FaultHandle of(Injected fault, Runnable recovery) {
+        return of(fault::miss, recovery);
+    }
+
+    private static FaultHandle of(Supplier<Optional<String>> miss, Runnable recovery) {
         return new FaultHandle() {
             @Override
             public void undo() {
@@ -45,25 +50,14 @@ public interface FaultHandle {
 
             @Override
             public Optional<String> miss() {
-                return fault.miss();
+                return miss.get();
             }
         };
     }
 
     /** For a node whose process has just been ended. */
     static FaultHandle restarting(BreakableNode node) {
-        return new FaultHandle() {
-            private final Optional<String> miss = node.missOfLastEnd();
-
-            @Override
-            public void undo() {
-                node.launch();
-            }
-
-            @Override
-            public Optional<String> miss() {
-                return miss;
-            }
-        };
+        Optional<String> miss = node.missOfLastEnd();
+        return of(() -> miss, node::launch);
     }
 }
