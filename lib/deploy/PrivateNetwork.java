@@ -15,6 +15,7 @@ import kit.NetworkChoice;
 import kit.NoWitness;
 import kit.SetupError;
 import kit.os.Sockets;
+import kit.simulated.Simulator;
 import links.Link;
 import links.Links;
 import links.Question;
@@ -57,7 +58,7 @@ final class PrivateNetwork implements AutoCloseable {
 
     /** Whether this case may have hosts without starting again. */
     static boolean isAtHand(Case c) {
-        return Fabric.here().isAlwaysPresent() && c.options().network() != NetworkChoice.PROXIES;
+        return Simulator.isInside() && c.options().network() != NetworkChoice.PROXIES;
     }
 
     /** Creates the hosts that these nodes do not have yet. */

@@ -2,15 +2,12 @@ package deploy.guard;
 
 import java.nio.file.Path;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import kit.TextFile;
 import kit.Unchecked;
 import kit.os.OperatingSystem;
 
 /** This JVM's mount table. */
 final class Mounts {
-    private static final Pattern OCTAL_ESCAPE = Pattern.compile("\\\\([0-7]{3})");
     private static final int POINT_FIELD = 4;
 
     record Mount(String id, Path point) {}
@@ -22,7 +19,7 @@ final class Mounts {
             Path process = OperatingSystem.here().folder(ProcessHandle.current().pid());
             return TextFile.lines(process.resolve("mountinfo")).stream()
                     .map(line -> line.split(" ", -1))
-                    .map(fields -> new Mount(fields[0], Path.of(unescape(fields[POINT_FIELD]))))
+                    .map(fields -> new Mount(fields[0], Path.of(fields[POINT_FIELD].translateEscapes())))
                     .toList();
         });
     }
@@ -32,11 +29,5 @@ final class Mounts {
         return all().stream()
                 .filter(mount -> mount.point.startsWith(folder) && !mount.point.equals(folder))
                 .toList();
-    }
-
-    private static String unescape(String field) {
-        return OCTAL_ESCAPE
-                .matcher(field)
-                .replaceAll(code -> Matcher.quoteReplacement(Character.toString(Integer.parseInt(code.group(1), 8))));
     }
 }

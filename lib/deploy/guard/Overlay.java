@@ -92,13 +92,11 @@ final class Overlay implements AutoCloseable {
     /** Whether a program can enter it, and finds the disk that is mounted on this folder now. */
     boolean serves(Path dataFolder) {
         Path real = Unchecked.orElse(dataFolder, dataFolder::toRealPath);
-        return holder.isAlive()
-                && Mounts.all().stream()
-                        .filter(mount -> mount.point().equals(real))
-                        .toList()
-                        .equals(inherited.stream()
-                                .filter(mount -> mount.point().equals(real))
-                                .toList());
+        return holder.isAlive() && mountedOn(real, Mounts.all()).equals(mountedOn(real, inherited));
+    }
+
+    private static List<Mounts.Mount> mountedOn(Path folder, List<Mounts.Mount> mounts) {
+        return mounts.stream().filter(mount -> mount.point().equals(folder)).toList();
     }
 
     /** The words before a command that runs inside. Only {@code unshare} changes the directory after entering. */

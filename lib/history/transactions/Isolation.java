@@ -9,7 +9,6 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Predicate;
 import kit.Evidence;
 
 /**
@@ -60,13 +59,12 @@ public final class Isolation {
     }
 
     private static Evidence evidence(List<Transaction> history) {
-        Predicate<Access> writes = access -> access instanceof Access.Write || access instanceof Access.Append;
         var committed =
                 history.stream().filter(t -> t.ending() == Ending.COMMITTED).toList();
         long writers = committed.stream()
-                .filter(t -> t.accesses().stream().anyMatch(writes))
+                .filter(t -> t.accesses().stream().anyMatch(Access::writes))
                 .count();
-        var readers = committed.stream().filter(t -> !t.accesses().stream().allMatch(writes));
+        var readers = committed.stream().filter(t -> !t.accesses().stream().allMatch(Access::writes));
         return new Evidence(history.size(), writers, readers.mapToLong(Transaction::beganNanos));
     }
 

@@ -17,9 +17,6 @@ public interface Fabric {
     /** Whether the case was started again in order to run on the private network. */
     boolean isEntered();
 
-    /** Whether hosts can be created without such a start. */
-    boolean isAlwaysPresent();
-
     /** The words before a command by which another terminal reaches the hosts. */
     Optional<String> commandToJoin();
 

@@ -21,11 +21,6 @@ final class NamespaceFabric implements Fabric {
     }
 
     @Override
-    public boolean isAlwaysPresent() {
-        return false;
-    }
-
-    @Override
     public Optional<String> commandToJoin() {
         return Optional.of(Namespaces.commandToJoin());
     }

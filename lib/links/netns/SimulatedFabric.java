@@ -27,11 +27,6 @@ public final class SimulatedFabric implements Fabric {
     }
 
     @Override
-    public boolean isAlwaysPresent() {
-        return true;
-    }
-
-    @Override
     public Optional<String> commandToJoin() {
         return Optional.empty();
     }
