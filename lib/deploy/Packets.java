@@ -161,7 +161,8 @@ public final class Packets {
     /** Witnesses: the router confirms the rules, and they count the packets that they affect. */
     private Fault faultOf(String name, List<PacketRule> rules) {
         List<AppliedRule> applied = new CopyOnWriteArrayList<>();
-        LongSupplier affected = () -> applied.stream().mapToLong(AppliedRule::affected).sum();
+        LongSupplier affected =
+                () -> applied.stream().mapToLong(AppliedRule::affected).sum();
         Impact impact = () -> Optional.of(TrafficWatch.NO_PACKETS).filter(_ -> affected.getAsLong() == 0);
         return new InlineFault(name, toString(), impact, () -> {
             Fabric fabric = Fabric.here();

@@ -138,7 +138,8 @@ public final class Exchanges {
     private Optional<String> disarm(Trap trap) {
         trap.disarm();
         if (trap.effect().isPresent()) return Optional.empty();
-        List<String> labels = recorded().stream().map(Exchange::label).distinct().toList();
+        List<String> labels =
+                recorded().stream().map(Exchange::label).distinct().toList();
         return Optional.of("no such exchange came; there were " + labels);
     }
 

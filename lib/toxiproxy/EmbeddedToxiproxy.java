@@ -19,6 +19,7 @@ public final class EmbeddedToxiproxy implements ProxyCommands, AutoCloseable {
 
     /** By which {@link ProxyApi} finds it in this JVM. */
     private final int port = PORTS.getAndIncrement();
+
     private final Map<String, Proxy> proxies = new TreeMap<>();
 
     private record Toxic(ToxicSpec spec, ToxicDirection stream, Effects effects) {}

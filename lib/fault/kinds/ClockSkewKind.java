@@ -11,7 +11,8 @@ import search.ScheduleStep;
 /** The clock of a node jumps ahead, or back for a negative number. */
 final class ClockSkewKind extends FaultKind {
     private static final List<Integer> SECONDS = List.of(-3600, -60, -2, 2, 60, 3600);
-    private static final Parameter JUMP = new Parameter("SECONDS", it -> it != 0, _ -> false, dice -> dice.oneOf(SECONDS));
+    private static final Parameter JUMP =
+            new Parameter("SECONDS", it -> it != 0, _ -> false, dice -> dice.oneOf(SECONDS));
 
     /** It is on request, since many servers document that they need synchronized clocks. */
     ClockSkewKind() {

@@ -100,10 +100,13 @@ final class ConnectionKind extends SimulatedKind {
     /** Its witness is the simulator's count of packets. */
     private Fault faultOf(ScheduleStep step, Supplier<SimulatedNetwork.Rule> rule) {
         var applied = new AtomicReference<SimulatedNetwork.Rule>();
-        Impact impact = () -> Optional.ofNullable(applied.get()).filter(it -> it.affected() == 0).map(_ -> "its packet was not sent");
+        Impact impact = () -> Optional.ofNullable(applied.get())
+                .filter(it -> it.affected() == 0)
+                .map(_ -> "its packet was not sent");
         return new InlineFault(effect.faultName(), step.number(0) + " to " + step.number(1), impact, () -> {
             applied.set(rule.get());
-            return new Witness("the simulator awaits its packet", () -> applied.get().release() + " packets were affected");
+            return new Witness(
+                    "the simulator awaits its packet", () -> applied.get().release() + " packets were affected");
         });
     }
 }

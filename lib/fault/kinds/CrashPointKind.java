@@ -26,7 +26,8 @@ final class CrashPointKind extends DiskKind {
 
     private static FaultDescription describe(boolean torn) {
         if (torn)
-            return FaultDescription.untilRestart("torn-write", Parameter.positive("PERCENT").drawnBetween(30, 99))
+            return FaultDescription.untilRestart(
+                            "torn-write", Parameter.positive("PERCENT").drawnBetween(30, 99))
                     .labelled("power loss", "torn write");
         Parameter point = Parameter.positiveOrName("POINT", word -> word.matches(NAMED_POINT))
                 .drawnBy(dice -> dice.between(1, dice.between(1, MAX_POINT)));

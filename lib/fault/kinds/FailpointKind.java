@@ -47,7 +47,9 @@ final class FailpointKind extends FaultKind {
     /** A result lists the failpoint under its own name, and its kill or power loss as an ordinary one. */
     private static FaultDescription describe(Effect effect) {
         Parameter[] parameters = {
-            Parameter.positiveOrName("FUNCTION", _ -> true).drawnBy(_ -> NodeProbe.ANY), Parameter.positive("CALL"), Parameter.positive("MS").drawnFrom(effect == Effect.DELAY ? DELAYS_MS : HOLDS_MS)
+            Parameter.positiveOrName("FUNCTION", _ -> true).drawnBy(_ -> NodeProbe.ANY),
+            Parameter.positive("CALL"),
+            Parameter.positive("MS").drawnFrom(effect == Effect.DELAY ? DELAYS_MS : HOLDS_MS)
         };
         FaultDescription ofEffect = switch (effect) {
             case KILL -> FaultDescription.untilRestart("kill-at", parameters);

@@ -45,7 +45,8 @@ public abstract class FaultKind {
         List<String> arguments = new ArrayList<>();
         if (syntax().aim() != Aim.NONE) arguments.add("" + dice.oneOf(targets));
         if (syntax().aim() == Aim.PAIR) arguments.add("" + dice.oneOf(deployment.ids()));
-        for (Parameter parameter : syntax().parameters()) arguments.add("" + parameter.draw().apply(dice));
+        for (Parameter parameter : syntax().parameters())
+            arguments.add("" + parameter.draw().apply(dice));
         return List.of(new ScheduleStep(name(), arguments));
     }
 

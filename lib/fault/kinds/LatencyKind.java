@@ -13,7 +13,8 @@ final class LatencyKind extends NetworkKind {
     private static final int MAX_MS = 200;
 
     LatencyKind() {
-        super(FaultDescription.onLinks("latency", Aim.NODE, Parameter.positive("MS").drawnBetween(MIN_MS, MAX_MS))
+        super(FaultDescription.onLinks(
+                        "latency", Aim.NODE, Parameter.positive("MS").drawnBetween(MIN_MS, MAX_MS))
                 .labelled("slow network", "latency", "bandwidth"));
     }
 

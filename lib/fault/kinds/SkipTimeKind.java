@@ -19,7 +19,8 @@ final class SkipTimeKind extends SimulatedKind {
     private static final long MAX_MINUTES = Duration.ofDays(60).toMinutes();
 
     SkipTimeKind() {
-        super(FaultDescription.onCluster("sim.skip-time", "resume", Parameter.positive("MINUTES").drawnFrom(MINUTES))
+        super(FaultDescription.onCluster(
+                        "sim.skip-time", "resume", Parameter.positive("MINUTES").drawnFrom(MINUTES))
                 .aimedFormOf("pause")
                 .labelled("pause", "time skip")
                 .with(Trait.MOMENTARY));

@@ -12,7 +12,8 @@ final class SlowDiskKind extends DiskKind {
     private static final int MAX_MS = 300;
 
     SlowDiskKind() {
-        super(FaultDescription.onNode("slow-disk", "fast-disk", Parameter.positive("MS").drawnBetween(MIN_MS, MAX_MS))
+        super(FaultDescription.onNode(
+                        "slow-disk", "fast-disk", Parameter.positive("MS").drawnBetween(MIN_MS, MAX_MS))
                 .with(Trait.SHARES_NODE));
     }
 

@@ -12,7 +12,10 @@ final class StarveKind extends ThreadKind {
     private static final List<Integer> MICROS = List.of(100, 3_000, 30_000, 300_000, 1_000_000, 3_000_000);
 
     StarveKind() {
-        super("sim.starve", Parameter.positive("CALL").drawnBetween(1, LATEST_CALL), Parameter.positive("MICROS").drawnFrom(MICROS));
+        super(
+                "sim.starve",
+                Parameter.positive("CALL").drawnBetween(1, LATEST_CALL),
+                Parameter.positive("MICROS").drawnFrom(MICROS));
     }
 
     @Override

@@ -14,7 +14,8 @@ final class ThrottleKind extends NetworkKind {
     private static final List<Integer> RATES_KBPS = List.of(1, 5, 50);
 
     ThrottleKind() {
-        super(FaultDescription.onLinks("throttle", Aim.NODE, Parameter.positive("KBPS").drawnFrom(RATES_KBPS))
+        super(FaultDescription.onLinks(
+                        "throttle", Aim.NODE, Parameter.positive("KBPS").drawnFrom(RATES_KBPS))
                 .labelled("slow network", "bandwidth"));
     }
 
