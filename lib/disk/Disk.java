@@ -5,7 +5,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.TreeSet;
 import java.util.function.LongFunction;
 import java.util.random.RandomGenerator;
@@ -147,11 +146,6 @@ public final class Disk {
      */
     public Crash restore(Crash crash, Collection<Loss> losses) {
         return losses.isEmpty() ? crash : new Restoration(this, crash).restore(losses);
-    }
-
-    /** A phrase for each path that a crash changes, such as "log has 0 bytes in place of 12". */
-    public SortedMap<String, String> describe(Crash crash) {
-        return Damage.describe(visible(), after(crash).visible());
     }
 
     /** The sorted paths whose creation, removal, mode or content is not durable. */

@@ -53,12 +53,10 @@ public final class NodeProbe {
         usesAgent = wanted;
     }
 
-    /** Starts the node's process. A breakpoint that is set holds from its first instruction on. */
-    public Process start(ProcessBuilder builder) throws IOException {
-        return start(builder, List.of());
-    }
-
-    /** As {@link #start(ProcessBuilder)}, with further listeners on the same tracer. */
+    /**
+     * Starts the node's process, with further listeners on the same tracer. A breakpoint that is set holds from its
+     * first instruction on.
+     */
     public synchronized Process start(ProcessBuilder builder, List<TraceListener> others) throws IOException {
         agents.endSessions();
         if (usesAgent) agents.addTo(builder);

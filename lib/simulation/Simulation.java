@@ -26,14 +26,12 @@ public final class Simulation {
 
     private final SandboxSpec spec;
     private final Optional<Sandbox> givenSandbox;
-    private final List<Consumer<Kernel>> settings = new ArrayList<>();
     private final List<Consumer<Kernel>> extensions = new ArrayList<>();
     private final List<Consumer<Kernel>> resumeActions = new ArrayList<>();
     private Optional<Checkpoint> origin = Optional.empty();
     private String reply = "";
     private long seed;
     private OutputStream output = OutputStream.nullOutputStream();
-    private Optional<OutputStream> errors = Optional.empty();
     private Optional<Path> callLog = Optional.empty();
     private Duration spinLimit = DEFAULT_SPIN_LIMIT;
     private volatile boolean isCancelled;
@@ -62,15 +60,9 @@ public final class Simulation {
         return this;
     }
 
-    /** The stream gets the standard output during the run, on the simulator's thread. It is not closed. */
+    /** The stream gets the standard output and error during the run, on the simulator's thread. It is not closed. */
     public Simulation output(OutputStream stream) {
         output = stream;
-        return this;
-    }
-
-    /** By default, the standard error is part of the output. */
-    public Simulation errors(OutputStream stream) {
-        errors = Optional.of(stream);
         return this;
     }
 
@@ -83,12 +75,6 @@ public final class Simulation {
     /** The CPU time that a thread may use between two emulated calls. */
     public Simulation spinLimit(Duration limit) {
         spinLimit = limit;
-        return this;
-    }
-
-    /** Gives the families of calls a setting, which they get by {@link Kernel#find}. */
-    public <T> Simulation with(Class<T> type, T setting) {
-        settings.add(kernel -> kernel.provide(type, setting));
         return this;
     }
 
@@ -174,11 +160,10 @@ public final class Simulation {
 
     private Outcome runIn(Sandbox box, Consumer<Kernel> checkpointService) {
         Kernel kernel = origin.map(it -> it.newKernel(seed)).orElseGet(() -> new Kernel(seed));
-        var command = new Command(box.command(), box.environment(), box.directory(), output, errors.orElse(output));
+        var command = new Command(box.command(), box.environment(), box.directory(), output);
         try (var run = new KernelRun(kernel, command, spinLimit)) {
             callLog.ifPresent(run::logCallsTo);
             kernel.provide(Sandbox.class, box);
-            settings.forEach(it -> it.accept(kernel));
             Families.install(kernel);
             extensions.forEach(it -> it.accept(kernel));
             checkpointService.accept(kernel);

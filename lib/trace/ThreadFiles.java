@@ -86,9 +86,9 @@ public final class ThreadFiles {
         return locate(root, directory, path, followsLastLink);
     }
 
-    /** As {@link #locate}, for RESOLVE_IN_ROOT: absolute paths begin at the directory. */
-    public Location locateBelow(int directory, String path, boolean followsLastLink) {
-        return locate(pathOf(directory), directory, path, followsLastLink);
+    /** As {@link #locate}, for RESOLVE_IN_ROOT: absolute paths begin at the directory. It follows the last link. */
+    public Location locateBelow(int directory, String path) {
+        return locate(pathOf(directory), directory, path, true);
     }
 
     private Location locate(String top, int directory, String path, boolean followsLastLink) {

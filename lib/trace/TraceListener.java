@@ -37,10 +37,6 @@ public interface TraceListener {
     /** Its process has ended, has loaded another program, or runs on untraced. */
     default void programEnded(Program program) {}
 
-    default void threadStarted(Tracee thread) {}
-
-    default void threadEnded(Tracee thread) {}
-
     /** The thread has run a breakpoint instruction. Returns whether this listener had put it there. */
     default boolean trapped(Tracee thread) throws IOException {
         return false;

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** The threads and processes of a tracer. It tells the listeners when they come and go. */
+/** The threads and processes of a tracer. It tells the listeners when processes come and go. */
 final class Tracees {
     private static final int KILL = 62;
 
@@ -42,7 +42,7 @@ final class Tracees {
 
     /** The process stays listed throughout, since other threads may inspect or signal it at any time. */
     Tracee replaceAfterExec(int process) {
-        reportEnd(threads.get(process), programs.get(process), false);
+        reportEnd(programs.get(process), false);
         var program = new Program(process, Optional.empty());
         programs.put(process, program);
         return add(process, program);
@@ -52,18 +52,17 @@ final class Tracees {
         var thread = new Tracee(id, program, ptrace);
         threads.put(id, thread);
         if (areKilled) Libc.syscall(KILL, program.pid(), Ptrace.SIGKILL);
-        listeners.forEach(it -> it.threadStarted(thread));
         return thread;
     }
 
     /** Linux reports the end of a process's first thread after that of all others. */
     void remove(int id, boolean failed) {
-        reportEnd(threads.remove(id), programs.remove(id), failed);
+        threads.remove(id);
+        reportEnd(programs.remove(id), failed);
     }
 
-    /** The thread and the program may each be null. */
-    private void reportEnd(Tracee thread, Program program, boolean failed) {
-        if (thread != null) listeners.forEach(it -> it.threadEnded(thread));
+    /** The program may be null. */
+    private void reportEnd(Program program, boolean failed) {
         if (program == null) return;
         program.close(failed);
         listeners.forEach(it -> it.programEnded(program));

@@ -160,7 +160,8 @@ class DiskModelTest {
         assertThat(disk.crashes(CrashKind.WRITE_BACK, new Random(1), 10), empty());
         disk = Steps.apply(disk.apply(new FileOp.Link("t", 1)), "fsync /").after(Crash.KILL);
         assertThat(disk.unsyncedPaths(), contains("t"));
-        assertThat(disk.describe(Crash.POWER_LOSS).values(), contains("t has 0 bytes in place of 1"));
+        Image left = disk.after(Crash.POWER_LOSS).visible();
+        assertThat(Damage.describe(disk.visible(), left).values(), contains("t has 0 bytes in place of 1"));
         assertThat(disk.crashes(CrashKind.WRITE_BACK, new Random(1), 10), hasSize(1));
     }
 

@@ -12,6 +12,7 @@ import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.FutureTask;
 import kit.Case;
 import kit.ChildProcess;
@@ -84,7 +85,7 @@ class TracerTest {
                 .waitFor();
         var start = new FutureTask<>(() -> {
             dropPtraceCapability();
-            return probe.start(builder);
+            return probe.start(builder, List.of());
         });
         Thread.ofPlatform().start(start);
         Process process = start.get();

@@ -5,8 +5,6 @@ import static org.hamcrest.Matchers.*;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import static simulation.Programs.simulate;
 
-import java.io.ByteArrayOutputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -75,13 +73,11 @@ class SimulationTest {
 
     @Test
     void theOutcomeHasTheExitCodeAndTheVirtualTime() {
-        var errors = new ByteArrayOutputStream();
         String script = "sleep 7200 & sleep 3600; printf %0200000d 0; echo bad >/dev/stderr; kill $$";
-        Programs.Run run = simulate(shell(script).errors(errors));
+        Programs.Run run = simulate(shell(script));
         assertThat(run.outcome().reason(), run.outcome().exitCode(), is(143));
         assertThat(run.outcome().virtualTime().toMinutes(), is(60L));
-        assertThat(run.output().length(), is(200_000));
-        assertThat(errors.toString(StandardCharsets.UTF_8), is("bad\n"));
+        assertThat(run.output(), is("0".repeat(200_000) + "bad\n"));
     }
 
     @Test

@@ -50,7 +50,7 @@ record OpenCalls(Session session, FileCall call) {
         String path = call.target().pathIn(call.syscall());
         boolean inRoot = call.type() == FileSyscall.OPENAT2 && (how(call, HOW_RESOLVE) & RESOLVE_IN_ROOT) != 0;
         return inRoot
-                ? call.files().locateBelow(call.descriptor(), path, true)
+                ? call.files().locateBelow(call.descriptor(), path)
                 : call.files().locate(call.descriptor(), path, true);
     }
 

@@ -45,11 +45,6 @@ public final class Checkpoint implements AutoCloseable {
         return time;
     }
 
-    /** The hash of the trace up to this moment. */
-    public String hash() {
-        return hash;
-    }
-
     /** Names the state that cannot be restored. Each run then repeats the warm-up. */
     public Optional<String> obstacle() {
         return obstacle;

@@ -27,9 +27,6 @@ final class IndirectEvents implements SwitchListener {
     }
 
     @Override
-    public void resuming(SimThread thread) {}
-
-    @Override
     public void stopped(SimThread thread) {
         if (usesInotify || ++stops % STOPS_BETWEEN_CHECKS == 0) files.deliverEdges();
     }

@@ -1,6 +1,5 @@
 package simulation.kernel;
 
-import java.io.IOException;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -70,13 +69,6 @@ public final class CallLog {
             lastCall = event;
             calls++;
         }
-    }
-
-    /** Prints a line for each event. */
-    public static void print(Path file, Appendable out) throws IOException {
-        var log = new CallLog(file);
-        for (Optional<Event> event = log.next(); event.isPresent(); event = log.next())
-            out.append(log.describe(event.get())).append('\n');
     }
 
     private Optional<Event> next() {

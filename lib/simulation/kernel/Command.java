@@ -5,6 +5,5 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
-/** The program that a simulation runs. Its input is empty. If both streams are the same, their order is kept. */
-public record Command(
-        List<String> line, Map<String, String> environment, Path directory, OutputStream output, OutputStream errors) {}
+/** The program that a simulation runs. Its input is empty. The output includes its errors, in their order. */
+public record Command(List<String> line, Map<String, String> environment, Path directory, OutputStream output) {}

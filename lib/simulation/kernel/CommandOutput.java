@@ -3,11 +3,9 @@ package simulation.kernel;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
-import java.util.List;
 import kit.Unchecked;
 
-/** Empties the pipes of the command's output and hashes their data, at moments that depend only on the run. */
+/** Empties the pipe of the command's output and hashes its data, at moments that depend only on the run. */
 final class CommandOutput {
     private static final int PIPE_BYTES = 1 << 16;
     private static final int O_NONBLOCK = 0x800;
@@ -17,24 +15,24 @@ final class CommandOutput {
     private static final long MAX_NANOS = 50_000_000;
 
     private final Kernel kernel;
-    private final List<Pipe> pipes = new ArrayList<>();
     private final ByteBuffer buffer = Native.buffer(PIPE_BYTES);
     private final long address = Native.address(buffer);
+    private int pipe = -1;
+    private OutputStream target;
     private boolean expectsData;
     private int calls;
     private long drainedAt;
-
-    private record Pipe(int descriptor, OutputStream target) {}
 
     CommandOutput(Kernel kernel) {
         this.kernel = kernel;
     }
 
-    /** Takes over the simulator's descriptor of a pipe's reading end. */
-    void add(int descriptor, OutputStream target) {
+    /** Takes over the simulator's descriptor of the pipe's reading end. */
+    void connect(int descriptor, OutputStream stream) {
         kernel.onClose(() -> Native.call(Sys.CLOSE, descriptor));
         Native.call(Sys.FCNTL, descriptor, F_SETFL, O_NONBLOCK);
-        pipes.add(new Pipe(descriptor, target));
+        pipe = descriptor;
+        target = stream;
     }
 
     void noteCall(Call call) {
@@ -51,18 +49,18 @@ final class CommandOutput {
         expectsData = false;
         calls = 0;
         drainedAt = kernel.now();
-        for (Pipe pipe : pipes) Unchecked.run(() -> drain(pipe));
+        if (pipe >= 0) Unchecked.run(this::copyToTarget);
     }
 
-    private void drain(Pipe pipe) throws IOException {
+    private void copyToTarget() throws IOException {
         while (true) {
-            int count = (int) Native.call(Sys.READ, pipe.descriptor(), address, PIPE_BYTES);
+            int count = (int) Native.call(Sys.READ, pipe, address, PIPE_BYTES);
             if (count <= 0) return;
             byte[] data = new byte[count];
             buffer.get(0, data);
             kernel.trace().note("output", data, 0, count);
-            pipe.target().write(data);
-            pipe.target().flush();
+            target.write(data);
+            target.flush();
             expectsData = true; // the writer may have been blocked
         }
     }

@@ -1,7 +1,6 @@
 package simulation.kernel;
 
 import java.io.IOException;
-import java.io.OutputStream;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -72,20 +71,19 @@ final class Init {
 
     private void openStreams() {
         move(require(Sys.OPEN, driven.push("/dev/null")), STDIN);
-        openPipe(STDOUT, command.output());
-        if (command.errors().equals(command.output())) require(Sys.DUP2, STDOUT, STDERR);
-        else openPipe(STDERR, command.errors());
+        openOutput();
+        require(Sys.DUP2, STDOUT, STDERR);
     }
 
-    private void openPipe(int descriptor, OutputStream target) {
+    private void openOutput() {
         long ends = init.push(new byte[2 * Integer.BYTES]);
         require(Sys.PIPE, ends);
         int readingEnd = init.memory().readInt(ends);
         int borrowed = init.process().borrow(readingEnd);
         if (borrowed < 0) throw unavailable(Sys.PIDFD_GETFD, borrowed);
-        kernel.scheduler.output.add(borrowed, target);
+        kernel.scheduler.output.connect(borrowed, command.output());
         require(Sys.CLOSE, readingEnd);
-        move(init.memory().readInt(ends + Integer.BYTES), descriptor);
+        move(init.memory().readInt(ends + Integer.BYTES), STDOUT);
     }
 
     private void move(long from, int to) {

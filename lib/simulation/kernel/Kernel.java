@@ -185,7 +185,7 @@ public final class Kernel {
 
     /** Creates the node if it is new. */
     public SimNode node(String name) {
-        return nodes.computeIfAbsent(name, _ -> new SimNode(this, name, nodes.size()));
+        return nodes.computeIfAbsent(name, _ -> new SimNode(this, name));
     }
 
     public List<SimNode> nodes() {

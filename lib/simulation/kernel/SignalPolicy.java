@@ -9,7 +9,4 @@ public interface SignalPolicy {
 
     /** The thread is about to take the signal. Returns the one that it takes, or 0. That must not stop its process. */
     int deliver(SimThread thread, int signal) throws IOException;
-
-    /** Makes the signal pending for the thread. */
-    void raise(SimThread thread, int signal);
 }

@@ -6,22 +6,15 @@ import java.util.List;
 public final class SimNode extends Attachments {
     private final Kernel kernel;
     private final String name;
-    private final int index;
 
-    SimNode(Kernel kernel, String name, int index) {
+    SimNode(Kernel kernel, String name) {
         this.kernel = kernel;
         this.name = name;
-        this.index = index;
     }
 
     /** The name of the default node is empty. */
     public String name() {
         return name;
-    }
-
-    /** Nodes are numbered in the order of their creation. The default node is 0. */
-    public int index() {
-        return index;
     }
 
     public List<SimProcess> processes() {

@@ -107,10 +107,6 @@ public final class SimProcess extends Attachments {
         return stack.auxiliary().getOrDefault(type, 0L);
     }
 
-    public int exitSignal() {
-        return origin.exitSignal();
-    }
-
     public long cloneFlags() {
         return origin.flags();
     }

@@ -3,7 +3,6 @@ package simulation.machine;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -40,7 +39,6 @@ final class SandboxMounts {
 
     private final Sandbox sandbox;
     private final RemoteCalls process;
-    private final List<Path> overlays = new ArrayList<>();
     private int spareFolders;
 
     SandboxMounts(Sandbox sandbox, RemoteCalls process) {
@@ -77,22 +75,10 @@ final class SandboxMounts {
         for (Path entry : spec.show(spec.home()).shown) keep(entry);
         bind(stored(DEV), DEV);
         for (Path fresh : FRESH) if (!fresh.startsWith(DEV) && Files.isDirectory(fresh)) bind(stored(fresh), fresh);
-        mountWritableFolders(spec);
+        overlay(spec.home()); // most programs can do with a home that is read-only or missing
         bind(stored(STORE), STORE);
         makeReadOnly(STORE);
         process.require("enter /", Sys.CHDIR.number(), "/");
-    }
-
-    private void mountWritableFolders(SandboxSpec spec) throws IOException {
-        overlay(spec.home()); // most programs can do with a home that is read-only or missing
-        for (Path folder : spec.writable)
-            if (!overlay(existing(folder)))
-                throw new IOException("cannot mount an overlay on " + folder + ", which must contain no other mount");
-        for (Path folder : spec.empty) {
-            Path spare = spareFolder();
-            addWritable(spare);
-            bind(spare, existing(folder));
-        }
     }
 
     private void addWritable(Path stored) {
@@ -108,11 +94,6 @@ final class SandboxMounts {
         byte[] change = Structs.ofLongs(0, READ_ONLY, 0, 0);
         process.call(Sys.MOUNT.number(), Sandbox.LAST_PID, Sandbox.LAST_PID, 0, BIND_TREE);
         process.call(Sys.MOUNT_SETATTR.number(), 0, Sandbox.LAST_PID, 0, change, change.length);
-    }
-
-    private Path existing(Path folder) {
-        if (Files.isDirectory(sandbox.outerPath(folder))) return folder;
-        throw new IllegalArgumentException("the simulation has no folder " + folder);
     }
 
     private void createDevices() throws IOException {
@@ -139,17 +120,14 @@ final class SandboxMounts {
         bind(entry, stored(entry));
     }
 
-    /** Returns whether the folder is now writable. The options name it as ".", which needs no escapes. */
-    private boolean overlay(Path folder) throws IOException {
-        if (FRESH.contains(folder) || overlays.stream().anyMatch(folder::startsWith)) return true;
+    /** Makes the folder writable if it can. The options name it as ".", which needs no escapes. */
+    private void overlay(Path folder) throws IOException {
+        if (FRESH.contains(folder)) return;
         Path upper = spareFolder();
         String options = "userxattr,xino=off,lowerdir=.,upperdir=" + upper + ",workdir=" + spareFolder();
-        if (process.call(Sys.CHDIR.number(), folder.toString()) < 0) return false;
-        if (process.call(Sys.MOUNT.number(), "overlay", folder.toString(), "overlay", MS_NOATIME, options) < 0)
-            return false;
-        overlays.add(folder);
+        if (process.call(Sys.CHDIR.number(), folder.toString()) < 0) return;
+        if (process.call(Sys.MOUNT.number(), "overlay", folder.toString(), "overlay", MS_NOATIME, options) < 0) return;
         sandbox.writableFolders.add(new WritableFolder(pinned(upper), Optional.of(folder)));
-        return true;
     }
 
     private void bind(Path source, Path target) throws IOException {

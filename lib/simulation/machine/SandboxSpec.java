@@ -21,8 +21,6 @@ public final class SandboxSpec {
     final List<String> command;
     final SortedMap<String, String> variables = new TreeMap<>();
     final NavigableSet<Path> shown = new TreeSet<>();
-    final NavigableSet<Path> writable = new TreeSet<>();
-    final NavigableSet<Path> empty = new TreeSet<>();
     final NavigableSet<Path> unlisted = new TreeSet<>();
     Path directory = Sandbox.WORK;
 
@@ -64,18 +62,6 @@ public final class SandboxSpec {
             for (var path : pattern.matcher(text).results().toList())
                 Unchecked.orElse(this, InvalidPathException.class, () -> show(Path.of(path.group())));
         return this;
-    }
-
-    /** Lets programs change an outer folder, as they may change HOME. The changes stay inside the sandbox. */
-    public SandboxSpec writable(Path folder) {
-        writable.add(real(folder));
-        return show(folder);
-    }
-
-    /** Replaces an outer folder by an empty, writable one. */
-    public SandboxSpec empty(Path folder) {
-        empty.add(real(folder));
-        return show(folder);
     }
 
     /** Leaves an outer file or folder out of its parent's listing, so that its creation does not change a run. */

@@ -105,11 +105,6 @@ public final class Signals implements SignalPolicy, Lifecycle {
     }
 
     @Override
-    public void raise(SimThread thread, int signal) {
-        send(thread, SignalInfo.fromProcess(signal, thread.process(), uid));
-    }
-
-    @Override
     public boolean interrupts(SimThread thread, Wait wait) {
         return jobs.interrupts(thread) || router.interrupts(thread, wait);
     }

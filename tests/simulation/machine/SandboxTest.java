@@ -67,17 +67,15 @@ class SandboxTest {
 
     @Test
     void aRunChangesNoOuterFileAndSeesNoEarlierRun() throws IOException {
-        List<String> folders = List.of("plain", "home", "over:lay,ed", "emptied");
+        List<String> folders = List.of("plain", "over:lay,ed");
         for (String name : folders)
             Files.writeString(Files.createDirectory(outer.resolve(name)).resolve("file"), "old ");
-        SandboxSpec spec = shell("for d in plain home over* emptied $WORK; do"
+        SandboxSpec spec = shell("for d in plain over* $WORK; do"
                         + " (printf new >>$d/file) 2>/dev/null; cat $d/file; echo .; done")
                 .directory(outer)
                 .variable("WORK", Sandbox.WORK.toString())
-                .variable("HOME", outer.resolve("home").toString())
-                .writable(outer.resolve("over:lay,ed"))
-                .empty(outer.resolve("emptied"));
-        for (int run = 0; run < 2; run++) assertThat(outputOf(spec), is("old .\nold new.\nold new.\nnew.\nnew.\n"));
+                .variable("HOME", outer.resolve("over:lay,ed").toString());
+        for (int run = 0; run < 2; run++) assertThat(outputOf(spec), is("old .\nold new.\nnew.\n"));
         for (String name : folders) assertThat(Files.readString(outer.resolve(name + "/file")), is("old "));
     }
 
