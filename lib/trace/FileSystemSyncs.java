@@ -130,11 +130,4 @@ public final class FileSystemSyncs implements TraceListener {
     public boolean programLoaded(Tracee thread) {
         return false;
     }
-
-    /** The calls then stay as they are. */
-    @Override
-    public void denied(String reason) {}
-
-    @Override
-    public void failed(Throwable cause) {}
 }

@@ -6,7 +6,8 @@ import java.util.List;
 /**
  * Follows the processes of one {@link Tracer}, on its thread. A traced thread is stopped during each of its events, and
  * continues afterwards unless a listener {@linkplain Tracee#holdUntil holds} it. An I/O error is ignored if the thread
- * was killed meanwhile. Any other exception ends the tracer.
+ * was killed meanwhile. Any other exception ends the tracer. One listener of each tracer should report {@link #denied}
+ * and {@link #failed}, unless the command can do without it.
  */
 public interface TraceListener {
     /** The calls for {@link #syscallEntered}. Asked once, before the start. */
@@ -21,10 +22,10 @@ public interface TraceListener {
     default void attached(Tracer tracer) {}
 
     /** The command will run untraced, unless this throws. Called on the thread that starts it. */
-    void denied(String reason);
+    default void denied(String reason) {}
 
     /** The tracer has failed. Its processes are killed once this returns. */
-    void failed(Throwable cause);
+    default void failed(Throwable cause) {}
 
     /** The first process, or a forked one, has not run yet. */
     default void processStarted(Program program) throws IOException {}

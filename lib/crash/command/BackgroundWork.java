@@ -84,12 +84,4 @@ final class BackgroundWork implements TraceListener {
     public void attached(Tracer given) {
         tracer = given;
     }
-
-    /** The recorder reports it. */
-    @Override
-    public void denied(String reason) {}
-
-    /** The recorder reports it. */
-    @Override
-    public void failed(Throwable cause) {}
 }

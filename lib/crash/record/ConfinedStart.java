@@ -85,12 +85,4 @@ public final class ConfinedStart implements TraceListener {
     public void foreignSyscallEntered(Tracee thread) {
         stop(RecordingFailure.unsupported("it makes 32-bit system calls"));
     }
-
-    /** The recorder reports it. */
-    @Override
-    public void denied(String reason) {}
-
-    /** The recorder reports it. */
-    @Override
-    public void failed(Throwable cause) {}
 }

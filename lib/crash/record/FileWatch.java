@@ -36,12 +36,4 @@ public final class FileWatch implements TraceListener {
                 .anyMatch(operand -> operand.pathIn(call).endsWith(name));
         if (names || !call.thread().program().isAccessible()) wasUsed = true;
     }
-
-    /** The recorder reports it. */
-    @Override
-    public void denied(String reason) {}
-
-    /** The recorder reports it. */
-    @Override
-    public void failed(Throwable cause) {}
 }

@@ -126,12 +126,4 @@ public final class InodeNumbers implements TraceListener {
         ByteBuffer bytes = ByteBuffer.allocate(Long.BYTES).order(ByteOrder.LITTLE_ENDIAN);
         memory.write(address, bytes.putLong(number).array());
     }
-
-    /** The recorder reports it. */
-    @Override
-    public void denied(String reason) {}
-
-    /** The recorder reports it. */
-    @Override
-    public void failed(Throwable cause) {}
 }

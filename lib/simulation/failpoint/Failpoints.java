@@ -68,10 +68,4 @@ public final class Failpoints implements Lifecycle, TraceListener {
         TraceListener probe = probes.get(thread.program());
         return probe != null && probe.trapped(thread);
     }
-
-    @Override
-    public void denied(String reason) {}
-
-    @Override
-    public void failed(Throwable cause) {}
 }

@@ -35,12 +35,6 @@ public final class FileLog {
                     .ifPresent(call -> syscall.run().ifPresent(result -> returned(call, result)));
             passing = Optional.empty();
         }
-
-        @Override
-        public void denied(String reason) {}
-
-        @Override
-        public void failed(Throwable cause) {}
     }
 
     FileLog(Kernel kernel) {

@@ -69,10 +69,4 @@ final class GoSweeper implements Lifecycle, TraceListener {
         });
         return true;
     }
-
-    @Override
-    public void denied(String reason) {}
-
-    @Override
-    public void failed(Throwable cause) {}
 }
