@@ -62,7 +62,7 @@ public final class NativeFiles {
 
     private static Optional<FileStatus> status(int directory, String path, int flags) {
         NativeBuffer answer = ANSWER.get();
-        if (Libc.syscall(STATX, directory, address(path), flags | CACHED, FIELDS, answer.address()) < 0)
+        if (RawSyscall.call(STATX, directory, address(path), flags | CACHED, FIELDS, answer.address()) < 0)
             return Optional.empty();
         ByteBuffer fields = answer.bytes();
         long device = device(fields.getInt(DEVICE_MAJOR), fields.getInt(DEVICE_MINOR));
@@ -87,7 +87,7 @@ public final class NativeFiles {
     /** Empty if it is no symbolic link. */
     public static Optional<String> linkTarget(String path) {
         NativeBuffer answer = ANSWER.get();
-        long length = Libc.syscall(READLINK, address(path), answer.address(), MAX_PATH_BYTES);
+        long length = RawSyscall.call(READLINK, address(path), answer.address(), MAX_PATH_BYTES);
         if (length < 0) return Optional.empty();
         byte[] target = new byte[(int) length];
         answer.bytes().get(0, target);
@@ -96,21 +96,21 @@ public final class NativeFiles {
 
     /** The absolute path without symbolic links, if the file exists. */
     public static Optional<String> realPath(String path) {
-        long descriptor = Libc.syscall(OPEN, address(path), PATH_ONLY);
+        long descriptor = RawSyscall.call(OPEN, address(path), PATH_ONLY);
         if (descriptor < 0) return Optional.empty();
         Optional<String> real =
                 linkTarget(new ThreadFiles((int) ProcessHandle.current().pid()).pathOf((int) descriptor));
-        Libc.syscall(CLOSE, descriptor);
+        RawSyscall.call(CLOSE, descriptor);
         return real;
     }
 
     public static Optional<NativeReader> open(String path) {
-        long descriptor = Libc.syscall(OPEN, address(path), READ_ONLY);
+        long descriptor = RawSyscall.call(OPEN, address(path), READ_ONLY);
         return descriptor < 0 ? Optional.empty() : Optional.of(new NativeReader((int) descriptor));
     }
 
     public static boolean setPermissions(String path, int permissions) {
-        return Libc.syscall(CHMOD, address(path), permissions) == 0;
+        return RawSyscall.call(CHMOD, address(path), permissions) == 0;
     }
 
     /** Returns 0 or the errno. */
@@ -127,7 +127,7 @@ public final class NativeFiles {
         try (var arena = Arena.ofConfined()) {
             int here = ThreadFiles.WORKING_DIRECTORY;
             long target = arena.allocateFrom(to).address();
-            return Libc.errnoOf(call, here, address(from), here, target, flags);
+            return (int) -RawSyscall.call(call, here, address(from), here, target, flags);
         }
     }
 

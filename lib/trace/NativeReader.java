@@ -29,7 +29,7 @@ public final class NativeReader implements AutoCloseable {
         int filled = 0;
         while (filled < into.length) {
             int wanted = Math.min(BUFFER_BYTES, into.length - filled);
-            int count = (int) Libc.syscall(PREAD, descriptor, buffer.address(), wanted, offset + filled);
+            int count = (int) RawSyscall.call(PREAD, descriptor, buffer.address(), wanted, offset + filled);
             if (count < 0) throw new IOException("cannot read a file at offset " + (offset + filled));
             if (count == 0) break;
             buffer.bytes().get(0, into, filled, count);
@@ -39,17 +39,17 @@ public final class NativeReader implements AutoCloseable {
     }
 
     public long size() {
-        return Libc.syscall(LSEEK, descriptor, 0, SEEK_END);
+        return RawSyscall.call(LSEEK, descriptor, 0, SEEK_END);
     }
 
     /** The first offset from this one on that is in no hole. */
     public OptionalLong nextData(long offset) {
-        long found = Libc.syscall(LSEEK, descriptor, offset, SEEK_DATA);
+        long found = RawSyscall.call(LSEEK, descriptor, offset, SEEK_DATA);
         return found < 0 ? OptionalLong.empty() : OptionalLong.of(found);
     }
 
     @Override
     public void close() {
-        Libc.syscall(CLOSE, descriptor);
+        RawSyscall.call(CLOSE, descriptor);
     }
 }

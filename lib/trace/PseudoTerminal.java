@@ -45,7 +45,7 @@ public final class PseudoTerminal implements AutoCloseable {
 
     public PseudoTerminal(Path file) throws IOException {
         try (var arena = Arena.ofConfined()) {
-            master = Libc.syscall(OPEN, arena.allocateFrom("/dev/ptmx").address(), OPEN_FLAGS);
+            master = RawSyscall.call(OPEN, arena.allocateFrom("/dev/ptmx").address(), OPEN_FLAGS);
             if (master < 0) throw new IOException("cannot open /dev/ptmx");
             MemorySegment number = arena.allocate(JAVA_INT);
             control(TIOCSPTLCK, number);
@@ -54,19 +54,19 @@ public final class PseudoTerminal implements AutoCloseable {
             control(TIOCSWINSZ, arena.allocateFrom(JAVA_SHORT, WINDOW));
             device = Path.of("/dev/pts/" + number.get(JAVA_INT, 0));
             // while this is open, the terminal is not hung up between two programs
-            slave = Libc.syscall(OPEN, arena.allocateFrom(device.toString()).address(), OPEN_FLAGS);
+            slave = RawSyscall.call(OPEN, arena.allocateFrom(device.toString()).address(), OPEN_FLAGS);
             require(slave, "cannot open " + device);
         }
         copier = Thread.ofPlatform().daemon().name("terminal").start(() -> copyTo(file));
     }
 
     private void control(long request, MemorySegment argument) throws IOException {
-        require(Libc.syscall(IOCTL, master, request, argument.address()), "cannot set up a pseudo-terminal");
+        require(RawSyscall.call(IOCTL, master, request, argument.address()), "cannot set up a pseudo-terminal");
     }
 
     private void require(long result, String message) throws IOException {
         if (result >= 0) return;
-        Libc.syscall(CLOSE, master);
+        RawSyscall.call(CLOSE, master);
         throw new IOException(message);
     }
 
@@ -82,15 +82,15 @@ public final class PseudoTerminal implements AutoCloseable {
             MemorySegment buffer = arena.allocate(BUFFER_BYTES);
             while (true) {
                 boolean isLastLook = isClosing;
-                long ready = Libc.syscall(POLL, request.address(), 1, isLastLook ? 0 : POLL_MS);
-                long count = ready > 0 ? Libc.syscall(READ, master, buffer.address(), BUFFER_BYTES) : 0;
+                long ready = RawSyscall.call(POLL, request.address(), 1, isLastLook ? 0 : POLL_MS);
+                long count = ready > 0 ? RawSyscall.call(READ, master, buffer.address(), BUFFER_BYTES) : 0;
                 if (count > 0) out.write(buffer.asSlice(0, count).toArray(JAVA_BYTE));
                 else if (isLastLook && ready >= 0) return;
             }
         } catch (IOException e) {
             failure = Optional.of(e);
         } finally {
-            Libc.syscall(CLOSE, master);
+            RawSyscall.call(CLOSE, master);
         }
     }
 
@@ -98,7 +98,7 @@ public final class PseudoTerminal implements AutoCloseable {
     @Override
     public void close() throws IOException {
         isClosing = true;
-        Libc.syscall(CLOSE, slave);
+        RawSyscall.call(CLOSE, slave);
         Uninterruptibles.joinUninterruptibly(copier);
         if (failure.isPresent()) throw failure.get();
     }

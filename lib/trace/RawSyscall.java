@@ -40,9 +40,20 @@ public final class RawSyscall {
 
     private RawSyscall() {}
 
+    /** The address of a function of the C library. */
+    static MemorySegment address(String function) {
+        return Linker.nativeLinker().defaultLookup().findOrThrow(function);
+    }
+
+    @SuppressWarnings("restricted")
+    static MethodHandle function(String name, FunctionDescriptor type) {
+        return Linker.nativeLinker().downcallHandle(address(name), type);
+    }
+
     @SuppressWarnings("restricted")
     private static MethodHandle link() {
-        MethodHandle libc = Libc.function("syscall", TYPE);
+        if (!Tracer.supportsPlatform()) throw new IllegalStateException("raw system calls need Linux on x86-64");
+        MethodHandle libc = function("syscall", TYPE);
         long size = CODE.length;
         long page = invoke(libc, MMAP, 0, size, READ_WRITE, PRIVATE_ANONYMOUS, -1, 0);
         if (page < 0) throw new IllegalStateException("cannot map a page");

@@ -51,7 +51,7 @@ final class Tracees {
     private Tracee add(int id, Program program) {
         var thread = new Tracee(id, program, ptrace);
         threads.put(id, thread);
-        if (areKilled) Libc.syscall(KILL, program.pid(), Ptrace.SIGKILL);
+        if (areKilled) RawSyscall.call(KILL, program.pid(), Ptrace.SIGKILL);
         return thread;
     }
 
@@ -73,7 +73,7 @@ final class Tracees {
     }
 
     void signalAll(int signal) {
-        for (int process : programs.keySet()) Libc.syscall(KILL, process, signal);
+        for (int process : programs.keySet()) RawSyscall.call(KILL, process, signal);
     }
 
     void killAll() {

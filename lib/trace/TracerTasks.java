@@ -39,17 +39,18 @@ final class TracerTasks {
         try (var arena = Arena.ofConfined()) {
             // any harmless C function will do as the handler
             MemorySegment action = arena.allocate(SIGACTION_BYTES, Long.BYTES);
-            action.set(ADDRESS, 0, Libc.address("getpid"));
-            int result = (int) Libc.function("sigaction", FunctionDescriptor.of(JAVA_INT, JAVA_INT, ADDRESS, ADDRESS))
-                    .invokeExact(SIGURG, action, MemorySegment.NULL);
+            action.set(ADDRESS, 0, RawSyscall.address("getpid"));
+            int result =
+                    (int) RawSyscall.function("sigaction", FunctionDescriptor.of(JAVA_INT, JAVA_INT, ADDRESS, ADDRESS))
+                            .invokeExact(SIGURG, action, MemorySegment.NULL);
             if (result != 0) throw new IllegalStateException("cannot handle SIGURG");
             MemorySegment signals = arena.allocateFrom(JAVA_LONG, 1L << (SIGURG - 1));
-            Libc.syscall(SIGPROCMASK, SIG_UNBLOCK, signals.address(), 0, Long.BYTES);
+            RawSyscall.call(SIGPROCMASK, SIG_UNBLOCK, signals.address(), 0, Long.BYTES);
         } catch (Throwable e) {
             throw ExceptionUtils.asRuntimeException(e);
         }
         owner = Thread.currentThread();
-        thread = Libc.syscall(GETTID);
+        thread = RawSyscall.call(GETTID);
     }
 
     /** Returns once the work is done. It is dropped if no thread takes work. */
@@ -72,7 +73,7 @@ final class TracerTasks {
 
     void interruptWait() {
         long id = thread;
-        if (id != 0) Libc.syscall(TGKILL, ProcessHandle.current().pid(), id, SIGURG);
+        if (id != 0) RawSyscall.call(TGKILL, ProcessHandle.current().pid(), id, SIGURG);
     }
 
     void runPending() {

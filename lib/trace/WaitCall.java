@@ -104,18 +104,18 @@ enum WaitCall {
 
     /** Asks a copy of the descriptor. Any failure leaves the answer at zero, which means no timeout. */
     private static Duration socketTimeout(int process, long descriptor, int option) {
-        long handle = Libc.syscall(PIDFD_OPEN, process);
-        long socket = Libc.syscall(PIDFD_GETFD, handle, descriptor);
+        long handle = RawSyscall.call(PIDFD_OPEN, process);
+        long socket = RawSyscall.call(PIDFD_GETFD, handle, descriptor);
         try (var arena = Arena.ofConfined()) {
             MemorySegment time = arena.allocate(JAVA_LONG, 2);
             MemorySegment size = arena.allocateFrom(JAVA_INT, (int) time.byteSize());
-            Libc.syscall(GETSOCKOPT, socket, SOL_SOCKET, option, time.address(), size.address());
+            RawSyscall.call(GETSOCKOPT, socket, SOL_SOCKET, option, time.address(), size.address());
             Duration timeout = Duration.ofSeconds(time.getAtIndex(JAVA_LONG, 0))
                     .plus(time.getAtIndex(JAVA_LONG, 1), ChronoUnit.MICROS);
             return timeout.isZero() ? FOREVER : timeout;
         } finally {
-            Libc.syscall(CLOSE, socket);
-            Libc.syscall(CLOSE, handle);
+            RawSyscall.call(CLOSE, socket);
+            RawSyscall.call(CLOSE, handle);
         }
     }
 }

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import trace.Libc;
+import trace.RawSyscall;
 
 /** A traced program behaves as it does without a tracer. */
 @Tag("long")
@@ -65,10 +65,10 @@ class TracerTest {
         try (var arena = Arena.ofConfined()) {
             MemorySegment header = arena.allocateFrom(ValueLayout.JAVA_INT, CAPABILITY_VERSION, 0);
             MemorySegment sets = arena.allocate(ValueLayout.JAVA_INT, 6);
-            Libc.syscall(PRCTL, PR_CAPBSET_DROP, CAP_SYS_PTRACE);
-            Libc.syscall(CAPGET, header.address(), sets.address());
+            RawSyscall.call(PRCTL, PR_CAPBSET_DROP, CAP_SYS_PTRACE);
+            RawSyscall.call(CAPGET, header.address(), sets.address());
             sets.set(ValueLayout.JAVA_INT, 0, sets.get(ValueLayout.JAVA_INT, 0) & ~(1 << CAP_SYS_PTRACE));
-            assertThat(Libc.syscall(CAPSET, header.address(), sets.address()), is(0L));
+            assertThat(RawSyscall.call(CAPSET, header.address(), sets.address()), is(0L));
         }
     }
 
