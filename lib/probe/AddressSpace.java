@@ -10,8 +10,8 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import kit.Unchecked;
 import probe.ElfImage.Entry;
+import trace.MemoryMapping;
 import trace.ProcessMemory;
-import trace.ProcessMemory.Region;
 import trace.Program;
 
 /**
@@ -23,15 +23,17 @@ final class AddressSpace {
     private final Program program;
     private List<Mapping> mappings = List.of();
 
-    record Mapping(ElfImage image, Region region) {
+    record Mapping(ElfImage image, MemoryMapping region) {
         long addressOf(Entry entry) {
             return region.bias() + entry.offset();
         }
 
         /** Traps survive the deletion of the file, a change of protection, and a copy of the code to huge pages. */
-        boolean survivesIn(Region now) {
+        boolean survivesIn(MemoryMapping now) {
             if (!now.contains(region.start())) return false;
-            return now.hasFile() ? now.inode().equals(region.inode()) && now.bias() == region.bias() : now.executable();
+            return now.hasFile()
+                    ? now.fileKey().equals(region.fileKey()) && now.bias() == region.bias()
+                    : now.isExecutable();
         }
     }
 
@@ -51,13 +53,13 @@ final class AddressSpace {
 
     /** Reads its mappings again, and returns the new ones. */
     List<Mapping> scan() throws IOException {
-        List<Region> regions = memory().regions();
+        List<MemoryMapping> regions = memory().regions();
         List<Mapping> kept = mappings.stream()
                 .filter(it -> regions.stream().anyMatch(it::survivesIn))
                 .toList();
         List<Mapping> added = new ArrayList<>();
-        for (Region region : regions) {
-            if (!region.executable() || !region.hasFile()) continue;
+        for (MemoryMapping region : regions) {
+            if (!region.isExecutable() || !region.hasFile()) continue;
             if (kept.stream().anyMatch(it -> it.region().contains(region.start()))) continue;
             catalog.image(region.name()).ifPresent(image -> added.add(new Mapping(image, region)));
         }
@@ -73,7 +75,7 @@ final class AddressSpace {
     void prepare(Mapping mapping, Collection<Entry> candidates, Predicate<String> wanted) throws IOException {
         ElfImage image = mapping.image();
         if (image.loaderHook().isPresent()) write(mapping, image.loaderHook().orElseThrow(), ElfImage.TRAP);
-        Region region = mapping.region();
+        MemoryMapping region = mapping.region();
         List<Entry> entries = candidates.stream()
                 .filter(entry -> entry.offset() >= region.offset())
                 .filter(entry -> mapping.addressOf(entry) + Long.BYTES < region.end())

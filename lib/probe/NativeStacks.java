@@ -10,8 +10,8 @@ import java.util.Set;
 import java.util.WeakHashMap;
 import kit.Unchecked;
 import org.apache.commons.lang3.StringUtils;
+import trace.MemoryMapping;
 import trace.ProcessMemory;
-import trace.ProcessMemory.Region;
 import trace.Program;
 import trace.Register;
 import trace.ThreadFiles;
@@ -26,7 +26,7 @@ public final class NativeStacks {
     /** The keys are the inodes and names of the files. */
     private final Map<String, Optional<ElfImage>> images = new HashMap<>();
 
-    private final Map<Program, List<Region>> regions = new WeakHashMap<>();
+    private final Map<Program, List<MemoryMapping>> regions = new WeakHashMap<>();
     private final Map<Program, Map<Long, Optional<Caller>>> callersByAddress = new WeakHashMap<>();
 
     private record Caller(Optional<ElfImage.Entry> entry, boolean isOwn, FrameRule rule) {}
@@ -90,7 +90,7 @@ public final class NativeStacks {
     }
 
     private Optional<Caller> callerAt(Tracee thread, long address) throws IOException {
-        Optional<Region> region = regionAt(thread.program(), address).filter(NativeStacks::isUnwound);
+        Optional<MemoryMapping> region = regionAt(thread.program(), address).filter(NativeStacks::isUnwound);
         Optional<ElfImage> image = region.flatMap(it -> image(thread, it));
         if (image.isEmpty()) return Optional.empty();
         long bias = region.get().bias();
@@ -107,28 +107,30 @@ public final class NativeStacks {
     }
 
     /** The libraries of the JDK lead only to Java frames, which have no table. */
-    private static boolean isUnwound(Region region) {
+    private static boolean isUnwound(MemoryMapping region) {
         return region.hasFile() && !JDK_LIBRARIES.contains(StringUtils.substringAfterLast(region.name(), "/"));
     }
 
-    private Optional<Region> regionAt(Program program, long address) throws IOException {
-        Optional<Region> known = cachedRegionAt(program, address);
+    private Optional<MemoryMapping> regionAt(Program program, long address) throws IOException {
+        Optional<MemoryMapping> known = cachedRegionAt(program, address);
         if (known.isPresent()) return known;
         regions.put(
                 program,
-                program.memory().regions().stream().filter(Region::executable).toList());
+                program.memory().regions().stream()
+                        .filter(MemoryMapping::isExecutable)
+                        .toList());
         return cachedRegionAt(program, address);
     }
 
-    private Optional<Region> cachedRegionAt(Program program, long address) {
+    private Optional<MemoryMapping> cachedRegionAt(Program program, long address) {
         return regions.getOrDefault(program, List.of()).stream()
                 .filter(it -> it.contains(address))
                 .findFirst();
     }
 
-    private Optional<ElfImage> image(Tracee thread, Region region) {
+    private Optional<ElfImage> image(Tracee thread, MemoryMapping region) {
         return images.computeIfAbsent(
-                region.inode() + region.name(),
+                region.fileKey() + region.name(),
                 _ -> catalog.image(thread.files()
                         .locate(ThreadFiles.WORKING_DIRECTORY, region.name(), true)
                         .path()));

@@ -10,40 +10,22 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import kit.Unchecked;
 import kit.os.OperatingSystem;
+import org.apache.commons.lang3.StringUtils;
 
 /**
  * The memory of a traced process. Its files stay open, because they cannot be opened again once the process has changed
  * its user, forbidden tracing or ended its first thread.
  */
 public final class ProcessMemory implements AutoCloseable {
-    private static final Pattern PRIVATE_REGION = Pattern.compile("(\\w+)-(\\w+) ..(.)p (\\w+) (\\S+ \\d+) *(.*)");
-    private static final int HEX = 16;
     /** Divides the page size, so that no read passes the end of a string's last page. */
     private static final int STRING_BLOCK_BYTES = 256;
 
     private final Thread tracer = Thread.currentThread();
     private final FileChannel bytes;
     private final FileChannel maps;
-
-    /** The inode includes the device. */
-    public record Region(long start, long end, boolean executable, long offset, String inode, String name) {
-        /** Turns an offset in the file into an address. */
-        public long bias() {
-            return start - offset;
-        }
-
-        public boolean contains(long address) {
-            return address >= start && address < end;
-        }
-
-        public boolean hasFile() {
-            return name.startsWith("/") && !name.startsWith("/anon_hugepage");
-        }
-    }
 
     ProcessMemory(int process) throws IOException {
         Path folder = OperatingSystem.here().folder(process);
@@ -57,23 +39,12 @@ public final class ProcessMemory implements AutoCloseable {
     }
 
     /** Leaves out shared regions, where a write would change the file. */
-    public List<Region> regions() throws IOException {
-        return new String(Channels.newInputStream(maps.position(0)).readAllBytes(), StandardCharsets.UTF_8)
-                .lines()
-                .map(PRIVATE_REGION::matcher)
-                .filter(Matcher::matches)
-                .map(ProcessMemory::region)
+    public List<MemoryMapping> regions() throws IOException {
+        String text = new String(Channels.newInputStream(maps.position(0)).readAllBytes(), StandardCharsets.UTF_8);
+        return Stream.of(StringUtils.split(text, '\n'))
+                .map(MemoryMapping::parse)
+                .filter(region -> !region.isShared())
                 .toList();
-    }
-
-    private static Region region(Matcher line) {
-        return new Region(
-                Long.parseUnsignedLong(line.group(1), HEX),
-                Long.parseUnsignedLong(line.group(2), HEX),
-                line.group(3).equals("x"),
-                Long.parseUnsignedLong(line.group(4), HEX),
-                line.group(5),
-                line.group(6));
     }
 
     public ByteBuffer read(long address, int length) throws IOException {

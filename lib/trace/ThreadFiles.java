@@ -26,8 +26,6 @@ public final class ThreadFiles {
     private static final int DESCRIPTION_BYTES = 48;
 
     private static final int OCTAL = 8;
-    private static final int HEX = 16;
-    private static final int MAPS_COLUMNS = 6;
     private static final int OWNER_WRITE = 0200;
 
     private final String folder;
@@ -43,10 +41,6 @@ public final class ThreadFiles {
         }
     }
 
-    /** A region with MAP_SHARED. On btrfs and overlays, its device is not the one that statx gives. */
-    public record SharedMapping(
-            long start, long end, boolean writable, long offset, long device, long inode, String path) {}
-
     ThreadFiles(int thread) {
         folder = OperatingSystem.here().folder(thread).toString();
         root = folder + "/root";
@@ -59,6 +53,10 @@ public final class ThreadFiles {
 
     public String pathOf(int descriptor) {
         return descriptor == WORKING_DIRECTORY ? folder + "/cwd" : folder + "/fd/" + descriptor;
+    }
+
+    public String pathOf(MemoryMapping mapping) {
+        return root + mapping.name();
     }
 
     public List<Integer> descriptors() {
@@ -122,12 +120,12 @@ public final class ThreadFiles {
     }
 
     /** None once the thread has ended. */
-    public List<SharedMapping> sharedMappings() {
-        List<SharedMapping> shared = new ArrayList<>();
+    public List<MemoryMapping> sharedMappings() {
+        List<MemoryMapping> shared = new ArrayList<>();
         try (var maps = new FileInputStream(folder + "/maps")) {
             for (String line : new String(maps.readAllBytes(), StandardCharsets.UTF_8).split("\n")) {
                 boolean isShared = line.startsWith("s", line.indexOf(' ') + " rwx".length());
-                if (isShared) shared.add(sharedMapping(StringUtils.split(line, " ", MAPS_COLUMNS)));
+                if (isShared) shared.add(MemoryMapping.parse(line));
             }
             return shared;
         } catch (IOException _) {
@@ -136,23 +134,10 @@ public final class ThreadFiles {
     }
 
     /** Whether the descriptor from which a mapping was made did not allow writes. */
-    public boolean isOfReadOnlyFile(SharedMapping mapping) {
-        return !mapping.writable()
+    public boolean isOfReadOnlyFile(MemoryMapping mapping) {
+        return !mapping.isWritable()
                 && NativeFiles.linkStatus("%s/map_files/%x-%x".formatted(folder, mapping.start(), mapping.end()))
                         .filter(link -> (link.permissions() & OWNER_WRITE) == 0)
                         .isPresent();
-    }
-
-    private SharedMapping sharedMapping(String[] columns) {
-        String[] range = columns[0].split("-");
-        String[] device = columns[3].split(":");
-        return new SharedMapping(
-                Long.parseUnsignedLong(range[0], HEX),
-                Long.parseUnsignedLong(range[1], HEX),
-                columns[1].contains("w"),
-                Long.parseUnsignedLong(columns[2], HEX),
-                NativeFiles.device(Long.parseLong(device[0], HEX), Long.parseLong(device[1], HEX)),
-                Long.parseUnsignedLong(columns[4]),
-                root + columns[columns.length - 1]);
     }
 }

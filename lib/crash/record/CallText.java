@@ -6,7 +6,6 @@ import java.util.stream.Collectors;
 import trace.FileStatus;
 import trace.NativeFiles;
 import trace.Syscall;
-import trace.ThreadFiles;
 
 /** Describes a call that is about to change or sync a file, such as {@code write /data/log at 4096}. */
 public final class CallText {
@@ -63,13 +62,10 @@ public final class CallText {
                     .map(_ -> paths(call) + " at " + call.argument(5) + " length " + call.argument(1));
         if (call.type() != FileSyscall.MSYNC) return Optional.empty();
         long address = call.argument(0);
-        String root =
-                call.files().locate(ThreadFiles.WORKING_DIRECTORY, "/", false).directory();
         return call.files().sharedMappings().stream()
-                .filter(it -> it.start() <= address && address < it.end())
+                .filter(it -> it.contains(address))
                 .findFirst()
-                .map(it -> it.path().substring(root.length()) + " at " + (it.offset() + address - it.start())
-                        + " length " + call.argument(1));
+                .map(it -> it.name() + " at " + (it.offset() + address - it.start()) + " length " + call.argument(1));
     }
 
     private static String paths(FileCall call) {

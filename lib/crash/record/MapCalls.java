@@ -7,8 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import trace.FileStatus;
+import trace.MemoryMapping;
 import trace.NativeFiles;
-import trace.ThreadFiles.SharedMapping;
 
 /** Follows shared mappings. It asks the kernel for their addresses, so mremap, munmap and fork need no stop. */
 record MapCalls(Session session, FileCall call) {
@@ -43,14 +43,14 @@ record MapCalls(Session session, FileCall call) {
         if (address < 0) return;
         session.mapped.add(inode.get(), call.hasFlag(2, PROT_WRITE));
         if (session.folder.knowsMappedDevice()) return;
-        for (SharedMapping mapping : call.files().sharedMappings())
+        for (MemoryMapping mapping : call.files().sharedMappings())
             if (mapping.start() == address) session.folder.noteOwnMapping(mapping);
     }
 
     private void protect() {
         if (!session.mapped.hasReadOnly() || !call.hasFlag(2, PROT_WRITE)) return;
-        for (SharedMapping mapping : mappingsInRange()) {
-            session.folder.inodeOf(mapping).ifPresent(inode -> {
+        for (MemoryMapping mapping : mappingsInRange()) {
+            session.folder.inodeOf(call.files(), mapping).ifPresent(inode -> {
                 call.syscall().run();
                 session.mapped.add(inode, true);
             });
@@ -60,18 +60,18 @@ record MapCalls(Session session, FileCall call) {
     private void sync() throws IOException {
         if (!call.hasFlag(2, MS_SYNC)) return;
         List<FileOp> syncs = new ArrayList<>();
-        for (SharedMapping mapping : mappingsInRange()) {
+        for (MemoryMapping mapping : mappingsInRange()) {
             if (call.files().isOfReadOnlyFile(mapping)) continue; // Linux skips it, and reports success
             long from = Math.max(start(), mapping.start());
             long length = Math.min(end(), mapping.end()) - from;
             long offset = mapping.offset() + from - mapping.start();
-            NativeFiles.status(mapping.path()).ifPresent(session.outside::noteSync);
-            session.folder.inodeOf(mapping).ifPresent(inode -> syncs.add(new FileOp.Sync(inode, offset, length, true)));
+            NativeFiles.status(call.files().pathOf(mapping)).ifPresent(session.outside::noteSync);
+            session.folder.inodeOf(call.files(), mapping).ifPresent(inode -> syncs.add(new FileOp.Sync(inode, offset, length, true)));
         }
         if (!syncs.isEmpty()) session.sync(call, "msync", syncs);
     }
 
-    List<SharedMapping> mappingsInRange() {
+    List<MemoryMapping> mappingsInRange() {
         call.requireAccess();
         return call.files().sharedMappings().stream()
                 .filter(mapping -> Math.max(start(), mapping.start()) < Math.min(end(), mapping.end()))

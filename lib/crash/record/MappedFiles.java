@@ -9,8 +9,8 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
+import trace.MemoryMapping;
 import trace.ThreadFiles;
-import trace.ThreadFiles.SharedMapping;
 
 /**
  * Finds the stores to shared mappings, which make no system call, by comparing the files before each event. The order
@@ -72,10 +72,10 @@ final class MappedFiles {
     Set<Long> scan() {
         Set<Long> found = new HashSet<>();
         for (ThreadFiles process : processes.get()) {
-            for (SharedMapping mapping : process.sharedMappings()) {
-                Optional<Long> inode = folder.inodeOf(mapping);
-                inode.ifPresent(it -> add(it, mapping.writable()));
-                if (mapping.writable()) inode.ifPresent(found::add);
+            for (MemoryMapping mapping : process.sharedMappings()) {
+                Optional<Long> inode = folder.inodeOf(process, mapping);
+                inode.ifPresent(it -> add(it, mapping.isWritable()));
+                if (mapping.isWritable()) inode.ifPresent(found::add);
             }
         }
         bytesSinceScan = 0;

@@ -16,10 +16,11 @@ import java.util.SequencedMap;
 import java.util.Set;
 import kit.Unchecked;
 import trace.FileStatus;
+import trace.MemoryMapping;
 import trace.NativeFiles;
 import trace.NativeReader;
+import trace.ThreadFiles;
 import trace.ThreadFiles.Location;
-import trace.ThreadFiles.SharedMapping;
 
 /** The recorded folder. It matches real files with the model's inodes, by identity and not by path. */
 final class RealFolder implements AutoCloseable {
@@ -69,7 +70,7 @@ final class RealFolder implements AutoCloseable {
         return !mappedDevices.isEmpty();
     }
 
-    void noteOwnMapping(SharedMapping mapping) {
+    void noteOwnMapping(MemoryMapping mapping) {
         mappedDevices.add(mapping.device());
     }
 
@@ -98,9 +99,9 @@ final class RealFolder implements AutoCloseable {
                 .filter(inode -> file.links() == 0 || log.names().pathOf(inode).isPresent());
     }
 
-    Optional<Long> inodeOf(SharedMapping mapping) {
+    Optional<Long> inodeOf(ThreadFiles process, MemoryMapping mapping) {
         Optional<FileStatus> named =
-                NativeFiles.status(mapping.path()).filter(it -> it.id().inode() == mapping.inode());
+                NativeFiles.status(process.pathOf(mapping)).filter(it -> it.id().inode() == mapping.inode());
         boolean isOnSameDevice = mapping.device() == device || mappedDevices.contains(mapping.device());
         if (named.isPresent() || !isOnSameDevice) return named.flatMap(this::inodeOf);
         return inodes.entrySet().stream() // the name by which it was opened is gone

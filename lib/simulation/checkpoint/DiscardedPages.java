@@ -11,20 +11,21 @@ import simulation.kernel.Lifecycle;
 import simulation.kernel.SimProcess;
 import simulation.kernel.SimThread;
 import simulation.kernel.Sys;
+import trace.MemoryMapping;
 
 /** Makes memory from the {@link PageFile} anonymous again when madvise discards it. Allocators expect zeros there. */
 record DiscardedPages(Kernel kernel) implements Lifecycle, CallHandler {
     private static final int ADVICE = 2;
     private static final int MADV_DONTNEED = 4;
     private static final int MADV_FREE = 8;
-    private static final Key<List<Mapping>> WATCHED = new Key<>();
+    private static final Key<List<MemoryMapping>> WATCHED = new Key<>();
 
     void install() {
         kernel.add(this);
         kernel.handleIf(Sys.MADVISE, ADVICE, MADV_DONTNEED | MADV_FREE, this);
     }
 
-    static void watch(SimProcess process, List<Mapping> formerlyAnonymous) {
+    static void watch(SimProcess process, List<MemoryMapping> formerlyAnonymous) {
         process.set(WATCHED, formerlyAnonymous);
     }
 
@@ -43,11 +44,11 @@ record DiscardedPages(Kernel kernel) implements Lifecycle, CallHandler {
         long start = call.argument(0);
         long end = start + call.argument(1);
         boolean discards = call.intArgument(ADVICE) == MADV_DONTNEED || call.intArgument(ADVICE) == MADV_FREE;
-        if (!discards || start % Mapping.PAGE_BYTES != 0 || end <= start) return;
+        if (!discards || start % Mappings.PAGE_BYTES != 0 || end <= start) return;
         if (call.process().get(WATCHED).stream().noneMatch(it -> it.overlaps(start, end))) return;
         var thread = DrivenThread.inCall(kernel, call.thread());
-        for (Mapping mapping : Mapping.of(call.process()))
+        for (MemoryMapping mapping : Mappings.of(call.process()))
             if (PageFile.backs(mapping) && mapping.overlaps(start, end))
-                mapping.within(start, end).map(thread, Mapping.MAP_PRIVATE | Mapping.MAP_ANONYMOUS, -1, 0);
+                Mappings.map(thread, mapping.within(start, end), Mappings.MAP_PRIVATE | Mappings.MAP_ANONYMOUS, -1, 0);
     }
 }

@@ -15,6 +15,7 @@ import simulation.kernel.SimThread;
 import simulation.kernel.Sys;
 import simulation.kernel.ThreadReport;
 import simulation.machine.Sandbox;
+import trace.MemoryMapping;
 import trace.ThreadStatus;
 
 /** Finds the state of processes and threads that a checkpoint does not hold. */
@@ -55,9 +56,9 @@ final class Obstacles {
     private static void requireNoSharing(Kernel kernel) throws IOException {
         Set<String> inodes = new HashSet<>();
         for (SimProcess process : kernel.processes())
-            for (Mapping mapping : Mapping.of(process))
-                if (mapping.isSharedWithoutPath())
-                    require(inodes.add(mapping.inode()), process + " has the shared memory " + mapping.name());
+            for (MemoryMapping mapping : Mappings.of(process))
+                if (Mappings.isSharedWithoutPath(mapping))
+                    require(inodes.add(mapping.fileKey()), process + " has the shared memory " + mapping.name());
     }
 
     private static void check(Kernel kernel, SimProcess process) throws IOException {

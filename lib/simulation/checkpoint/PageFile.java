@@ -8,6 +8,7 @@ import java.util.List;
 import simulation.kernel.DrivenThread;
 import simulation.kernel.Native;
 import simulation.kernel.Sys;
+import trace.MemoryMapping;
 
 /** A file in memory with the large regions of a checkpoint. Runs map it privately, and copy only what they change. */
 final class PageFile implements AutoCloseable {
@@ -28,7 +29,7 @@ final class PageFile implements AutoCloseable {
     private int descriptor = -1;
     private long size;
 
-    static boolean backs(Mapping mapping) {
+    static boolean backs(MemoryMapping mapping) {
         return mapping.name().startsWith("/memfd:" + NAME);
     }
 

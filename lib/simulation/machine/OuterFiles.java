@@ -12,8 +12,8 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import simulation.kernel.Lifecycle;
 import simulation.kernel.SimThread;
+import trace.MemoryMapping;
 import trace.NativeFiles;
-import trace.ProcessMemory;
 
 /** Collects the outer files that a run reads or executes, and those that the sandbox hides from it. */
 final class OuterFiles implements Lifecycle {
@@ -32,7 +32,7 @@ final class OuterFiles implements Lifecycle {
     /** Linux itself opens the executable and its dynamic linker. */
     @Override
     public void programLoaded(SimThread thread) throws IOException {
-        for (ProcessMemory.Region region : thread.process().program().memory().regions())
+        for (MemoryMapping region : thread.process().program().memory().regions())
             if (region.hasFile()) opened(region.name());
     }
 

@@ -2,7 +2,7 @@ package simulation.process;
 
 import java.util.Optional;
 import simulation.kernel.SimProcess;
-import trace.ThreadFiles;
+import trace.MemoryMapping;
 
 /** The identity of a futex. Processes may see a shared one at different addresses. */
 final class FutexWord {
@@ -54,9 +54,9 @@ final class FutexWord {
     private Optional<Place> place() {
         if (isLocated || process.hasEnded()) return place;
         isLocated = true;
-        for (ThreadFiles.SharedMapping mapping :
+        for (MemoryMapping mapping :
                 process.threads().getFirst().tracee().files().sharedMappings())
-            if (address >= mapping.start() && address < mapping.end())
+            if (mapping.contains(address))
                 place = Optional.of(
                         new Place(mapping.device(), mapping.inode(), address - mapping.start() + mapping.offset()));
         return place;
