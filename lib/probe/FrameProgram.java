@@ -89,7 +89,7 @@ final class FrameProgram {
     }
 
     /** Reads an unsigned LEB128. */
-    private static long number(ByteBuffer code) {
+    static long number(ByteBuffer code) {
         long value = 0;
         for (int shift = 0; ; shift += 7) {
             byte next = code.get();

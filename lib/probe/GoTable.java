@@ -94,12 +94,8 @@ final class GoTable {
 
     /** A table of values begins with the difference to -1, as a zigzag varint. */
     private int firstValue(int offset) {
-        int encoded = 0;
-        for (int i = 0; ; i++) {
-            byte next = file.get(table(VALUES) + offset + i);
-            encoded |= (next & 0x7f) << (7 * i);
-            if (next >= 0) return ((encoded >>> 1) ^ -(encoded & 1)) - 1;
-        }
+        int encoded = (int) FrameProgram.number(file.duplicate().position(table(VALUES) + offset));
+        return ((encoded >>> 1) ^ -(encoded & 1)) - 1;
     }
 
     private int entryOffset(int index) {

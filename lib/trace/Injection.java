@@ -9,8 +9,6 @@ final class Injection {
     /** A function may use so much below the stack pointer. */
     private static final int RED_ZONE_BYTES = 128;
 
-    private static final int SYSCALL_INSTRUCTION_BYTES = 2;
-
     private final Ptrace ptrace;
     private final Tracee thread;
     private final Map<Register, Long> saved = new EnumMap<>(Register.class);
@@ -46,7 +44,7 @@ final class Injection {
         long result = thread.get(Register.RAX);
         saved.forEach(thread::set);
         thread.set(Register.RAX, saved.get(Register.ORIG_RAX));
-        thread.set(Register.RIP, saved.get(Register.RIP) - SYSCALL_INSTRUCTION_BYTES);
+        thread.set(Register.RIP, saved.get(Register.RIP) - StoppedCall.SYSCALL_INSTRUCTION.length);
         return result;
     }
 

@@ -19,7 +19,6 @@ final class Signals {
     /** ENOSYS, the result of each call at its start. */
     private static final long NOT_STARTED = -38;
 
-    private static final long NO_CALL = -1;
     /** The code segment of a 64-bit program. Others number their calls differently. */
     private static final long USER_CS = 0x33;
 
@@ -67,7 +66,7 @@ final class Signals {
     void notePause(int thread) {
         if (interruptedCall(thread).isPresent()) {
             ptrace.set(thread, Register.RAX, INTERRUPTED);
-            ptrace.set(thread, Register.ORIG_RAX, NO_CALL);
+            ptrace.set(thread, Register.ORIG_RAX, StoppedCall.NO_CALL);
         }
         forget(thread);
     }

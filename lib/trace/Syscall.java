@@ -7,8 +7,6 @@ import java.util.function.IntSupplier;
 
 /** A system call that a thread is about to make. A result is a negative errno on failure. */
 public final class Syscall {
-    private static final long NO_CALL = -1;
-
     private final Tracee thread;
     private final Ptrace ptrace;
     private final Ptrace.Entry entry;
@@ -74,7 +72,7 @@ public final class Syscall {
 
     /** Fails the call without running it. */
     public void refuse(int errno) {
-        thread.set(Register.ORIG_RAX, NO_CALL);
+        thread.set(Register.ORIG_RAX, StoppedCall.NO_CALL);
         thread.set(Register.RAX, -errno);
     }
 

@@ -4,8 +4,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import kit.TextFile;
-import kit.Unchecked;
 import kit.os.OperatingSystem;
 import probe.NativeStacks;
 import simulation.kernel.Clock;
@@ -23,14 +21,9 @@ record ProcessSnapshot(String title, int outerPid, List<ThreadSnapshot> threads)
     /** The process must still be traced. */
     static ProcessSnapshot of(SimProcess process, NativeStacks stacks, long now) {
         List<ThreadSnapshot> threads = process.threads().stream()
-                .map(it -> new ThreadSnapshot(it.tid(), name(it), state(it, now), stacks.allCallers(it.tracee())))
+                .map(it -> new ThreadSnapshot(it.tid(), it.readName(), state(it, now), stacks.allCallers(it.tracee())))
                 .toList();
         return new ProcessSnapshot(process.toString(), process.outerPid(), threads);
-    }
-
-    private static String name(SimThread thread) {
-        Path file = OperatingSystem.here().folder(thread.outerTid()).resolve("comm");
-        return Unchecked.orElse("", () -> TextFile.of(file).strip());
     }
 
     private static String state(SimThread thread, long now) {

@@ -34,10 +34,6 @@ final class FileNumbers {
         return NativeFiles.status(folder.toString()).orElseThrow().id().device();
     }
 
-    static long realDevice(long major, long minor) {
-        return major << Integer.SIZE | minor;
-    }
-
     /** Whether it is the sandbox's own tmpfs. */
     boolean isStore(long realDevice) {
         return realDevice == store;

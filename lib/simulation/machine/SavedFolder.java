@@ -1,7 +1,7 @@
 package simulation.machine;
 
+import disk.SpecialFiles;
 import java.io.IOException;
-import java.lang.foreign.Arena;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -16,9 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import kit.Unchecked;
-import simulation.kernel.Native;
 import simulation.kernel.NotRestorable;
-import simulation.kernel.Sys;
 import trace.FileStatus;
 import trace.NativeFiles;
 
@@ -26,8 +24,6 @@ import trace.NativeFiles;
 final class SavedFolder {
     /** Each run copies the files, so more would cost about as much as a warm-up. */
     private static final long MAX_BYTES = 256 << 20;
-
-    private static final int SOCKET = 0140000;
 
     /** A folder comes before its entries, and those are in the order of their creation. */
     private final List<Entry> entries = new ArrayList<>();
@@ -82,19 +78,13 @@ final class SavedFolder {
             Path target = Files.readSymbolicLink(source);
             return (_, file) -> Files.createSymbolicLink(file, target);
         }
-        if (status.mode() == (SOCKET | status.permissions())) return (_, file) -> createSocket(file);
+        if (status.isSocket()) return (_, file) -> SpecialFiles.create(file, status.mode());
         if (!status.isRegular()) throw new NotRestorable(name + " is a FIFO or a deleted outer file");
         bytes += status.size();
         if (bytes > MAX_BYTES)
             throw new NotRestorable("the files up to " + name + " exceed " + (MAX_BYTES >> 20) + " MiB");
         byte[] content = Files.readAllBytes(source);
         return (_, file) -> Files.write(file, content, StandardOpenOption.CREATE_NEW);
-    }
-
-    private static void createSocket(Path file) {
-        try (var arena = Arena.ofConfined()) {
-            Native.call(Sys.MKNOD, arena.allocateFrom(file.toString()).address(), SOCKET);
-        }
     }
 
     /** An existing symbolic link is replaced, and never followed: it could lead out of the sandbox. */

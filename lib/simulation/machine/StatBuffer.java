@@ -2,6 +2,7 @@ package simulation.machine;
 
 import java.nio.ByteBuffer;
 import java.time.Instant;
+import trace.NativeFiles;
 
 /** A struct stat or a struct statx. */
 final class StatBuffer {
@@ -54,11 +55,9 @@ final class StatBuffer {
         this.bytes = bytes;
     }
 
-    /** In st_dev, the major number lies between the low byte and the rest of the minor number. */
     long device() {
-        if (layout == STATX) return FileNumbers.realDevice(bytes.getInt(STATX_MAJOR), bytes.getInt(STATX_MINOR));
-        long packed = bytes.getLong(0);
-        return FileNumbers.realDevice((packed >> 8) & 0xfff, (packed & 0xff) | ((packed >> 12) & 0xfff00));
+        if (layout == STATX) return NativeFiles.device(bytes.getInt(STATX_MAJOR), bytes.getInt(STATX_MINOR));
+        return NativeFiles.deviceOfStat(bytes.getLong(0));
     }
 
     long inode() {

@@ -1,13 +1,13 @@
 package simulation.process;
 
-import java.nio.ByteBuffer;
 import java.util.Optional;
 import simulation.kernel.Call;
 import simulation.kernel.Kernel;
-import simulation.kernel.Memory;
 import simulation.kernel.SimProcess;
 import simulation.kernel.Sys;
 import simulation.kernel.Wait;
+import simulation.signal.Signal;
+import simulation.signal.SignalInfo;
 
 /** Emulates wait4 and waitid. Linux reports ended children, and the simulator stopped and continued ones. */
 final class WaitCalls {
@@ -19,17 +19,9 @@ final class WaitCalls {
     private static final int P_PID = 1;
     private static final int P_PGID = 2;
 
-    private static final int SIGCHLD = 17;
-    private static final int SIGCONT = 18;
-    private static final int CLD_STOPPED = 5;
-    private static final int CLD_CONTINUED = 6;
-    // the offsets in siginfo_t
-    private static final int CODE = 8;
-    private static final int PID = 16;
-    private static final int UID = 20;
-    private static final int STATUS = 24;
+    /** The start of a siginfo_t, up to the status. Linux leaves the rest as it is. */
+    private static final int WRITTEN_INFO_BYTES = 28;
 
-    private static final int SIGINFO_BYTES = 128;
     private static final int RUSAGE_BYTES = 144;
 
     private WaitCalls() {}
@@ -60,29 +52,26 @@ final class WaitCalls {
     private static void waitid(Call call) {
         int type = call.intArgument(0);
         int id = call.intArgument(1);
-        long info = call.argument(2) != 0 ? call.argument(2) : call.thread().push(new byte[SIGINFO_BYTES]);
+        long info = call.argument(2) != 0 ? call.argument(2) : call.thread().push(new byte[SignalInfo.BYTES]);
         int options = call.intArgument(3);
         if (call.runAs(Sys.WAITID, type, id, info, options | WNOHANG, 0) < 0) return;
-        if (call.memory().readInt(info + PID) == 0) {
+        if (call.memory().readInt(info + SignalInfo.PID) == 0) {
             Optional<SimProcess> child = changedChild(call.process(), type, id, options);
             if (child.isEmpty()) {
                 await(call, type, id, options);
                 return;
             }
-            call.memory().write(info, infoOf(child.get(), (int) call.inject(Sys.GETUID)));
+            SignalInfo change = infoOf(child.get(), (int) call.inject(Sys.GETUID));
+            call.memory().write(info, change.bytes(), 0, WRITTEN_INFO_BYTES);
             if ((options & WNOWAIT) == 0) child.get().markReported();
         }
         clearUsage(call, call.argument(4));
     }
 
-    private static ByteBuffer infoOf(SimProcess child, int user) {
-        boolean isContinued = child.unreportedStatus() == SimProcess.CONTINUED;
-        return Memory.struct(STATUS + Integer.BYTES)
-                .putInt(0, SIGCHLD)
-                .putInt(CODE, isContinued ? CLD_CONTINUED : CLD_STOPPED)
-                .putInt(PID, child.pid())
-                .putInt(UID, user)
-                .putInt(STATUS, isContinued ? SIGCONT : child.unreportedStatus() >> Byte.SIZE);
+    private static SignalInfo infoOf(SimProcess child, int user) {
+        return child.unreportedStatus() == SimProcess.CONTINUED
+                ? SignalInfo.fromChild(child, user, SignalInfo.CLD_CONTINUED, Signal.CONT)
+                : SignalInfo.fromChild(child, user, SignalInfo.CLD_STOPPED, child.unreportedStatus() >> Byte.SIZE);
     }
 
     /** The real use of resources differs between runs. */

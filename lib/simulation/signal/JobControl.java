@@ -3,7 +3,6 @@ package simulation.signal;
 import java.util.EnumSet;
 import java.util.Set;
 import simulation.kernel.Call;
-import simulation.kernel.ControlService;
 import simulation.kernel.Kernel;
 import simulation.kernel.Key;
 import simulation.kernel.SimProcess;
@@ -11,7 +10,7 @@ import simulation.kernel.SimThread;
 import simulation.kernel.Sys;
 
 /** Stops and continues processes. Only the scheduler knows of a pause; Linux never performs one. */
-final class JobControl implements ControlService {
+final class JobControl {
     /**
      * The calls that a pause interrupts, even without a handler; see signal(7). A transfer then returns a short count,
      * fails with EINTR if it has a timeout, or else restarts.
@@ -100,14 +99,5 @@ final class JobControl implements ControlService {
     private void notifyParent(SimProcess child, int code, int signal) {
         if (SignalActions.wantsChildStops(child.parent()))
             signals.send(child.parent(), SignalInfo.fromChild(child, signals.uid(), code, signal));
-    }
-
-    /** The verb {@code state PID} answers {@code running}, {@code paused} or {@code gone}. */
-    @Override
-    public String answer(SimThread caller, String verb, String arguments) {
-        if (!verb.equals("state")) throw new IllegalArgumentException("unknown verb " + verb + "; use state PID");
-        SimProcess process = kernel.process(Integer.parseInt(arguments));
-        if (process == null) return "gone";
-        return process.isPaused() ? "paused" : "running";
     }
 }

@@ -14,7 +14,6 @@ public final class SignalCalls {
         kernel.setSignals(signals);
         kernel.add(signals);
         kernel.add(signals.router);
-        kernel.serve("signal", signals.jobs);
 
         var actions = new SignalActions();
         kernel.add(actions);

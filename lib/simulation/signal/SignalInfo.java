@@ -6,9 +6,9 @@ import simulation.kernel.SimProcess;
 
 /** A {@code siginfo_t}. */
 public final class SignalInfo {
-    static final int BYTES = 128;
-    static final int CLD_STOPPED = 5;
-    static final int CLD_CONTINUED = 6;
+    public static final int BYTES = 128;
+    public static final int CLD_STOPPED = 5;
+    public static final int CLD_CONTINUED = 6;
 
     private static final int SI_USER = 0;
     private static final int SI_KERNEL = 0x80;
@@ -21,7 +21,7 @@ public final class SignalInfo {
     private static final int NUMBER = 0;
     private static final int ERRNO = 4;
     private static final int CODE = 8;
-    private static final int PID = 16;
+    public static final int PID = 16;
     private static final int UID = 20;
     private static final int TIMER_ID = 16;
     private static final int OVERRUN = 20;
@@ -64,7 +64,7 @@ public final class SignalInfo {
         return info;
     }
 
-    static SignalInfo fromChild(SimProcess child, int uid, int code, int status) {
+    public static SignalInfo fromChild(SimProcess child, int uid, int code, int status) {
         var info = fromProcess(Signal.CHLD, child, uid);
         info.fields.putInt(CODE, code).putInt(STATUS, status);
         return info;
@@ -94,7 +94,7 @@ public final class SignalInfo {
         return signal() == Signal.CHLD && code() > SI_USER && code() < SI_KERNEL;
     }
 
-    byte[] bytes() {
+    public byte[] bytes() {
         return Memory.bytesOf(fields);
     }
 

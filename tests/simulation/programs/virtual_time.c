@@ -108,14 +108,14 @@ static void pause_child(void) {
         pause();
     }
     char request[100];
-    sprintf(request, "signal state %d", child);
+    sprintf(request, "process state %d", child);
     int signals[] = {SIGSTOP, SIGCONT, SIGKILL};
     for (int i = 0; i < 3; i++) {
         sleep(9);
         kill(child, signals[i]);
         char *state = ask(request);
         sleep(1);
-        puts(state);
+        puts(!strcmp(state, "T") ? "paused" : !strcmp(state, "R") || !strcmp(state, "S") ? "running" : state);
     }
 }
 
