@@ -104,9 +104,9 @@ public final class NativeFiles {
         return real;
     }
 
-    public static Optional<NativeReader> open(String path) {
+    public static Optional<NativeFile> open(String path) {
         long descriptor = RawSyscall.call(OPEN, address(path), READ_ONLY);
-        return descriptor < 0 ? Optional.empty() : Optional.of(new NativeReader((int) descriptor));
+        return descriptor < 0 ? Optional.empty() : Optional.of(new NativeFile((int) descriptor));
     }
 
     public static boolean setPermissions(String path, int permissions) {

@@ -68,9 +68,9 @@ public final class ThreadFiles {
 
     /** Empty if the descriptor is not open. */
     public Optional<Description> describe(int descriptor) {
-        Optional<NativeReader> opened = NativeFiles.open(folder + "/fdinfo/" + descriptor);
+        Optional<NativeFile> opened = NativeFiles.open(folder + "/fdinfo/" + descriptor);
         if (opened.isEmpty()) return Optional.empty();
-        try (NativeReader file = opened.get()) {
+        try (NativeFile file = opened.get()) {
             byte[] bytes = new byte[DESCRIPTION_BYTES];
             String[] words = StringUtils.split(new String(bytes, 0, file.read(0, bytes), StandardCharsets.US_ASCII));
             return Optional.of(new Description(Long.parseLong(words[1]), Integer.parseInt(words[3], OCTAL)));

@@ -7,7 +7,7 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.OptionalLong;
-import trace.NativeReader;
+import trace.NativeFile;
 
 /** Records the changes of a file that no call has described, by comparing it with the model. */
 final class ContentDiff {
@@ -25,7 +25,7 @@ final class ContentDiff {
 
     /** Records any change of the bytes and the size. */
     void recordAll(String name, long inode) throws IOException {
-        Optional<NativeReader> reader = folder.reader(inode);
+        Optional<NativeFile> reader = folder.reader(inode);
         if (reader.isEmpty()) return;
         long size = reader.get().size();
         for (long offset = 0; offset < size; offset += BLOCK_BYTES) compareBlock(name, inode, reader.get(), offset);
@@ -34,7 +34,7 @@ final class ContentDiff {
 
     /** Skips holes, since a store leaves none. Returns the number of bytes compared. */
     long recordStores(long inode) throws IOException {
-        Optional<NativeReader> reader = folder.reader(inode);
+        Optional<NativeFile> reader = folder.reader(inode);
         if (reader.isEmpty()) return 0;
         long compared = 0;
         OptionalLong next = reader.get().nextData(0);
@@ -46,7 +46,7 @@ final class ContentDiff {
     }
 
     /** Adjacent changed pages become one write. Returns the length of the block. */
-    private int compareBlock(String name, long inode, NativeReader reader, long offset) throws IOException {
+    private int compareBlock(String name, long inode, NativeFile reader, long offset) throws IOException {
         int length = reader.read(offset, real);
         log.content(inode).read(offset, ByteBuffer.wrap(known, 0, length));
         int end = 0;

@@ -3,8 +3,8 @@ package crash.record;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import kit.Unchecked;
-import trace.BorrowedFile;
 import trace.FileStatus;
+import trace.NativeFile;
 import trace.NativeFiles;
 import trace.Syscall;
 import trace.ThreadFiles;
@@ -12,7 +12,7 @@ import trace.ThreadFiles.Location;
 import trace.Tracee;
 
 /** A system call on files that a thread is about to make. */
-record FileCall(FileSyscall type, Syscall syscall, Optional<BorrowedFile> borrowedTarget) {
+record FileCall(FileSyscall type, Syscall syscall, Optional<NativeFile> borrowedTarget) {
     FileCall(FileSyscall type, Syscall syscall) {
         this(type, syscall, Optional.empty());
     }
@@ -53,7 +53,7 @@ record FileCall(FileSyscall type, Syscall syscall, Optional<BorrowedFile> borrow
 
     /** Empty if the target is not open. */
     Optional<ThreadFiles.Description> describeTarget() {
-        return borrowedTarget.isPresent() ? borrowedTarget.map(BorrowedFile::describe) : files().describe(descriptor());
+        return borrowedTarget.isPresent() ? borrowedTarget.map(NativeFile::describe) : files().describe(descriptor());
     }
 
     /** The directory entry that an operand names. */

@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.IntUnaryOperator;
 import java.util.function.Supplier;
-import trace.BorrowedFile;
 import trace.FileStatus;
+import trace.NativeFile;
 import trace.NativeFiles;
 import trace.Syscall;
 import trace.SyscallRule;
@@ -87,7 +87,7 @@ public final class FollowedFolders implements AutoCloseable {
             followInHolder(call, call.status(call.target()));
             return;
         }
-        try (var target = new BorrowedFile(borrowed)) {
+        try (var target = new NativeFile(borrowed)) {
             followInHolder(new FileCall(call.type(), call.syscall(), Optional.of(target)), target.status());
         }
     }

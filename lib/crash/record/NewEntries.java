@@ -11,8 +11,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import kit.Leftovers;
 import trace.FileStatus;
+import trace.NativeFile;
 import trace.NativeFiles;
-import trace.NativeReader;
 
 /** Adds real directory entries to the model. */
 final class NewEntries {
@@ -78,7 +78,7 @@ final class NewEntries {
     private byte[] read(long inode, String path, FileStatus file) throws IOException {
         session.log.requireRoom(file.size());
         byte[] bytes = new byte[Math.toIntExact(file.size())];
-        Optional<NativeReader> reader = session.folder.reader(inode, session.folder.absolute(path));
+        Optional<NativeFile> reader = session.folder.reader(inode, session.folder.absolute(path));
         if (reader.isPresent()) reader.get().read(0, bytes);
         return bytes;
     }

@@ -17,8 +17,8 @@ import java.util.Set;
 import kit.Unchecked;
 import trace.FileStatus;
 import trace.MemoryMapping;
+import trace.NativeFile;
 import trace.NativeFiles;
-import trace.NativeReader;
 import trace.ThreadFiles;
 import trace.ThreadFiles.Location;
 
@@ -37,7 +37,7 @@ final class RealFolder implements AutoCloseable {
 
     private final Map<FileStatus.Id, Long> inodes = new HashMap<>();
     private final Map<Long, FileStatus.Id> ids = new HashMap<>();
-    private final SequencedMap<Long, NativeReader> readers = new LinkedHashMap<>();
+    private final SequencedMap<Long, NativeFile> readers = new LinkedHashMap<>();
 
     RealFolder(Path root, OperationLog log) {
         this.root = root;
@@ -86,7 +86,7 @@ final class RealFolder implements AutoCloseable {
     /** The file counts as outside from now on. */
     void forget(long inode) {
         inodes.remove(ids.remove(inode), inode);
-        Optional.ofNullable(readers.remove(inode)).ifPresent(NativeReader::close);
+        Optional.ofNullable(readers.remove(inode)).ifPresent(NativeFile::close);
     }
 
     boolean isRoot(FileStatus file) {
@@ -128,26 +128,26 @@ final class RealFolder implements AutoCloseable {
     }
 
     /** Empty for a file without a name, unless it is still open here. */
-    Optional<NativeReader> reader(long inode) {
+    Optional<NativeFile> reader(long inode) {
         if (readers.containsKey(inode)) return Optional.of(readers.get(inode));
         return log.names().pathOf(inode).flatMap(path -> reader(inode, absolute(path)));
     }
 
     /** The reader is valid until the next one is asked for. */
-    Optional<NativeReader> reader(long inode, String realPath) {
+    Optional<NativeFile> reader(long inode, String realPath) {
         if (readers.containsKey(inode)) return Optional.of(readers.get(inode));
         if (readers.size() >= MAX_OPEN_FILES)
             readers.pollFirstEntry().getValue().close();
-        Optional<NativeReader> opened = NativeFiles.open(realPath).or(() -> openUnreadable(realPath));
+        Optional<NativeFile> opened = NativeFiles.open(realPath).or(() -> openUnreadable(realPath));
         opened.ifPresent(reader -> readers.put(inode, reader));
         return opened;
     }
 
     /** Archivers create a file without permissions, and set them after the last write. */
-    private static Optional<NativeReader> openUnreadable(String path) {
+    private static Optional<NativeFile> openUnreadable(String path) {
         return NativeFiles.status(path).flatMap(file -> {
             NativeFiles.setPermissions(path, file.permissions() | OWNER_READ);
-            Optional<NativeReader> opened = NativeFiles.open(path);
+            Optional<NativeFile> opened = NativeFiles.open(path);
             NativeFiles.setPermissions(path, file.permissions());
             return opened;
         });
@@ -176,9 +176,9 @@ final class RealFolder implements AutoCloseable {
     }
 
     private static Extents dataPages(Path file) {
-        Optional<NativeReader> opened = NativeFiles.open(file.toString());
+        Optional<NativeFile> opened = NativeFiles.open(file.toString());
         if (opened.isEmpty()) return Extents.ALL;
-        try (NativeReader reader = opened.get()) {
+        try (NativeFile reader = opened.get()) {
             Extents pages = Extents.NONE;
             OptionalLong next = reader.nextData(0);
             while (next.isPresent()) {
@@ -191,7 +191,7 @@ final class RealFolder implements AutoCloseable {
 
     @Override
     public void close() {
-        readers.values().forEach(NativeReader::close);
+        readers.values().forEach(NativeFile::close);
         readers.clear();
     }
 }

@@ -7,7 +7,7 @@ import java.util.Arrays;
 import java.util.Optional;
 import java.util.OptionalLong;
 import trace.FileStatus;
-import trace.NativeReader;
+import trace.NativeFile;
 import trace.Syscall;
 import trace.ThreadFiles.Description;
 
@@ -121,7 +121,7 @@ record WriteCalls(Session session, FileCall call) {
 
     private byte[] readBack(long inode, long offset, int length) throws IOException {
         session.log.requireRoom(length);
-        Optional<NativeReader> reader =
+        Optional<NativeFile> reader =
                 session.folder.reader(inode).or(() -> session.folder.reader(inode, descriptorPath()));
         byte[] bytes = new byte[length];
         int count = reader.isPresent() ? reader.get().read(offset, bytes) : 0;

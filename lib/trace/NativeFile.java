@@ -1,26 +1,32 @@
 package trace;
 
 import java.io.IOException;
+import java.util.Optional;
 import java.util.OptionalLong;
 
-/** A file that is open for reading. Unlike a channel, it finds holes, and survives an interrupt. */
-public final class NativeReader implements AutoCloseable {
+/**
+ * An open file of this JVM. Unlike a channel, it finds holes, and survives an interrupt. As the duplicate of a traced
+ * process's descriptor, it answers faster than the paths of {@link ThreadFiles}.
+ */
+public record NativeFile(int descriptor) implements AutoCloseable {
     private static final int CLOSE = 3;
     private static final int LSEEK = 8;
     private static final int PREAD = 17;
+    private static final int FCNTL = 72;
+    private static final int F_GETFL = 3;
+    private static final int SEEK_CUR = 1;
     private static final int SEEK_END = 2;
     private static final int SEEK_DATA = 3;
     private static final int BUFFER_BYTES = 1 << 16;
     private static final ThreadLocal<NativeBuffer> BUFFER = NativeBuffer.perThread(BUFFER_BYTES);
 
-    private final int descriptor;
-
-    NativeReader(int descriptor) {
-        this.descriptor = descriptor;
+    public Optional<FileStatus> status() {
+        return NativeFiles.status(descriptor);
     }
 
-    int descriptor() {
-        return descriptor;
+    public ThreadFiles.Description describe() {
+        long position = RawSyscall.call(LSEEK, descriptor, 0, SEEK_CUR);
+        return new ThreadFiles.Description(position, (int) RawSyscall.call(FCNTL, descriptor, F_GETFL));
     }
 
     /** Fills the array unless the file ends first. Returns the number of bytes. */
