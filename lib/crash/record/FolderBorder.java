@@ -12,7 +12,6 @@ import trace.ThreadFiles.Location;
  */
 record FolderBorder(FolderCopy folder, DisposableFiles disposable) {
     private static final int EXDEV = 18;
-    private static final int FLAGS_ARGUMENT = 4;
 
     /** A directory entry, with its path in the mounts of this JVM. */
     private record Entry(String path, long device, boolean isInside) {}
@@ -45,7 +44,7 @@ record FolderBorder(FolderCopy folder, DisposableFiles disposable) {
         if (from.device != to.device)
             throw RecordingFailure.unsupported("it renames between the folder and " + outside.path
                     + ", but the copy is on another file system; choose a folder that contains both");
-        int flags = call.type() == FileSyscall.RENAMEAT2 ? call.syscall().intArgument(FLAGS_ARGUMENT) : 0;
+        int flags = call.type() == FileSyscall.RENAMEAT2 ? call.syscall().intArgument(NameCalls.FLAGS_ARGUMENT) : 0;
         return Optional.of(() -> NativeFiles.rename(from.path, to.path, flags));
     }
 

@@ -17,7 +17,6 @@ record MapCalls(Session session, FileCall call) {
     static final int MS_SYNC = 4;
 
     private static final int MAP_ANONYMOUS = 0x20;
-    private static final int O_RDWR = 2;
 
     void record() throws IOException {
         switch (call.type()) {
@@ -36,7 +35,7 @@ record MapCalls(Session session, FileCall call) {
         if (inode.isEmpty()) return;
         boolean mayWrite = call.files()
                 .describe(call.descriptor())
-                .filter(it -> (it.flags() & O_RDWR) != 0)
+                .filter(it -> (it.flags() & OpenCalls.O_RDWR) != 0)
                 .isPresent();
         if (!mayWrite) return;
         long address = call.syscall().run().orElse(0);
@@ -66,7 +65,9 @@ record MapCalls(Session session, FileCall call) {
             long length = Math.min(end(), mapping.end()) - from;
             long offset = mapping.offset() + from - mapping.start();
             NativeFiles.status(call.files().pathOf(mapping)).ifPresent(session.outside::noteSync);
-            session.folder.inodeOf(call.files(), mapping).ifPresent(inode -> syncs.add(new FileOp.Sync(inode, offset, length, true)));
+            session.folder
+                    .inodeOf(call.files(), mapping)
+                    .ifPresent(inode -> syncs.add(new FileOp.Sync(inode, offset, length, true)));
         }
         if (!syncs.isEmpty()) session.sync(call, "msync", syncs);
     }

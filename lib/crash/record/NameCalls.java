@@ -18,7 +18,7 @@ import trace.ThreadFiles.Location;
  */
 record NameCalls(Session session, FileCall call) {
     private static final int RENAME_EXCHANGE = 2;
-    private static final int FLAGS_ARGUMENT = 4;
+    static final int FLAGS_ARGUMENT = 4;
     private static final short AF_UNIX = 1;
     private static final int MAX_ADDRESS_BYTES = 110;
 

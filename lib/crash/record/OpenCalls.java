@@ -15,7 +15,7 @@ record OpenCalls(Session session, FileCall call) {
     static final int O_APPEND = 02000;
 
     private static final int O_WRONLY = 01;
-    private static final int O_RDWR = 02;
+    static final int O_RDWR = 02;
     private static final int O_CREAT = 0100;
     private static final int O_TRUNC = 01000;
     private static final int O_PATH = 010000000;

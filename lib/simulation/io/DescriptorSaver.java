@@ -27,8 +27,6 @@ import trace.ThreadFiles;
 /** Finds out how each open file can be opened again, and which descriptors share it. */
 final class DescriptorSaver {
     private static final int KCMP_FILE = 0;
-    private static final int AF_UNIX = 1;
-    private static final int SOCK_STREAM = 1;
     private static final int PIPE_BYTES = 1 << 16;
 
     private final Kernel kernel;
@@ -110,7 +108,7 @@ final class DescriptorSaver {
             case KernelFile end when end.kind() == KernelFile.Kind.PIPE -> savePipe(use, end);
             case KernelFile socket
             when hasLostPeer(use, socket) ->
-                addPair(thread -> thread.openPair(Sys.SOCKETPAIR, AF_UNIX, SOCK_STREAM, 0));
+                addPair(thread -> thread.openPair(Sys.SOCKETPAIR, Flags.AF_UNIX, Flags.SOCK_STREAM, 0));
             case PlainFile _ -> add(savePlain(use, description));
             default -> throw new NotRestorable(file.name() + " is open");
         };

@@ -13,7 +13,6 @@ final class FileQueries {
     private static final int AT_EMPTY_PATH = 0x1000;
     private static final long PIPEFS_MAGIC = 0x50495045;
     private static final int SO_TYPE = 3;
-    private static final int SOCK_STREAM = 1;
     private static final int TCGETS = 0x5401;
     private static final int FIONREAD = 0x541b;
     private static final int STAT_SIZE_OFFSET = 48;
@@ -56,7 +55,7 @@ final class FileQueries {
         long length = address + Integer.BYTES;
         long result = borrower.with(
                 thread, descriptor, it -> Native.call(Sys.GETSOCKOPT, it, Flags.SOL_SOCKET, SO_TYPE, address, length));
-        return result == 0 && answer.getInt(0) == SOCK_STREAM;
+        return result == 0 && answer.getInt(0) == Flags.SOCK_STREAM;
     }
 
     boolean isTerminal(SimThread thread, int descriptor) {

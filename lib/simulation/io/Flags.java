@@ -15,6 +15,8 @@ final class Flags {
     static final int MSG_DONTWAIT = 0x40;
     static final int MSG_NOSIGNAL = 0x4000;
     static final int SOL_SOCKET = 1;
+    static final int SOCK_STREAM = 1;
+    static final short AF_UNIX = 1;
 
     /** A writable pipe takes so many bytes at once. */
     static final int PIPE_BUF = 4096;

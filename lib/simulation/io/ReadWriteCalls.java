@@ -9,7 +9,6 @@ import simulation.kernel.Sys;
 final class ReadWriteCalls {
     private static final int OFFSET_ARGUMENT = 3;
     private static final int FLAGS_ARGUMENT = 5;
-    private static final long CURRENT_POSITION = -1;
     private static final int RWF_NOWAIT = 8;
 
     private final KernelFiles files;
@@ -79,7 +78,7 @@ final class ReadWriteCalls {
     private static boolean hasOffset(Call call) {
         return switch (call.sys()) {
             case READ, WRITE, READV, WRITEV -> false;
-            case PREADV2, PWRITEV2 -> call.argument(OFFSET_ARGUMENT) != CURRENT_POSITION;
+            case PREADV2, PWRITEV2 -> call.argument(OFFSET_ARGUMENT) != FileCopies.CURRENT_POSITION;
             default -> true;
         };
     }

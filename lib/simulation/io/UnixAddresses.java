@@ -13,7 +13,6 @@ import trace.ThreadFiles;
 
 /** Keeps Unix sockets inside the simulation. The network namespace does so only for abstract names, not for paths. */
 final class UnixAddresses {
-    private static final short AF_UNIX = 1;
     private static final int PATH_OFFSET = 2;
     private static final int MAX_ADDRESS_BYTES = 110;
 
@@ -27,7 +26,7 @@ final class UnixAddresses {
     void bind(Call call) {
         long address = call.argument(1);
         int length = call.intArgument(2);
-        if (length == PATH_OFFSET && call.memory().read(address, length).getShort() == AF_UNIX) {
+        if (length == PATH_OFFSET && call.memory().read(address, length).getShort() == Flags.AF_UNIX) {
             bindAutomatically(call);
             return;
         }
@@ -42,7 +41,7 @@ final class UnixAddresses {
         do {
             byte[] name = "\0%05x".formatted(automaticNames++).getBytes(StandardCharsets.US_ASCII);
             byte[] address = Memory.struct(PATH_OFFSET + name.length)
-                    .putShort(AF_UNIX)
+                    .putShort(Flags.AF_UNIX)
                     .put(name)
                     .array();
             result = call.runAs(Sys.BIND, call.argument(0), call.thread().push(address), address.length);
@@ -59,7 +58,7 @@ final class UnixAddresses {
     private static Optional<Inode> socketFile(Call call, long address, int length) {
         if (address == 0 || length <= PATH_OFFSET || length > MAX_ADDRESS_BYTES) return Optional.empty();
         ByteBuffer name = call.memory().read(address, length);
-        if (name.getShort() != AF_UNIX || name.get(PATH_OFFSET) == 0) return Optional.empty();
+        if (name.getShort() != Flags.AF_UNIX || name.get(PATH_OFFSET) == 0) return Optional.empty();
         byte[] terminated = new byte[name.remaining() + 1];
         name.get(terminated, 0, name.remaining());
         return Inode.at(call, ThreadFiles.WORKING_DIRECTORY, call.thread().push(terminated));

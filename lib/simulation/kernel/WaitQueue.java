@@ -8,14 +8,7 @@ public final class WaitQueue {
     final Deque<Wait> waits = new ArrayDeque<>(1);
 
     public void wakeAll() {
-        while (!waits.isEmpty()) wakeOne();
-    }
-
-    /** Returns false if none waits. */
-    public boolean wakeOne() {
-        if (waits.isEmpty()) return false;
-        waits.getFirst().wake();
-        return true;
+        while (!waits.isEmpty()) waits.getFirst().wake();
     }
 
     public boolean isEmpty() {
