@@ -28,13 +28,6 @@ public record CaseCompiler(Repository repository, String classPath) {
         this(repository, ClassPath.OWN);
     }
 
-    /** Folders and jars to load the case from, beyond this JVM's own class path. */
-    public List<Path> compile(Header header) {
-        CaseBuild build = build(header);
-        return Stream.concat(Stream.of(build.classes()), build.libraries().stream())
-                .toList();
-    }
-
     public CaseBuild build(Header header) {
         return Unchecked.orThrow(
                 () -> build(header.file()),

@@ -10,11 +10,12 @@ public interface Listener {
     /** @param client name of the client, such as {@code n1}; @return what the caller gets */
     default Reply answered(String client, Reply reply) { return reply; }
 
-    /** @param line what was asked, an arrow, and why no whole answer came: {@code GET /k -> no answer: reset} */
-    default void failed(String line) {}
-
-    /** As {@link #failed(String)}, with the type of the failure; see {@link kit.verdict.FailedRequests#add}. */
-    default void failed(RequestOutcome outcome, String line, Object... results) { failed(line); }
+    /**
+     * A request got no whole answer; see {@link kit.verdict.FailedRequests#add}.
+     *
+     * @param line what was asked, an arrow, and why: {@code GET /k -> no answer: reset}
+     */
+    default void failed(RequestOutcome outcome, String line, Object... results) {}
 
     /** Called for each HTTP request, with the {@link System#nanoTime} of its start; no status without an answer. */
     default void ended(String method, long startNanos, OptionalInt status) {}

@@ -30,21 +30,6 @@ public record Header(Path file, int number, String name, String description, Str
                      List<String> misspelt) {
     public static final int ALONE = Integer.MAX_VALUE;
 
-    public Header(Path file, int number, String name, String description, String mainClass, String system,
-                  List<String> needs, Optional<String> gate, List<String> tags, List<Integer> clauses,
-                  List<String> deps, Optional<Integer> timeoutSeconds, int weight, int memoryMib) {
-        this(file, number, name, description, mainClass, system, needs, gate, tags, clauses, deps, timeoutSeconds,
-            weight, memoryMib, Optional.empty());
-    }
-
-    public Header(Path file, int number, String name, String description, String mainClass, String system,
-                  List<String> needs, Optional<String> gate, List<String> tags, List<Integer> clauses,
-                  List<String> deps, Optional<Integer> timeoutSeconds, int weight, int memoryMib,
-                  Optional<String> longBecause) {
-        this(file, number, name, description, mainClass, system, needs, gate, tags, clauses, deps, timeoutSeconds,
-            weight, memoryMib, longBecause, List.of());
-    }
-
     /** A header that cannot be read; the message names the file and the line that is missing or wrong. */
     public static final class Broken extends RuntimeException {
         Broken(Path file, String what) { super(file.getFileName() + ": " + what); }

@@ -5,18 +5,15 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 /** What went wrong during one part of a search, after which the case goes on: see {@link Case#observe}. */
 public final class Observation {
-    private final List<kit.Finding> findings = new CopyOnWriteArrayList<>();
+    private final List<Finding> findings = new CopyOnWriteArrayList<>();
     private final List<String> gaps = new CopyOnWriteArrayList<>();
     private volatile boolean checked;
     private volatile boolean undecidedCheck;
 
-    /** A failed check. It is known if the target's ledger lists it. */
-    public record Finding(String check, Result.Failure failure, boolean known) {}
-
     Observation() {}
 
     /** The finding is null if the check held. */
-    void add(kit.Finding finding, Claim claim) {
+    void add(Finding finding, Claim claim) {
         checked = true;
         if (finding == null || claim == Claim.SHOULD) return;
         if (claim == Claim.UNDECIDED) {
@@ -41,13 +38,11 @@ public final class Observation {
     }
 
     public List<Finding> findings() {
-        return findings.stream()
-                .map(it -> new Finding(it.check(), it.failure(), it.known()))
-                .toList();
+        return violations();
     }
 
     /** The findings with their symptoms. */
-    public List<kit.Finding> violations() {
+    public List<Finding> violations() {
         return List.copyOf(findings);
     }
 

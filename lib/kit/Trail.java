@@ -61,8 +61,6 @@ public final class Trail implements Listener, AutoCloseable {
         return told;
     }
 
-    @Override public void failed(String line) { failed(RequestOutcome.UNKNOWN, line); }
-
     @Override public void failed(RequestOutcome outcome, String line, Object... results) {
         failedRequests.add(outcome, line.replaceFirst("(?s)^.*? -> ", ""), results);
         exchange(line);

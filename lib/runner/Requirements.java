@@ -17,9 +17,7 @@ import kit.Verdict;
  */
 public record Requirements(
         OptionalInt minimum, List<Selector> named, Function<Set<String>, Optional<String>> untestedProgram) {
-    public static Requirements atLeast(int cases) {
-        return new Requirements(OptionalInt.of(cases), List.of(), _ -> Optional.empty());
-    }
+    public static final Requirements NONE = new Requirements(OptionalInt.of(0), List.of(), _ -> Optional.empty());
 
     /** A shard, or the cases that failed last, may lack those that use a program. */
     static Requirements of(RunOptions asked) {

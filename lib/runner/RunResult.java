@@ -25,11 +25,6 @@ import kit.Verdict;
 public record RunResult(Path folder, Instant startedAt, String commandLine, String target, int jobs, Requirements required, long durationMs,
                         boolean interrupted, List<CaseOutcome> cases, List<String> notRun, Supplier<String> buildVersion) {
     /** Looks up the version in the background, so that no case waits for it. */
-    public RunResult(Path folder, Instant startedAt, String commandLine, String target, int jobs, int minimum, long durationMs,
-                     boolean interrupted, List<CaseOutcome> cases, List<String> notRun) {
-        this(folder, startedAt, commandLine, target, jobs, Requirements.atLeast(minimum), durationMs, interrupted, cases, notRun, lookUpVersion());
-    }
-
     private static Supplier<String> lookUpVersion() {
         CompletableFuture<String> version = CompletableFuture
             .supplyAsync(() -> Repository.find().buildVersion(), Thread.ofPlatform().daemon().name("version")::start)
@@ -46,8 +41,8 @@ public record RunResult(Path folder, Instant startedAt, String commandLine, Stri
     public static RunResult ofOneCase(Path folder, Header header, Result result, String again) {
         var file = new CaseFile(header.file(), Optional.of(header), Optional.empty());
         var outcome = new CaseOutcome(new Turn(file, 1), result, folder.resolve(header.name()), again, List.of(), null);
-        return new RunResult(folder, Instant.parse(result.startedAt()), again, result.target(), 1, 0,
-            result.durationMs(), false, List.of(outcome), List.of());
+        return new RunResult(folder, Instant.parse(result.startedAt()), again, result.target(), 1, Requirements.NONE,
+            result.durationMs(), false, List.of(outcome), List.of(), lookUpVersion());
     }
 
     /** The same run as it is now. */

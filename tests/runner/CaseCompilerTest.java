@@ -22,19 +22,19 @@ class CaseCompilerTest {
         try (var synthetic = new SyntheticRepository().with("001_passes", "", "c.check(\"it.holds\", 1, is(1));")) {
             var repository = new Repository(synthetic.root);
             var compiler = new CaseCompiler(repository);
-            Path first = compiler.compile(header(repository)).getFirst();
+            Path first = compiler.build(header(repository)).classes();
             var madeAt = Files.readAttributes(first.resolve("C001.class"), java.nio.file.attribute.BasicFileAttributes.class).fileKey();
-            assertThat(new CaseCompiler(repository).compile(header(repository)).getFirst(), is(first));
+            assertThat(new CaseCompiler(repository).build(header(repository)).classes(), is(first));
             assertThat(Files.readAttributes(first.resolve("C001.class"), java.nio.file.attribute.BasicFileAttributes.class).fileKey(), is(madeAt));
             synthetic.with("001_passes", "", "c.check(\"it.holds\", 2, is(2));");
-            assertThat(compiler.compile(header(repository)).getFirst(), is(not(first)));
+            assertThat(compiler.build(header(repository)).classes(), is(not(first)));
         }
     }
 
     @Test void anErrorNamesFileAndLineAndLeavesNoFolder() throws Exception {
         try (var synthetic = new SyntheticRepository().with("001_wrong", "", "int x = y;")) {
             var repository = new Repository(synthetic.root);
-            var error = assertThrows(CompileError.class, () -> new CaseCompiler(repository).compile(header(repository)));
+            var error = assertThrows(CompileError.class, () -> new CaseCompiler(repository).build(header(repository)));
             assertThat(error.getMessage(), allOf(containsString("001_wrong.java:"), containsString("cannot find symbol")));
             try (var list = Files.list(repository.cache().resolve("cases"))) {
                 assertThat(list.toList(), is(empty()));
@@ -71,7 +71,7 @@ class CaseCompilerTest {
     @Test void theWholeErrorIsWhatJavacPrints() throws Exception {
         try (var synthetic = new SyntheticRepository().with("001_wrong", "", "int x = y; String s = 1;")) {
             var repository = new Repository(synthetic.root);
-            var error = assertThrows(CompileError.class, () -> new CaseCompiler(repository).compile(header(repository)));
+            var error = assertThrows(CompileError.class, () -> new CaseCompiler(repository).build(header(repository)));
             var printed = new ByteArrayOutputStream();
             ToolProvider.getSystemJavaCompiler().run(null, null, printed, "-proc:none", "-d", synthetic.root.toString(), "-cp", System.getProperty("java.class.path"), synthetic.root.resolve("cases/001_wrong.java").toString());
             assertThat(error.whole(), is(printed.toString(StandardCharsets.UTF_8).strip()));

@@ -50,7 +50,7 @@ class NewCaseTest {
             write(words.toArray(String[]::new));
         var compiler = new CaseCompiler(repository);
         assertThat(repository.headers().stream().map(Header::number).toList(), contains(1, 2, 101, 201, 521, 601, 801));
-        repository.headers().forEach(h -> assertThat(compiler.compile(h), hasSize(1)));
+        repository.headers().forEach(h -> assertThat(compiler.build(h).libraries(), hasSize(0)));
     }
 
     @Test void aSkeletonIsRedUntilItIsWritten() throws Exception {

@@ -1,5 +1,6 @@
 package runner;
 
+import compile.CaseBuild;
 import compile.CaseCompiler;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,6 +12,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.stream.Stream;
 import kit.Leftovers;
 import kit.Patience;
 import kit.Repository;
@@ -62,7 +64,10 @@ final class TrialLanes {
         }
     }
 
-    private synchronized List<Path> compiled(CaseFile file) { return compiler.compile(file.header().orElseThrow()); }
+    private synchronized List<Path> compiled(CaseFile file) {
+        CaseBuild build = compiler.build(file.header().orElseThrow());
+        return Stream.concat(Stream.of(build.classes()), build.libraries().stream()).toList();
+    }
 
     /** One worker, replaced when a trial loses or spends it. */
     final class Lane implements AutoCloseable {

@@ -10,7 +10,6 @@ import kit.Skipped;
 import kit.UsageError;
 import kit.Verdict;
 import kit.text.Excerpt;
-import kit.text.Secrets;
 
 /** Why a case ended as it did, where its checks do not tell. */
 public record Ending(Verdict verdict, String reason, Cause cause) {

@@ -34,7 +34,7 @@ final class Attachment {
                 o.againWithReports(),
                 o.result().target(),
                 1,
-                Requirements.atLeast(0),
+                Requirements.NONE,
                 o.result().durationMs(),
                 run.interrupted(),
                 List.of(o.after(List.of())),

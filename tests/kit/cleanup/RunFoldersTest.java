@@ -31,6 +31,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import runner.CaseFile;
 import runner.CaseOutcome;
+import runner.Requirements;
 import runner.RunResult;
 import runner.Turn;
 import runner.report.Reports;
@@ -124,7 +125,18 @@ class RunFoldersTest {
         Result result = Result.broken("001_red", "", "store", Verdict.FAIL, "wrong");
         var outcome = new CaseOutcome(turn, result, data.getParent(), "", List.of(), null);
         new Reports()
-                .runEnded(new RunResult(run, Instant.EPOCH, "", "store", 1, 0, 0, false, List.of(outcome), List.of()));
+                .runEnded(new RunResult(
+                        run,
+                        Instant.EPOCH,
+                        "",
+                        "store",
+                        1,
+                        Requirements.NONE,
+                        0,
+                        false,
+                        List.of(outcome),
+                        List.of(),
+                        () -> "1.0"));
         RunFolders.prune(runs);
         assertThat(Files.exists(run.resolve("report.html")), is(true));
         assertThat(Files.exists(data), is(false));

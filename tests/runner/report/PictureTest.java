@@ -29,6 +29,7 @@ import kit.Result.Failure;
 import kit.TestCase;
 import kit.Verdict;
 import kit.text.Secrets;
+import kit.verdict.RequestOutcome;
 import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -62,7 +63,7 @@ class PictureTest {
 
     @Test void aFailedCheckKeepsThePictureOfWhatItJudged() throws Exception {
         Result result = TestCase.run(temp, c -> {
-            c.trail().failed("GET /last");
+            c.trail().failed(RequestOutcome.UNKNOWN, "GET /last");
             c.check("history.is-legal", legal(), linearizable());
             c.check("history.is-not", lost(), linearizable());
             c.check("plain.fails", 1, is(2));

@@ -91,5 +91,5 @@ final class SampleRun {
         return this;
     }
 
-    RunResult run() { return new RunResult(folder, START, "./jbang run_all.java", "reference", 2, Requirements.atLeast(0), Duration.ofSeconds(100).toMillis(), interrupted, List.copyOf(cases), notRun, () -> "1.3.0+0123abcd"); }
+    RunResult run() { return new RunResult(folder, START, "./jbang run_all.java", "reference", 2, Requirements.NONE, Duration.ofSeconds(100).toMillis(), interrupted, List.copyOf(cases), notRun, () -> "1.3.0+0123abcd"); }
 }
