@@ -113,13 +113,7 @@ final class MethodRun implements SharedJvmHost {
     }
 
     @Override
-    public void stepBegins(String caseName, String title) {}
-
-    @Override
     public void prepares(String what) {
         System.out.println(what);
     }
-
-    @Override
-    public void ended(Result result) {}
 }

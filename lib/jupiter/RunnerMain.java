@@ -4,8 +4,7 @@ import java.util.Optional;
 import kit.cleanup.CommandEnd;
 import kit.cli.Commands;
 import kit.verdict.MissingLibrary;
-import runner.RunAll;
-import runner.report.Reports;
+import runner.commands.CasebookCommand;
 
 /** The runner in a JVM of its own, with the class path of the tests. */
 final class RunnerMain {
@@ -13,7 +12,7 @@ final class RunnerMain {
 
     static void main(String[] args) {
         try {
-            RunAll.run(args, new Reports());
+            CasebookCommand.main(args);
         } catch (RuntimeException | LinkageError e) {
             Optional<MissingLibrary> missing = MissingLibrary.of(e);
             if (missing.isEmpty()) throw e;

@@ -44,7 +44,7 @@ public final class Case {
         /** The header of the case that is about to run: the runner has read its file already. */
         Header header();
 
-        void stepBegins(String caseName, String title);
+        default void stepBegins(String caseName, String title) {}
 
         default void stepEnded(Result.StepResult step, int evaluations) {}
 
@@ -70,7 +70,7 @@ public final class Case {
         /** Whether it handles a {@link Relaunch}, which {@code Case.run} then throws in place of a result. */
         default boolean relaunches() { return false; }
 
-        void ended(Result result);
+        default void ended(Result result) {}
     }
 
     /** Shorter values are told from each other by all their bytes. */
@@ -225,7 +225,7 @@ public final class Case {
     public void adopt(String check, Failure failure) { run.adopt(check, failure); }
 
     /** The same for a finding, which keeps its symptom and the ledger's decision. */
-    public void adopt(Finding finding) { run.adopt(finding); }
+    public void adopt(Finding finding) { run.recordFailure(finding, Claim.MUST); }
 
     /** Lets Ctrl-C give the verdict so far, if the supplier, which is called then, says that there is one. */
     public void onInterrupt(BooleanSupplier hasVerdict) { run.hasVerdictSoFar = hasVerdict; }

@@ -581,10 +581,8 @@ final class CaseRun {
 
     void adopt(String check, Failure failure) {
         boolean known = ledger.excuses(check, Symptom.NONE, failure, circumstances());
-        adopt(new Finding(check, Symptom.NONE, failure, known));
+        recordFailure(new Finding(check, Symptom.NONE, failure, known), Claim.MUST);
     }
-
-    void adopt(Finding finding) { recordFailure(finding, Claim.MUST); }
 
     void recordFailure(Finding finding, Claim claim) {
         Failure failure = finding.failure();

@@ -13,6 +13,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import kit.cli.GivenFlags;
 import kit.cli.OptionUsage;
 import kit.cli.TamperName;
@@ -324,7 +325,10 @@ public final class Options {
     }
 
     /** What no log or report may show, by flag or variable: the S3 key, and what is secret in the URLs of servers. */
-    public List<String> secrets() { return Secrets.of(s3SecretKey(), at.addresses, redisUrl(), iggy()); }
+    public List<String> secrets() {
+        var urls = Stream.of(at.addresses.stream(), redisUrl().stream(), iggy().stream()).flatMap(each -> each);
+        return Stream.concat(s3SecretKey().stream(), urls.map(Secrets::of).flatMap(List::stream)).toList();
+    }
 
     /** Client addresses of one etcd cluster; empty without the flag and its variable. */
     public List<String> etcdEndpoints() {

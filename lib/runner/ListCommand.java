@@ -3,7 +3,6 @@ package runner;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
-import kit.cli.OptionGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParseResult;
@@ -30,11 +29,6 @@ public final class ListCommand extends RunnerCommand {
                 "--driver",
                 "--binary",
                 "--profile");
-    }
-
-    @Override
-    boolean alsoTakes(OptionGroup group, String flag) {
-        return false;
     }
 
     @Override

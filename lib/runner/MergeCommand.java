@@ -5,7 +5,6 @@ import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.List;
 import kit.Repository;
-import kit.cli.OptionGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParseResult;
@@ -26,11 +25,6 @@ public final class MergeCommand extends RunnerCommand {
     @Override
     List<String> mainOptions() {
         return List.of("--corpus");
-    }
-
-    @Override
-    boolean alsoTakes(OptionGroup group, String flag) {
-        return false;
     }
 
     @Override

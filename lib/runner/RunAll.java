@@ -12,13 +12,11 @@ import java.util.stream.Stream;
 import kit.Few;
 import kit.Header;
 import kit.Repository;
-import kit.Surroundings;
 import kit.Unchecked;
 import kit.UsageError;
 import kit.Workspace;
 import kit.cleanup.CommandEnd;
 import kit.cli.CommandText;
-import kit.cli.Commands;
 import kit.cli.Ink;
 import kit.cli.StatusLine;
 import kit.cli.TargetValidator;
@@ -27,7 +25,6 @@ import kit.text.Secrets;
 
 /** Selects the cases that a command asks for, and runs or describes them. */
 public final class RunAll {
-    public static final int USAGE = Commands.USAGE;
     public static final int NOTHING_SELECTED = 4;
     private final PrintStream events;
     private final PrintStream out;
@@ -41,12 +38,6 @@ public final class RunAll {
         this.out = asked.printsJson() ? err : out;
         events = out;
         this.err = err;
-    }
-
-    /** Runs the command {@code run} and ends the JVM. @param reports of the run, written before the console closes it */
-    public static void run(String[] args, RunListener... reports) {
-        Surroundings.settle();
-        CommandEnd.with(Commands.execute(Commands.parser(new RunCommand(reports), "run_all.java"), args, System.out, System.err));
     }
 
     /** Runs the selected cases. @param args the command line, for the reports */

@@ -14,6 +14,7 @@ import kit.Header;
 import kit.Repository;
 import kit.Result;
 import kit.Verdict;
+import kit.cli.Commands;
 
 /**
  * A run and all its outcomes: the one model that every report is made from.
@@ -88,7 +89,7 @@ public record RunResult(Path folder, Instant startedAt, String commandLine, Stri
     public int exitCode() {
         List<CaseOutcome> bad = bad();
         if (bad.isEmpty() && (!notRun.isEmpty() || required.shortfall(this).isPresent())) return 1;
-        if (bad.isEmpty()) return untestedProgram().isPresent() ? RunAll.USAGE : 0;
+        if (bad.isEmpty()) return untestedProgram().isPresent() ? Commands.USAGE : 0;
         return bad.stream().allMatch(c -> c.verdict() == Verdict.ERROR) ? 3 : 1;
     }
 

@@ -23,7 +23,9 @@ abstract class RunnerCommand implements Subcommand {
     abstract List<String> mainOptions();
 
     /** Whether an option applies although it is not a main one. */
-    abstract boolean alsoTakes(OptionGroup group, String flag);
+    boolean alsoTakes(OptionGroup group, String flag) {
+        return false;
+    }
 
     private boolean applies(OptionSpec option) {
         return mainOptions().contains(option.longestName()) || alsoTakes(OptionGroup.of(option), option.longestName());

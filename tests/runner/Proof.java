@@ -12,6 +12,7 @@ import kit.TestedSystem;
 import kit.TestedSystems;
 import kit.UsageError;
 import kit.Workspace;
+import kit.cli.Commands;
 
 /**
  * Proves that the cases can fail: runs each as it is, under every way of tampering with answers, and under the seeded
@@ -54,7 +55,7 @@ public final class Proof {
         int at = selectors.indexOf(JOBS);
         if (at >= 0 && (at + 1 == selectors.size() || !selectors.get(at + 1).matches("[1-9]\\d?"))) {
             System.err.println(JOBS + " takes a number from 1 to 99");
-            return RunAll.USAGE;
+            return Commands.USAGE;
         }
         int jobs = at < 0 ? USUAL_JOBS : Integer.parseInt(selectors.remove(at + 1));
         selectors.remove(JOBS);

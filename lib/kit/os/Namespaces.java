@@ -55,11 +55,8 @@ public final class Namespaces {
         var tried = Unchecked.get(
                 () -> ChildProcess.run(ChildProcess.of(entering(List.of("sh", "-c", trial, program("ip"))))));
         if (tried.exitCode() == 0) return Optional.empty();
-        return Optional.of(tried.text().strip().lines().findFirst().orElse("unshare failed") + "; " + remedy(settings));
-    }
-
-    static String remedy(Path sysctl) {
-        return remedy(sysctl, "util-linux 2.35 and the kernel module veth");
+        return Optional.of(tried.text().strip().lines().findFirst().orElse("unshare failed") + "; "
+                + remedy(settings, "util-linux 2.35 and the kernel module veth"));
     }
 
     /** Names the kernel setting that forbids user namespaces, or else the caller's requirements. */

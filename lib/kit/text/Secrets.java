@@ -3,7 +3,6 @@ package kit.text;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
@@ -139,14 +138,6 @@ public final class Secrets {
     /** For text that is compared or parsed later. A secret that is an ordinary word or number stays. */
     public static String maskIdentifier(String text) {
         return index.replace(text, Scope.IDENTIFIERS, _ -> MASK);
-    }
-
-    /** A key, and what is secret in URLs. */
-    @SafeVarargs
-    public static List<String> of(Optional<String> key, List<String> urls, Optional<String>... others) {
-        Stream<String> all = Stream.concat(urls.stream(), Stream.of(others).flatMap(Optional::stream));
-        return Stream.concat(key.stream(), all.map(Secrets::of).flatMap(List::stream))
-                .toList();
     }
 
     /** The password of its user, and what its parameters have. */

@@ -22,6 +22,6 @@ class NamespacesTest {
             throws IOException {
         Files.createDirectories(sysctl.resolve(setting).getParent());
         Files.writeString(sysctl.resolve(setting), value + "\n");
-        assertThat(Namespaces.remedy(sysctl), endsWith(remedy));
+        assertThat(Namespaces.remedy(sysctl, "util-linux"), endsWith(remedy));
     }
 }
