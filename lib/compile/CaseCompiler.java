@@ -2,7 +2,6 @@ package compile;
 
 import compile.incremental.Build;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -71,7 +70,7 @@ public record CaseCompiler(Repository repository, String classPath) {
                 + System.getProperty("user.name")
                 + ClassPath.paths(path).stream().map(CaseCompiler::identity).toList();
         Path folder = cache().resolve(files.getFirst().getFileName().toString().replaceFirst("\\.java$", "") + "-"
-                + Digests.sha256(all.getBytes(StandardCharsets.UTF_8)).substring(0, 16));
+                + Digests.sha256OfText(all).substring(0, 16));
         if (Files.isDirectory(folder)) folder.toFile().setLastModified(System.currentTimeMillis());
         else if (cache().toFile().mkdirs() || Files.isWritable(cache())) build(sources, path, folder);
         else folder = Javac.SHARED.compile(sources, path, Lifeline.get().newFolder("casebook-classes-"));

@@ -1,7 +1,6 @@
 package compile;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -42,7 +41,7 @@ public record GoProgram(Path root, Path module) implements Preparation {
 
     private String digestOfSources() throws IOException {
         String listing = listSources(module) + listSources(module.resolveSibling("nodes"));
-        return Digests.sha256(listing.getBytes(StandardCharsets.UTF_8));
+        return Digests.sha256OfText(listing);
     }
 
     private String listSources(Path folder) throws IOException {

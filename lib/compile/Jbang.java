@@ -28,10 +28,8 @@ public record Jbang(Repository repository) {
         List<String> extra =
                 deps.stream().filter(d -> !Header.isKit(d)).sorted().toList();
         if (extra.isEmpty()) return List.of();
-        String key = Digests.sha256((ClassPath.OWN
-                                + extra
-                                + (extra.stream().allMatch(it -> it.contains(":")) ? "" : file.getParent()))
-                        .getBytes(StandardCharsets.UTF_8))
+        boolean namesFiles = extra.stream().anyMatch(it -> !it.contains(":"));
+        String key = Digests.sha256OfText(ClassPath.OWN + extra + (namesFiles ? file.getParent() : ""))
                 .substring(0, 16);
         Path remembered = repository.cache().resolve("classpath").resolve(key);
         List<Path> known = Files.exists(remembered) ? ClassPath.paths(TextFile.of(remembered)) : List.of();

@@ -29,7 +29,7 @@ public record BuildCommit(String hash, String mark) {
 
     /** A stamp comes first: a repository that holds an unpacked archive is the user's own. */
     static Optional<BuildCommit> of(Path root) {
-        Matcher stamp = STAMP.matcher(Unchecked.orElse("", () -> TextFile.of(root.resolve(STAMP_FILE))));
+        Matcher stamp = STAMP.matcher(TextFile.orEmpty(root.resolve(STAMP_FILE)));
         if (stamp.matches()) return Optional.of(new BuildCommit(stamp.group(1), stamp.group(2)));
         return new GitCheckout(root).commit();
     }

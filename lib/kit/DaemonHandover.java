@@ -67,7 +67,7 @@ final class DaemonHandover {
 
     /** The wrapper of an older checkout does not. Any wrapper needs a compiler. */
     private static boolean takesOver(Path wrapper) {
-        return Unchecked.orElse("", () -> TextFile.of(wrapper)).contains(TAKE_OVER)
+        return TextFile.orEmpty(wrapper).contains(TAKE_OVER)
                 && Files.isExecutable(Path.of(ChildProcess.OWN_JAVA + "c"));
     }
 

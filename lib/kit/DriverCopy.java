@@ -55,7 +55,7 @@ public record DriverCopy(Path original, Pattern place, String replacement) {
     private record Writing(Path root, Path original, String changed) implements Preparation {
         @Override
         public List<String> prepare() throws IOException {
-            String key = Digests.sha256((original + changed).getBytes(UTF_8)).substring(0, 16);
+            String key = Digests.sha256OfText(original + changed).substring(0, 16);
             Path folder = new Repository(root).cache().resolve("releases").resolve(key);
             for (Path source : Leftovers.tree(original.getParent()).toList()) {
                 if (!source.toString().endsWith(".java")) continue;

@@ -65,6 +65,6 @@ record GitCheckout(Path root) {
     }
 
     private static String read(Path file) {
-        return Unchecked.orElse("", () -> TextFile.of(file)).strip();
+        return TextFile.orEmpty(file).strip();
     }
 }

@@ -146,7 +146,7 @@ public record Repository(Path root, Path folder, List<Path> own) {
 
     /** Whether jbang-catalog.json has an alias for this case. */
     public boolean isInCatalog(Path file) {
-        return Unchecked.orElse("", () -> TextFile.of(root.resolve(MARKER))).contains("/" + file.getFileName() + '"');
+        return TextFile.orEmpty(root.resolve(MARKER)).contains("/" + file.getFileName() + '"');
     }
 
     /** The other files in cases/, which run only if they are named. */

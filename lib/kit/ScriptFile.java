@@ -43,7 +43,7 @@ public final class ScriptFile {
     static Optional<Path> withSource(String source, Repository repository) {
         return packed(KEPT).stream()
                 .flatMap(built -> Stream.of(repository.cases().resolve(built.getFileName()), built))
-                .filter(file -> Unchecked.orElse("", () -> TextFile.of(file)).equals(source))
+                .filter(file -> TextFile.orEmpty(file).equals(source))
                 .findFirst();
     }
 
@@ -57,7 +57,8 @@ public final class ScriptFile {
     static Optional<Path> kit() {
         Optional<Path> script = find();
         if (script.isEmpty()) return Optional.empty();
-        return Unchecked.orElse(List.<String>of(), () -> TextFile.lines(script.get())).stream()
+        return TextFile.orEmpty(script.get())
+                .lines()
                 .filter(line -> line.startsWith("//DEPS "))
                 .flatMap(line -> Stream.of(line.split("[\\s,;]+")))
                 .filter(word -> word.endsWith(".java") && Header.isKit(word))

@@ -21,6 +21,11 @@ public final class TextFile {
         return new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
     }
 
+    /** As {@link #of}; empty if the file is missing or cannot be read. */
+    public static String orEmpty(Path file) {
+        return Unchecked.orElse("", () -> of(file));
+    }
+
     /** As {@link #of}, by lines. */
     public static List<String> lines(Path file) throws IOException {
         return of(file).lines().toList();

@@ -138,7 +138,7 @@ record AcceptedRows(Repository repository, Options options, PrintStream out) imp
                                             + ". A row is strict: when its check passes, the row is out of date.",
                                     "target: " + target,
                                     "rows:"));
-            Ledger known = Files.exists(file) ? Ledger.read(file, target) : new Ledger(target, List.of());
+            Ledger known = Files.exists(file) ? Ledger.read(file, target) : Ledger.none(target);
             Ledger all = Ledger.of(repository, options, target);
             if (known.rows().isEmpty()) lines.replaceAll(line -> line.equals("rows: []") ? "rows:" : line);
             int added = 0;

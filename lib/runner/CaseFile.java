@@ -9,6 +9,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import kit.Header;
 import kit.Repository;
+import kit.TestedSystem;
+import kit.TestedSystems;
 import kit.cli.CommandText;
 
 /** The file of a case: its header, or what is wrong with it. A scratch file is not one of the collection. */
@@ -49,6 +51,9 @@ public record CaseFile(Path file, Optional<Header> header, Optional<String> prob
 
     /** The command that runs just this one. */
     String typed() { return CommandText.aCase(file, isOwn()); }
+
+    /** Empty for a broken header, and for a case that is about no known system. */
+    Optional<TestedSystem> system() { return header.flatMap(TestedSystems::of); }
 
     public String description() { return header.map(Header::description).orElse(""); }
 

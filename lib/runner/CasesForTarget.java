@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import kit.Header;
 import kit.Options;
 import kit.TestedSystem;
 import kit.TestedSystems;
@@ -20,7 +21,7 @@ record CasesForTarget(RunOptions asked, TargetValidator judged, boolean toRun, P
         if (!selected.isEmpty()
                 && selected.stream()
                         .allMatch(f ->
-                                system(f).filter(s -> !judged.knowsTarget(s)).isPresent()))
+                                f.system().filter(s -> !judged.knowsTarget(s)).isPresent()))
             throw judged.unknownTarget(systems(selected));
         List<CaseFile> known = left(
                 selected,
@@ -52,7 +53,7 @@ record CasesForTarget(RunOptions asked, TargetValidator judged, boolean toRun, P
     /** Cases of no system that is known judge whatever they like. */
     private List<CaseFile> left(List<CaseFile> files, Predicate<TestedSystem> judges, String why) {
         List<CaseFile> left = files.stream()
-                .filter(f -> system(f).map(judges::test).orElse(true))
+                .filter(f -> f.system().map(judges::test).orElse(true))
                 .toList();
         int others = files.size() - left.size();
         // the target chooses among the hunts, so leaving out the others needs no message
@@ -73,19 +74,12 @@ record CasesForTarget(RunOptions asked, TargetValidator judged, boolean toRun, P
     }
 
     private static List<TestedSystem> systems(List<CaseFile> files) {
-        List<String> names = files.stream()
-                .flatMap(f -> system(f).stream())
-                .map(TestedSystem::name)
+        return files.stream()
+                .flatMap(f -> f.header().map(Header::system).stream())
                 .distinct()
-                .toList();
-        return names.stream()
                 .flatMap(name -> TestedSystems.named(name).stream())
                 .sorted(Comparator.comparing((TestedSystem s) -> s.numbers().from())
                         .thenComparing(TestedSystem::name))
                 .toList();
-    }
-
-    private static Optional<TestedSystem> system(CaseFile f) {
-        return f.header().flatMap(TestedSystems::of);
     }
 }

@@ -12,7 +12,6 @@ import kit.Header;
 import kit.Repository;
 import kit.Result;
 import kit.Result.CheckResult;
-import kit.TestedSystems;
 import kit.Verdict;
 import runner.Contract.Clause;
 
@@ -38,11 +37,7 @@ public record ClauseScore(
     /** For each system of the run that has its clauses counted. */
     public static List<ClauseScore> of(RunResult run, Repository repository) {
         Map<String, List<CaseOutcome>> bySystem = run.cases().stream()
-                .filter(o -> o.file()
-                        .header()
-                        .flatMap(TestedSystems::of)
-                        .filter(s -> s.countsClauses())
-                        .isPresent())
+                .filter(o -> o.file().system().filter(s -> s.countsClauses()).isPresent())
                 .collect(Collectors.groupingBy(
                         o -> o.file().header().orElseThrow().system(), TreeMap::new, Collectors.toList()));
         if (bySystem.isEmpty()) return List.of();

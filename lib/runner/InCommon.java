@@ -12,7 +12,6 @@ import kit.Result.Failure;
 import kit.Result.NodeState;
 import kit.Symptom;
 import kit.TextFile;
-import kit.Unchecked;
 import kit.Verdict;
 
 /** What red cases share in their first wrong answers: one bug turns many cases red. */
@@ -112,7 +111,7 @@ final class InCommon {
                 .mapToLong(n -> n.changes().getFirst().atMs())
                 .findFirst()
                 .orElse(0);
-        return Unchecked.orElse("", () -> TextFile.of(o.folder().resolve(id.group("cluster") + "leaders.txt")))
+        return TextFile.orEmpty(o.folder().resolve(id.group("cluster") + "leaders.txt"))
                 .lines()
                 .map(line -> line.split(" ")) // when, which node, whether it answered, whom it named
                 .takeWhile(words -> Long.parseLong(words[0]) <= f.atMs() - begun)

@@ -73,7 +73,7 @@ public final class NewCase implements Subcommand {
         if (words && system != null) {
             String kind = SystemNames.documented(TestedSystems.called(system).name());
             Path file = repository.root().resolve("docs/systems/" + kind + ".md");
-            String page = Unchecked.orElse("", () -> TextFile.of(file));
+            String page = TextFile.orEmpty(file);
             if (!page.contains(API_HEADING)) return "See docs/writing-cases.md and the cases of " + system;
             return page.substring(page.indexOf(API_HEADING)).strip();
         }

@@ -16,7 +16,7 @@ public record LoneRun(Path caseFile, String again) {
     }
 
     public static Optional<LoneRun> read(Path caseFolder) {
-        return Optional.of(Unchecked.orElse(List.<String>of(), () -> TextFile.lines(caseFolder.resolve(FILE))))
+        return Optional.of(TextFile.orEmpty(caseFolder.resolve(FILE)).lines().toList())
                 .filter(lines -> lines.size() > 1)
                 .map(lines -> new LoneRun(Path.of(lines.getFirst()), lines.get(1)));
     }

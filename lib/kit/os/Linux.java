@@ -114,7 +114,7 @@ final class Linux extends OperatingSystem {
     }
 
     private static String[] words(Path file) {
-        return Unchecked.orElse("", () -> TextFile.of(file)).split(" ");
+        return TextFile.orEmpty(file).split(" ");
     }
 
     @Override
@@ -221,8 +221,7 @@ final class Linux extends OperatingSystem {
     /** The columns are hundredths of a second; 4 and 5 are idle. */
     @Override
     public long busyNanos() {
-        String[] ticks =
-                Unchecked.orElse("", () -> TextFile.of(proc.resolve("stat"))).split("\\s+", 10);
+        String[] ticks = TextFile.orEmpty(proc.resolve("stat")).split("\\s+", 10);
         return IntStream.of(1, 2, 3, 6, 7, 8)
                 .filter(i -> i < ticks.length)
                 .mapToLong(i -> Long.parseLong(ticks[i]) * 10_000_000)
@@ -254,7 +253,7 @@ final class Linux extends OperatingSystem {
     @Override
     public List<String> heedingInterrupts() {
         if (Simulator.isInside()) return List.of(); // a simulation begins with default actions
-        String status = Unchecked.orElse("", () -> TextFile.of(proc.resolve("self/status")));
+        String status = TextFile.orEmpty(proc.resolve("self/status"));
         return INTERRUPTS_IGNORED.matcher(status).find() ? List.of("env", "--default-signal=INT") : List.of();
     }
 

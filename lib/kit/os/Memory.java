@@ -3,7 +3,6 @@ package kit.os;
 import java.nio.file.Path;
 import java.util.List;
 import kit.TextFile;
-import kit.Unchecked;
 
 /** What a machine with Linux can give; where this process is in a container, or is limited otherwise, what that has left. */
 record Memory(Path proc, Path controlGroups) {
@@ -13,7 +12,7 @@ record Memory(Path proc, Path controlGroups) {
     long leftMib() {
         long freeKib = number(proc.resolve("meminfo"), FREE, Long.MAX_VALUE);
         long left = freeKib == Long.MAX_VALUE ? freeKib : freeKib << 10;
-        for (String line : lines(proc.resolve("self/cgroup"))) {
+        for (String line : TextFile.orEmpty(proc.resolve("self/cgroup")).lines().toList()) {
             String[] group = line.split(":", 3); // number, controllers, path: version 2 has the number 0 and names no controller
             if (group.length < 3) continue;
             if (group[1].isEmpty()) left = Math.min(left, leftIn(controlGroups, group[2], "memory.max", "memory.current", "inactive_file "));
@@ -36,11 +35,9 @@ record Memory(Path proc, Path controlGroups) {
 
     /** On the first line that begins so; "max", which is no limit, is no number. */
     private static long number(Path file, String begins, long otherwise) {
-        return lines(file).stream().filter(line -> line.startsWith(begins)).map(line -> line.substring(begins.length()).replaceAll("\\D", "")).filter(digits -> !digits.isEmpty() && digits.length() < 19)
+        return TextFile.orEmpty(file).lines().filter(line -> line.startsWith(begins))
+            .map(line -> line.substring(begins.length()).replaceAll("\\D", ""))
+            .filter(digits -> !digits.isEmpty() && digits.length() < 19)
             .map(Long::valueOf).findFirst().orElse(otherwise);
-    }
-
-    private static List<String> lines(Path file) {
-        return Unchecked.orElse(List.of(), () -> TextFile.lines(file)); // missing, or not ours to read
     }
 }

@@ -1,7 +1,6 @@
 package kit.program;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -57,8 +56,8 @@ public final class PinnedBuilds implements AutoCloseable {
     }
 
     private static Path placeOf(Path file, Path folder) {
-        byte[] path = file.toAbsolutePath().normalize().toString().getBytes(StandardCharsets.UTF_8);
-        return folder.resolve(Digests.sha256(path).substring(0, 8)).resolve(file.getFileName());
+        String path = file.toAbsolutePath().normalize().toString();
+        return folder.resolve(Digests.sha256OfText(path).substring(0, 8)).resolve(file.getFileName());
     }
 
     /** A sentence about a program that is no longer the one with which the run began. */

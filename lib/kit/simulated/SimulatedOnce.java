@@ -1,6 +1,5 @@
 package kit.simulated;
 
-import java.nio.charset.StandardCharsets;
 import java.util.function.Supplier;
 import kit.Digests;
 import kit.Unchecked;
@@ -18,7 +17,7 @@ public final class SimulatedOnce {
 
     /** Only for a simulated JVM. An exception of the work is thrown as usual, and nothing is cached. */
     public static String get(String key, Supplier<String> work) {
-        String request = SERVICE + " " + Digests.sha256(key.getBytes(StandardCharsets.UTF_8));
+        String request = SERVICE + " " + Digests.sha256OfText(key);
         String known = Simulator.ask(request);
         String json = known.isEmpty() ? Simulator.ask(request + " " + Json.line(work.get())) : known;
         return Unchecked.get(() -> Json.MAPPER.readValue(json, String.class));

@@ -3,6 +3,7 @@ package kit.text;
 import com.fasterxml.jackson.core.json.JsonWriteFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import java.nio.file.Path;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import kit.Unchecked;
@@ -17,6 +18,11 @@ public final class Json {
     public static String line(Object value) {
         return Unchecked.get(
                 () -> MAPPER.writer().with(JsonWriteFeature.ESCAPE_NON_ASCII).writeValueAsString(value));
+    }
+
+    /** The tree in a file; a missing node if the file is missing or damaged. */
+    public static JsonNode orMissing(Path file) {
+        return Unchecked.orElse(MAPPER.missingNode(), () -> MAPPER.readTree(file.toFile()));
     }
 
     /** Replaces {@code JsonNode.valueStream()}, which a JUnit project with Jackson before 2.19 does not have. */

@@ -4,7 +4,6 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import kit.TextFile;
-import kit.Unchecked;
 import kit.UsageError;
 
 /** Guards a file with a common name that a command writes into a folder of the user's choice. */
@@ -14,7 +13,7 @@ public final class OwnFile {
     /** Throws a {@link UsageError} if the file exists and lacks the text by which we know our own. */
     public static void require(Path file, String mark, String flag) {
         if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)
-                && !Unchecked.orElse("", () -> TextFile.of(file)).contains(mark))
+                && !TextFile.orEmpty(file).contains(mark))
             throw new UsageError(
                     file + " was not written by this command: move it, or give " + flag + " another folder");
     }

@@ -88,9 +88,7 @@ record FindingReplayer(Repository repository, SavedFinding finding, Optional<Pat
 
     private Rate judge(Path folder) {
         Result result = Result.read(folder.resolve("result.json"));
-        JsonNode summary = Unchecked.orElse(
-                Json.MAPPER.missingNode(),
-                () -> Json.MAPPER.readTree(folder.resolve("hunt.json").toFile()));
+        JsonNode summary = Json.orMissing(folder.resolve("hunt.json"));
         for (JsonNode found : summary.path("findings"))
             if (isSought(found))
                 return new Rate(1, Math.max(1, summary.path("attemptsBegun").asInt()));

@@ -1,7 +1,6 @@
 package runner.install;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
@@ -88,8 +87,7 @@ final class MavenKit {
                 hashes.append(file).append(Digests.sha256(Files.readAllBytes(file)));
             Files.writeString(
                     inside.getPath(PackedCollection.ID),
-                    Digests.sha256(hashes.toString().getBytes(StandardCharsets.UTF_8))
-                            .substring(0, 16));
+                    Digests.sha256OfText(hashes.toString()).substring(0, 16));
         }
     }
 

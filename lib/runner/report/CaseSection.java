@@ -17,7 +17,6 @@ import kit.Result.Failure;
 import kit.Result.FaultResult;
 import kit.Result.StepResult;
 import kit.TextFile;
-import kit.Unchecked;
 import kit.Verdict;
 import kit.cli.CommandText;
 import kit.cli.FailureText;
@@ -205,7 +204,7 @@ final class CaseSection {
 
     /** A file that is gone is named all the same. */
     private void picture(Path file) {
-        String picture = Shown.clean(Unchecked.orElse("", () -> TextFile.of(file)));
+        String picture = Shown.clean(TextFile.orEmpty(file));
         boolean fits = !picture.isEmpty() && page.length() - findingChars + picture.length() <= chars;
         add(fits ? picture : "<p class=\"left\">see the diagram in " + link(file) + "</p>");
     }

@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.stream.Collectors;
-import kit.Unchecked;
 import kit.text.Json;
 
 /** The functions that a hunt has reached, by package. The packages with the largest gaps come first. */
@@ -17,9 +16,7 @@ final class FunctionSection {
     private FunctionSection() {}
 
     static String of(Path folder) {
-        JsonNode coverage = Unchecked.orElse(
-                Json.MAPPER.missingNode(),
-                () -> Json.MAPPER.readTree(folder.resolve("functions.json").toFile()));
+        JsonNode coverage = Json.orMissing(folder.resolve("functions.json"));
         if (coverage.path("packages").isEmpty()) return "";
         return Json.values(coverage.path("packages"))
                 .sorted(Comparator.comparingInt(part -> -part.path("unreached").size()))

@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import kit.Unchecked;
 import kit.text.Json;
 
 /** What a hunt covered, and its throughput and latency under the bands of its faults. */
@@ -24,9 +23,7 @@ final class HuntSection {
     private HuntSection() {}
 
     static String of(Path folder) {
-        JsonNode hunt = Unchecked.orElse(
-                Json.MAPPER.missingNode(),
-                () -> Json.MAPPER.readTree(folder.resolve("hunt.json").toFile()));
+        JsonNode hunt = Json.orMissing(folder.resolve("hunt.json"));
         JsonNode slices = hunt.path("slices");
         boolean hadRequests = !slices.path("right").isEmpty();
         if (!hadRequests && !hunt.has("crashStates") && !hunt.has("simulation")) return "";

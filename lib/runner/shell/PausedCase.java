@@ -8,7 +8,6 @@ import kit.Case;
 import kit.Result.Failure;
 import kit.Running;
 import kit.TextFile;
-import kit.Unchecked;
 import kit.cli.Ink;
 import kit.pause.PauseShell;
 import kit.pause.Terminal;
@@ -23,9 +22,8 @@ public final class PausedCase implements PauseShell {
                 .filter(Deployed.class::isInstance)
                 .sorted(Comparator.comparing(ServiceCluster.class::isInstance))
                 .toList();
-        List<String> imports = Unchecked.orElse(
-                        List.<String>of(), () -> TextFile.lines(c.header().file()))
-                .stream()
+        List<String> imports = TextFile.orEmpty(c.header().file())
+                .lines()
                 .filter(line -> line.startsWith("import "))
                 .toList();
         var bindings = new Bindings(c, clusters, String.join("\n", imports));
