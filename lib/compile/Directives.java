@@ -9,19 +9,13 @@ import java.util.stream.Stream;
 import kit.Header;
 
 /** The lines by which a script and its {@code //SOURCES} tell JBang how to build and run it. */
-public final class Directives {
+public record Directives(ScriptSources script) {
     /** What only a build by JBang itself heeds. */
     private static final List<String> OF_JBANG =
             List.of("FILES", "PREVIEW", "COMPILE_OPTIONS", "JAVAC_OPTIONS", "MANIFEST", "MODULE");
     /** They change speed and warnings only. */
     private static final Set<String> NEUTRAL_OPTIONS = Set.of(
             "-XX:TieredStopAtLevel=1", "--enable-native-access=ALL-UNNAMED", "--sun-misc-unsafe-memory-access=allow");
-
-    private final ScriptSources script;
-
-    private Directives(ScriptSources script) {
-        this.script = script;
-    }
 
     public static Directives of(Path script) {
         try {

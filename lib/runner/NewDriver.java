@@ -118,8 +118,7 @@ public final class NewDriver implements Subcommand {
             throw new CommandLine.ParameterException(
                     new CommandLine(this), file + ": name the file after its class, such as MyStore.java");
         Path written = file.resolveSibling(name + ".java");
-        if (written.toAbsolutePath().getParent() != null)
-            Files.createDirectories(written.toAbsolutePath().getParent());
+        Files.createDirectories(written.toAbsolutePath().getParent());
         NumberRange cases = TestedSystems.all().stream()
                 .filter(s -> s.driverKind().equals(Optional.of(embedded ? EmbeddedServer.class : kind.type())))
                 .findFirst()

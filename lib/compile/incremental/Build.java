@@ -8,21 +8,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** A script's jar with its libraries. */
-public final class Build {
-    final Project project;
-    private final Path jar;
-    private final List<Path> libraries;
-
-    Build(Project project, Path jar, List<Path> libraries) {
-        this.project = project;
-        this.jar = jar;
-        this.libraries = libraries;
-    }
-
-    public Path jar() {
-        return jar;
-    }
-
+public record Build(Project project, Path jar, List<Path> libraries) {
     public List<Path> classPath() {
         return Stream.concat(Stream.of(jar), libraries.stream()).toList();
     }

@@ -7,7 +7,6 @@ import static java.nio.file.StandardOpenOption.WRITE;
 
 import java.io.File;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -103,10 +102,7 @@ record BuildCache(Path root) {
         Files.createDirectories(file.getParent());
         Path partial = file.resolveSibling(ProcessHandle.current().pid() + "-" + System.nanoTime() + ".part");
         try {
-            try (var channel = FileChannel.open(partial, CREATE_NEW, WRITE, SYNC)) {
-                ByteBuffer buffer = ByteBuffer.wrap(content);
-                while (buffer.hasRemaining()) channel.write(buffer);
-            }
+            Files.write(partial, content, CREATE_NEW, WRITE, SYNC);
             Files.move(partial, file, StandardCopyOption.ATOMIC_MOVE);
         } finally {
             Files.deleteIfExists(partial);

@@ -2,7 +2,8 @@ package compile.incremental;
 
 import compile.incremental.Recompilation.Base;
 import java.io.IOException;
-import java.net.URISyntaxException;
+import java.net.URI;
+import java.net.URL;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
@@ -104,16 +105,8 @@ public final class Builder {
 
     /** A digest of the class files of this package, so that a fixed compiler inherits no mistake. */
     private static String compilerVersion() throws IOException {
-        Path location;
-        try {
-            location = Path.of(Builder.class
-                    .getProtectionDomain()
-                    .getCodeSource()
-                    .getLocation()
-                    .toURI());
-        } catch (URISyntaxException e) {
-            throw new IOException(e);
-        }
+        URL url = Builder.class.getProtectionDomain().getCodeSource().getLocation();
+        Path location = Path.of(URI.create(url.toString()));
         if (Files.isDirectory(location)) return digestOfPackage(location);
         try (var jar = FileSystems.newFileSystem(location)) {
             return digestOfPackage(jar.getPath("/"));

@@ -30,7 +30,7 @@ record JbangResolver(Path jbang, Path cache) {
             if (!libraries.isEmpty() && libraries.stream().allMatch(Files::exists)) return libraries;
         }
         String answer = ask(project.script().toString(), DOWNLOAD_OPTIONS);
-        if (isUnedited(project) && upstream.stream().allMatch(build -> isUnedited(build.project)))
+        if (isUnedited(project) && upstream.stream().allMatch(build -> isUnedited(build.project())))
             BuildCache.publish(saved, answer.getBytes(StandardCharsets.UTF_8));
         return dependencies(answer, upstream);
     }
@@ -48,7 +48,7 @@ record JbangResolver(Path jbang, Path cache) {
         var key = new Fingerprint().add(System.getProperty("user.home"));
         key.add(System.getenv().getOrDefault("JBANG_REPO", ""));
         coordinates(project).forEach(key::add);
-        upstream.forEach(build -> coordinates(build.project).forEach(key::add));
+        upstream.forEach(build -> coordinates(build.project()).forEach(key::add));
         return key.finish();
     }
 

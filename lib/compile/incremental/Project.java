@@ -1,9 +1,7 @@
 package compile.incremental;
 
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -26,10 +24,7 @@ record Project(Path script, ScriptSources directives, List<SourceFile> sources) 
 
     private static String text(Path file) {
         try {
-            String text = StandardCharsets.UTF_8
-                    .newDecoder()
-                    .decode(ByteBuffer.wrap(Files.readAllBytes(file)))
-                    .toString();
+            String text = Files.readString(file);
             // javac, and thus a stock JBang, would reject it as an "illegal character"
             if (text.startsWith("\ufeff")) throw new BuildError(file + " has a byte-order mark: save it without one");
             return text;

@@ -1,7 +1,6 @@
 package runner.report;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
@@ -52,8 +51,7 @@ final class LoadChart {
     }
 
     private void phases(StringBuilder svg) {
-        List<JsonNode> phases = new ArrayList<>();
-        load.path("phases").forEach(phases::add);
+        JsonNode phases = load.path("phases");
         for (int i = 0; i < phases.size(); i++) {
             double from = phases.get(i).path("fromMs").asDouble();
             double until = i + 1 < phases.size() ? phases.get(i + 1).path("fromMs").asDouble() : spanMs;
