@@ -26,6 +26,7 @@ import runner.report.Reports;
 
 /** One test method as a run of one case, with the usual reports. */
 final class MethodRun implements SharedJvmHost {
+    private static final int TIMEOUT_SECONDS = 900;
     /** A case takes the processes of another one in its JVM for its own leftovers, and a JVM holds only one run folder. */
     private static final Object ONE_AT_A_TIME = new Object();
 
@@ -39,14 +40,8 @@ final class MethodRun implements SharedJvmHost {
         this.test = test;
         String name = test.replaceAll("(?<=[a-z])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z])|\\W", "_")
                 .toLowerCase(Locale.ROOT);
-        header = Header.parse(
-                Path.of(name + ".java").toAbsolutePath(),
-                List.of(
-                        "//DESCRIPTION " + test,
-                        "//MAIN Test",
-                        "//DEPS " + Repository.COORDINATES + repository.version(),
-                        "//SYSTEM " + TestedSystems.called(system).name(),
-                        "//TIMEOUT 900"));
+        Path file = Path.of(name + ".java").toAbsolutePath();
+        header = Header.withoutSource(file, test, TestedSystems.called(system).name(), TIMEOUT_SECONDS);
     }
 
     void execute(String[] words, Case.Body body) {

@@ -45,6 +45,12 @@ public record Header(Path file, int number, String name, String description, Str
 
     public static Header of(Path file) { return parse(file, lines(file)); }
 
+    /** The header of a case whose body a host supplies. The file gives it a name and a place, and need not exist. */
+    public static Header withoutSource(Path file, String description, String system, long timeoutSeconds) {
+        return parse(file, List.of("//DESCRIPTION " + description, "//MAIN Hosted", "//DEPS ../lib/Casebook.java",
+            "//SYSTEM " + system, "//TIMEOUT " + timeoutSeconds));
+    }
+
     /** Whether this is the script with this class; one that runs cases, such as the tests, has another. */
     static boolean names(Path file, String mainClass) {
         List<String> lines = lines(file);

@@ -5,7 +5,6 @@ import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import kit.Case;
@@ -75,14 +74,9 @@ final class CrashHost implements SharedJvmHost {
     /** The command, each check and the search have their own time limits, so the case needs none. */
     @Override
     public Header header() {
-        return Header.parse(
-                Path.of("crash.java").toAbsolutePath(),
-                List.of(
-                        "//DESCRIPTION A command's files survive a crash at any point.",
-                        "//MAIN Crash",
-                        "//DEPS " + Repository.COORDINATES + repository.version(),
-                        "//SYSTEM service",
-                        "//TIMEOUT " + Integer.MAX_VALUE));
+        Path file = Path.of("crash.java").toAbsolutePath();
+        return Header.withoutSource(
+                file, "A command's files survive a crash at any point.", "service", Integer.MAX_VALUE);
     }
 
     @Override

@@ -85,7 +85,6 @@ public final class Shell {
     }
 
     private static Header header(String system) {
-        var lines = List.of("//DESCRIPTION What a person tried by hand.", "//MAIN Shell", "//DEPS ../lib/Casebook.java", "//SYSTEM " + system, "//TIMEOUT " + LONGEST_SECONDS);
-        return Header.parse(Path.of("000_shell.java"), lines);
+        return Header.withoutSource(Path.of("000_shell.java"), "What a person tried by hand.", system, LONGEST_SECONDS);
     }
 }
