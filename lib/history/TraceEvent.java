@@ -4,7 +4,6 @@ import com.fasterxml.jackson.annotation.JsonValue;
 import com.fasterxml.jackson.databind.node.TextNode;
 import java.util.Locale;
 import java.util.Objects;
-import java.util.stream.Stream;
 
 /**
  * One answered write as a client saw it (docs/contracts/object-store.md#traces).
@@ -38,16 +37,6 @@ public record TraceEvent(Kind kind, String path, String writeId, String etag, lo
 
         /** The word for this kind in trace files and in TLA+. */
         @JsonValue public String word() { return name().toLowerCase(Locale.ROOT); }
-
-        /**
-         * The kind behind a word of a trace file.
-         *
-         * @throws IllegalArgumentException if there is no such kind
-         */
-        public static Kind of(String word) {
-            return Stream.of(values()).filter(kind -> kind.word().equals(word)).findFirst().orElseThrow(() ->
-                new IllegalArgumentException("kind is \"" + word + "\", expected put, put_retry or delete"));
-        }
     }
 
     /**

@@ -1,23 +1,15 @@
 package history;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.StreamReadFeature;
-import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import history.TraceEvent.Kind;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import kit.Unchecked;
 
@@ -25,8 +17,6 @@ import kit.Unchecked;
 final class TraceFile {
     private static final JsonMapper JSON = JsonMapper.builder()
             .propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
-            .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
-            .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
             .build();
 
     private TraceFile() {}
@@ -59,53 +49,5 @@ final class TraceFile {
             case BOOLEAN -> value.toString().toUpperCase(Locale.ROOT);
             default -> "" + Math.min(value.longValue(), Integer.MAX_VALUE);
         };
-    }
-
-    static List<TraceEvent> read(Path file) {
-        String where = "trace file " + file;
-        List<TraceEvent> events = new ArrayList<>();
-        try {
-            JsonNode root = JSON.readTree(file.toFile());
-            if (!root.isArray()) throw new IllegalArgumentException("expected an array of events");
-            for (JsonNode event : root) {
-                where = "trace file %s, event %d".formatted(file, events.size() + 1);
-                events.add(event(event));
-            }
-            return List.copyOf(events);
-        } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException(where + ": " + e.getMessage(), e);
-        } catch (JsonProcessingException e) {
-            throw new IllegalArgumentException(where + " is not JSON: " + e.getOriginalMessage(), e);
-        } catch (IOException e) {
-            throw new UncheckedIOException(where, e);
-        }
-    }
-
-    /** Keys that no event has are left alone. Jackson would take "1" for 1, and say what is wrong in terms of Java. */
-    private static TraceEvent event(JsonNode e) {
-        if (!e.isObject()) throw new IllegalArgumentException("expected an object, found " + e.getNodeType());
-        String number = "a whole number from 0 to ";
-        return new TraceEvent(
-                Kind.of(text(e, "kind")),
-                text(e, "path"),
-                text(e, "write_id"),
-                text(e, "etag"),
-                value(e, "generation", n -> n.isInt() || n.isLong(), number + Long.MAX_VALUE)
-                        .longValue(),
-                value(e, "committed_replicas", JsonNode::isInt, number + Integer.MAX_VALUE)
-                        .intValue(),
-                value(e, "quorum_reached", JsonNode::isBoolean, "true or false").booleanValue(),
-                value(e, "from_cache", JsonNode::isBoolean, "true or false").booleanValue());
-    }
-
-    private static String text(JsonNode event, String key) {
-        return value(event, key, JsonNode::isTextual, "a string").textValue();
-    }
-
-    private static JsonNode value(JsonNode event, String key, Predicate<JsonNode> fits, String expected) {
-        JsonNode value = event.get(key);
-        if (value == null) throw new IllegalArgumentException("key " + key + " is missing");
-        if (fits.test(value)) return value;
-        throw new IllegalArgumentException("key " + key + " is " + value + ", expected " + expected);
     }
 }

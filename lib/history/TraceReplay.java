@@ -105,12 +105,4 @@ public final class TraceReplay {
      * @throws UncheckedIOException if the file cannot be written
      */
     public static void writeJson(Path file, List<TraceEvent> events) { TraceFile.write(file, events); }
-
-    /**
-     * Reads a trace file; every key of a trace must be there.
-     *
-     * @throws IllegalArgumentException if the file is no trace; names the file, the event (from 1) and the key
-     * @throws UncheckedIOException if the file cannot be read
-     */
-    public static List<TraceEvent> readJson(Path file) { return TraceFile.read(file); }
 }

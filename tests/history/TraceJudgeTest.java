@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import history.TraceEvent.Kind;
 import history.TraceReplay.Outcome;
-import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -15,22 +14,13 @@ import kit.SetupError;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
-/**
- * Good traces pass, each kind of wrong one is refused with its reason, and a judge that takes anything is found out. A
- * file that holds no trace is refused with what is wrong in it.
- */
+/** Good traces pass, each wrong one is refused with its reason, and a judge that takes anything is found out. */
 @Tag("long")
 class TraceJudgeTest {
     private static final TraceEvent FIRST = TraceEvent.put("a", "w1", "e1", 1, 3);
     private static final TraceEvent SECOND = TraceEvent.put("a", "w2", "e2", 2, 2);
     private static final TraceEvent GONE = TraceEvent.delete("a", "d1", 3, 2);
-    /** {@link #FIRST}, and a key that no event has. */
-    private static final String GOOD = """
-        {"kind":"put","path":"a","write_id":"w1","etag":"e1","generation":1,"committed_replicas":3,\
-        "quorum_reached":true,"from_cache":false,"more":[]}""";
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private final TraceJudge judge = new TraceJudge(2, 3, TraceReplay.bundledTlc(), LIMIT);
     @TempDir Path temp;
@@ -109,52 +99,17 @@ class TraceJudgeTest {
         assertThat(noVerdict(temp.resolve("none.jar"), LIMIT), startsWith("no TLC jar at "));
     }
 
-    @Test void aTraceFileIsReadAsItWasWritten() {
+    @Test void aTraceFileHasOneEventPerLine() throws Exception {
         Path file = temp.resolve("trace.json");
-        var unnamed = TraceEvent.put("ä\"\n", null, "e1", Long.MAX_VALUE, 3);
-        for (var trace : List.of(List.<TraceEvent>of(), List.of(unnamed, GONE))) {
-            TraceReplay.writeJson(file, trace);
-            assertThat(TraceReplay.readJson(file), is(trace));
-        }
-    }
-
-    @Test void aTraceFileMayHaveFurtherKeysAndAnyUnicodeEncoding() throws Exception {
-        for (String encoding : List.of("UTF-8", "UTF-16LE", "UTF-32BE")) {
-            Path file = Files.writeString(temp.resolve("trace.json"), "[" + GOOD + "]", Charset.forName(encoding));
-            assertThat(TraceReplay.readJson(file), is(List.of(FIRST)));
-        }
-    }
-
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', quoteCharacter = '`', value = {
-        "'put'    | 'PUT'  | kind is 'PUT', expected put, put_retry or delete",
-        "'kind'   | 'sort' | key kind is missing",
-        "'a'      | 7      | key path is 7, expected a string",
-        "'e1'     | null   | key etag is null, expected a string",
-        "1,       | '1',   | key generation is '1', expected a whole number from 0 to 9223372036854775807",
-        "1,       | 1.0,   | key generation is 1.0, expected a whole number from 0 to 9223372036854775807",
-        "1,       | -1,    | generation is -1, expected",
-        "3        | 0      | committed_replicas is 0, expected 1 or more",
-        "3        | 2147483648 | key committed_replicas is 2147483648, expected a whole number from 0 to 2147483647",
-        "true     | 1      | key quorum_reached is 1, expected true or false",
-        "false    | 'true' | key from_cache is 'true', expected true or false"})
-    void aWrongEventIsNamedWithItsKey(String right, String wrong, String complaint) throws Exception {
-        String bad = GOOD.replace(right.replace('\'', '"'), wrong.replace('\'', '"'));
-        assertThat(refused("[" + GOOD + "," + bad + "]"),
-            allOf(containsString("trace.json, event 2: "), containsString(complaint.replace('\'', '"'))));
-    }
-
-    @Test void whatIsNoTraceIsRefused() throws Exception {
-        for (String wrong : List.of("", "{}", GOOD))
-            assertThat(refused(wrong), endsWith("trace.json: expected an array of events"));
-        assertThat(refused("[7]"), endsWith("trace.json, event 1: expected an object, found NUMBER"));
-        for (String wrong : List.of("x", "[", "[] []", "[{\"path\":1,\"path\":1}]"))
-            assertThat(refused(wrong), containsString("trace.json is not JSON: "));
-    }
-
-    private String refused(String json) throws Exception {
-        Path file = Files.writeString(temp.resolve("trace.json"), json);
-        return assertThrows(IllegalArgumentException.class, () -> TraceReplay.readJson(file)).getMessage();
+        TraceReplay.writeJson(file, List.of());
+        assertThat(Files.readString(file), is("[]\n"));
+        TraceReplay.writeJson(file, List.of(TraceEvent.put("ä\"\n", null, "e1", Long.MAX_VALUE, 3), GONE));
+        assertThat(Files.readString(file), is("""
+            [{"kind":"put","path":"ä\\"\\n","write_id":"auto-put-g9223372036854775807","etag":"e1",\
+            "generation":9223372036854775807,"committed_replicas":3,"quorum_reached":true,"from_cache":false},
+             {"kind":"delete","path":"a","write_id":"d1","etag":"none",\
+            "generation":3,"committed_replicas":2,"quorum_reached":true,"from_cache":false}]
+            """));
     }
 
     private String noVerdict(Path tlcJar, Duration limit) {
