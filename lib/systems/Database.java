@@ -1,5 +1,6 @@
 package systems;
 
+import cluster.ClusterBuilder;
 import cluster.LossyDisks;
 import deploy.Deployment;
 import hunt.Target;
@@ -29,18 +30,17 @@ import systems.products.postgres.PostgresDriver;
 
 /**
  * Databases that keep transactions apart (docs/contracts/transactions.md): PostgreSQL unless {@code --target} names another, or the one of {@code --at}.
+ * Its {@link #links} lead from the replicas to the primary, or without replicas from the clients. An
+ * {@link #upgradable} one begins as an older minor release.
  *
  * <pre>
  * try (var database = Database.cluster(c).start()) { ... }
  * </pre>
  */
-public final class Database {
+public final class Database extends ClusterBuilder<Database> {
     private final Case c;
     private final Map<String, String> settings = new TreeMap<>();
     private int replicas;
-    private boolean lossyDisks;
-    private boolean links;
-    private boolean upgradable;
     private boolean changeFeed;
     private Optional<String> postgres = Optional.empty();
 
@@ -65,24 +65,6 @@ public final class Database {
     /** With so many servers that repeat what the first one does. */
     public Database replicas(int count) {
         replicas = count;
-        return this;
-    }
-
-    /** Each server has a disk of its own that can lose power. The case is skipped where the machine has neither FUSE nor ptrace. */
-    public Database onLossyDisks() {
-        lossyDisks = true;
-        return this;
-    }
-
-    /** With links that can be broken: from the replicas to the primary, or without replicas from the clients. */
-    public Database links() {
-        links = true;
-        return this;
-    }
-
-    /** Servers begin as the older minor release of {@code --target postgres@OLD,NEW} or {@code --old-binary}. */
-    public Database upgradable() {
-        upgradable = true;
         return this;
     }
 

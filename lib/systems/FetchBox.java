@@ -1,14 +1,12 @@
 package systems;
 
+import cluster.ClusterBuilder;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import kit.Case;
 import kit.Skipped;
-import systems.fetchbox.Equipment;
 import systems.fetchbox.Pipeline;
 import systems.fetchbox.PipelineConfig;
 import systems.fetchbox.ThisSystem;
@@ -16,17 +14,17 @@ import systems.fetchbox.Wanted;
 
 /**
  * Crawl pipelines (docs/contracts/pipeline.md): the reference server of this collection, or any program given by {@code --fetchbox-cmd}.
+ * Its {@link #links} lead from API and workers to the store, and {@link #onLossyDisks} concerns only the API's ledger.
  *
  * <pre>
  * try (var box = FetchBox.pipeline(c).start()) { ... }
  * </pre>
  */
-public final class FetchBox {
+public final class FetchBox extends ClusterBuilder<FetchBox> {
     private final Case c;
     private final PipelineConfig config = new PipelineConfig();
     private final List<String> buckets = new ArrayList<>();
     private final Map<String, String> variables = new TreeMap<>();
-    private final Set<Equipment> equipment = EnumSet.noneOf(Equipment.class);
     private int workers = 1;
     private boolean watchStore;
     private boolean apart;
@@ -91,24 +89,6 @@ public final class FetchBox {
         return this;
     }
 
-    /** With links from API and workers to the store that can be broken. */
-    public FetchBox links() {
-        equipment.add(Equipment.LINKS);
-        return this;
-    }
-
-    /** The API's ledger lies on a disk that can lose power, run full and be slow. */
-    public FetchBox onLossyDisks() {
-        equipment.add(Equipment.LOSSY_DISK);
-        return this;
-    }
-
-    /** It begins as the program of {@code --old-binary}, until {@code node(1).upgrade()}. */
-    public FetchBox upgradable() {
-        equipment.add(Equipment.OLDER_RELEASE);
-        return this;
-    }
-
     /** Starts log, store, API and workers, and waits until all answer. A program without POST /jobs is no pipeline yet: the case is skipped, unless it wants {@link #oneProcess}. */
     public Pipeline start() {
         boolean reference = ThisSystem.startsReference(c.options());
@@ -116,6 +96,7 @@ public final class FetchBox {
         if (!c.options().defects().isEmpty() && !reference) throw new Skipped("only the reference server has defects");
         config.with("handlers." + Pipeline.TYPE + ".handler", "default");
         if (!defaultPool.isEmpty()) config.with("handlers." + Pipeline.TYPE + ".proxy_pool", defaultPool);
-        return c.settingUp(() -> Pipeline.start(c, config, new Wanted(workers, watchStore, buckets, variables), equipment));
+        var wanted = new Wanted(workers, watchStore, buckets, variables, links, lossyDisks, upgradable);
+        return c.settingUp(() -> Pipeline.start(c, config, wanted));
     }
 }

@@ -1,5 +1,6 @@
 package systems;
 
+import cluster.ClusterBuilder;
 import cluster.LossyDisks;
 import deploy.Deployment;
 import deploy.remote.RemoteSite;
@@ -42,7 +43,7 @@ import tls.KeyKind;
  * try (var cluster = KeyValue.cluster(c).nodes(3).start()) { ... }
  * </pre>
  */
-public final class KeyValue {
+public final class KeyValue extends ClusterBuilder<KeyValue> {
     private static final int MIB_PER_NODE = 200;
     private static final int MIB_BESIDE = 300;
     private final Case c;
@@ -51,12 +52,9 @@ public final class KeyValue {
     private String name = "";
     private List<Integer> ids = List.of(1, 2, 3);
     private List<Integer> later = List.of();
-    private boolean links;
     private boolean fitsOneNode;
     private boolean anyTopology;
     private boolean recorded;
-    private boolean lossyDisks;
-    private boolean upgradable;
     private TlsMode tls = TlsMode.OFF;
     private Optional<BundledDriver> shelf = Optional.empty();
     private Optional<Path> etcd = Optional.empty();
@@ -151,10 +149,9 @@ public final class KeyValue {
         return this;
     }
 
-    /** With links between the nodes that can be broken. */
+    @Override
     public KeyValue links() {
-        links = true;
-        return needing(Capability.LINK_FAULTS);
+        return super.links().needing(Capability.LINK_FAULTS);
     }
 
     public KeyValue tls(TlsMode mode) {
@@ -171,18 +168,6 @@ public final class KeyValue {
     /** With all bytes kept that clients and nodes, and nodes among themselves, exchange. */
     public KeyValue recorded() {
         recorded = true;
-        return this;
-    }
-
-    /** All nodes begin as the release before the one that is judged ({@code --old-binary}, {@code --target NAME@OLD,NEW}); {@code node(1).upgrade()} changes one. */
-    public KeyValue upgradable() {
-        upgradable = true;
-        return this;
-    }
-
-    /** Each node has a disk of its own that can lose power, run full and be slow. The case is skipped where the machine has neither FUSE nor ptrace. */
-    public KeyValue onLossyDisks() {
-        lossyDisks = true;
         return this;
     }
 

@@ -2,6 +2,7 @@ package systems;
 
 import static org.hamcrest.Matchers.is;
 
+import cluster.ClusterBuilder;
 import cluster.LossyDisks;
 import deploy.Deployment;
 import deploy.remote.RemoteSite;
@@ -37,20 +38,16 @@ import systems.products.kafka.KafkaDriver;
  * try (var cluster = ReplicatedLog.cluster(c).nodes(3).start()) { ... }
  * </pre>
  */
-public final class ReplicatedLog {
+public final class ReplicatedLog extends ClusterBuilder<ReplicatedLog> {
     private static final int MIB_PER_NODE = 250;
     private static final int MIB_BESIDE = 500;
     private final Case c;
     private final Map<String, String> properties = new TreeMap<>();
     private String name = "";
     private int nodes = 3;
-    private boolean links;
     private boolean fitsOneNode;
     private int electionTimeoutMs = 1000;
-    private int heartbeatIntervalMs = 100;
     private boolean tuned;
-    private boolean lossyDisks;
-    private boolean upgradable;
     private Optional<String> kafka = Optional.empty();
     private Optional<BundledDriver> shelf = Optional.empty();
     private final Set<Capability> needed = EnumSet.noneOf(Capability.class);
@@ -89,28 +86,9 @@ public final class ReplicatedLog {
         return this;
     }
 
-    /** With links between the nodes that can be broken. */
-    public ReplicatedLog links() {
-        links = true;
-        return this;
-    }
-
-    /** All nodes begin as the release before the one that is judged ({@code --old-binary}, {@code --target NAME@OLD,NEW}); {@code node(1).upgrade()} changes one. */
-    public ReplicatedLog upgradable() {
-        upgradable = true;
-        return this;
-    }
-
-    /** Each node has a disk of its own that can lose power, run full and be slow. The case is skipped where the machine has neither FUSE nor ptrace. */
-    public ReplicatedLog onLossyDisks() {
-        lossyDisks = true;
-        return this;
-    }
-
-    /** How long a follower waits for its leader, and how often it hears of it. A note says so where neither can be set. */
+    /** How long a follower waits for its leader; a note says if that cannot be set. No target uses the interval. */
     public ReplicatedLog timeouts(int electionTimeoutMs, int heartbeatIntervalMs) {
         this.electionTimeoutMs = electionTimeoutMs;
-        this.heartbeatIntervalMs = heartbeatIntervalMs;
         tuned = true;
         return this;
     }
@@ -154,7 +132,8 @@ public final class ReplicatedLog {
             nodes = 1;
         }
         requireMemory();
-        var config = new ClusterConfig(name, nodes, links, electionTimeoutMs, heartbeatIntervalMs, properties, new Bounds(c.options().timeScale()));
+        var config = new ClusterConfig(name, nodes, links, electionTimeoutMs, properties,
+            new Bounds(c.options().timeScale()));
         return c.settingUp(() -> {
             Driver driver = withLinksOrLacking(() -> driver(config));
             if (links && !driver.capabilities().contains(Capability.LINK_FAULTS)) lacks(Capability.LINK_FAULTS.otherwise());

@@ -51,8 +51,8 @@ public final class Pipeline extends JudgedCluster {
     }
 
     /** Starts one, whose workers share the tasks already. A case asks {@link systems.FetchBox} for it. */
-    public static Pipeline start(Case c, PipelineConfig config, Wanted wanted, Set<Equipment> equipment) {
-        var pipeline = c.closeAtEnd(new Pipeline(c, new Processes(c, config, wanted, equipment)));
+    public static Pipeline start(Case c, PipelineConfig config, Wanted wanted) {
+        var pipeline = c.closeAtEnd(new Pipeline(c, new Processes(c, config, wanted)));
         boolean mayLackJobs = !ThisSystem.startsReference(c.options()) && wanted.workers() > 0;
         if (mayLackJobs && pipeline.submit(Manifest.empty()).status() == NOT_FOUND)
             throw new Skipped("not implemented: POST /jobs is answered 404");

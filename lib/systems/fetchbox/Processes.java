@@ -9,7 +9,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import kit.Case;
@@ -30,7 +29,6 @@ final class Processes implements AutoCloseable {
     static final String METRICS = "metrics";
     private final Case c;
     private final Wanted wanted;
-    private final Set<Equipment> equipment;
     final Broker broker;
     final Store store;
     final Optional<WatchedBucket> watched;
@@ -42,10 +40,9 @@ final class Processes implements AutoCloseable {
     final List<Part> parts;
 
     /** Starts broker and store side by side, then the pipeline. @param given the configuration without addresses */
-    Processes(Case c, PipelineConfig given, Wanted wanted, Set<Equipment> equipment) {
+    Processes(Case c, PipelineConfig given, Wanted wanted) {
         this.c = c;
         this.wanted = wanted;
-        this.equipment = equipment;
         var storing = CompletableFuture.supplyAsync(() -> Store.start(c));
         try {
             broker = Broker.start(c);
@@ -67,8 +64,8 @@ final class Processes implements AutoCloseable {
     private ServiceCluster service(String name, String role, int count) {
         boolean worker = role.equals("worker");
         Service service = Service.of(c, name).nodes(count).onLoopback();
-        if (equipment.contains(Equipment.LOSSY_DISK) && !worker) service.onLossyDisks();
-        if (equipment.contains(Equipment.OLDER_RELEASE)) service.upgradable();
+        if (wanted.lossyDisk() && !worker) service.onLossyDisks();
+        if (wanted.upgradable()) service.upgradable();
         return service
             .command(n -> {
                 if (!worker) atHome(n);
@@ -81,7 +78,7 @@ final class Processes implements AutoCloseable {
     }
 
     private PipelineConfig configOf(ServicePlace node) {
-        if (!equipment.contains(Equipment.LINKS)) return config;
+        if (!wanted.links()) return config;
         if (watched.isPresent()) throw new UsageError("a pipeline has links() or watchStore(), not both");
         Part server = store.part().orElseThrow(() -> new Skipped("no link leads to the store of --s3-endpoint"));
         return config.copy().storedIn(store.bucket.by("http://" + node.to(server)));

@@ -10,5 +10,8 @@ import java.util.Map;
  * @param watchStore with a relay before the store
  * @param buckets that handlers name
  * @param variables of the processes' environment
+ * @param links from the API and the workers to the object store
+ * @param lossyDisk for the API's ledger; workers keep no data
  */
-public record Wanted(int workers, boolean watchStore, List<String> buckets, Map<String, String> variables) {}
+public record Wanted(int workers, boolean watchStore, List<String> buckets, Map<String, String> variables,
+    boolean links, boolean lossyDisk, boolean upgradable) {}

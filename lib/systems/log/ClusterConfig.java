@@ -12,10 +12,10 @@ import java.util.stream.IntStream;
  * @param name stands before the names of its nodes, where a case has several clusters
  * @param links whether links between nodes can be broken
  * @param electionTimeoutMs how long a follower waits for its leader
- * @param heartbeatIntervalMs a target that has none says so
  * @param extraProperties settings in the target's own words, which win
  */
-public record ClusterConfig(String name, int nodeCount, boolean links, int electionTimeoutMs, int heartbeatIntervalMs, Map<String, String> extraProperties, Bounds bounds) {
+public record ClusterConfig(String name, int nodeCount, boolean links, int electionTimeoutMs,
+    Map<String, String> extraProperties, Bounds bounds) {
     /** A node's name in reports, and of its folder. */
     public String nodeName(int id) { return name + "n" + id; }
 

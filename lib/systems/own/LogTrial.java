@@ -26,13 +26,7 @@ record LogTrial(OwnLog driver, LogServer server, Duration request) implements Tr
 
     static Trial of(Case c, Deployment deployment, OwnServer<LogServer> own, List<Integer> ids, boolean links) {
         var config = new ClusterConfig(
-                "check-",
-                ids.size(),
-                links,
-                0,
-                0,
-                Map.of(),
-                new Bounds(c.options().timeScale()));
+                "check-", ids.size(), links, 0, Map.of(), new Bounds(c.options().timeScale()));
         return new LogTrial(new OwnLog(c, deployment, config, own, true), own.server(), own.request(c));
     }
 

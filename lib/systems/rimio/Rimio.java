@@ -1,5 +1,6 @@
 package systems.rimio;
 
+import cluster.ClusterBuilder;
 import cluster.LossyDisks;
 import cluster.Node;
 import cluster.OlderRelease;
@@ -41,7 +42,7 @@ import systems.s3.S3Bucket;
  * try (var cluster = Rimio.cluster(c).nodes(3).minWriteReplicas(2).start()) { ... }
  * </pre>
  */
-public final class Rimio {
+public final class Rimio extends ClusterBuilder<Rimio> {
     private static final int DEFAULT_SLOTS = 32;
     /** Many slots make a start slow (docs/contracts/object-store.md#times-and-limits). */
     private static final int EMBEDDED_SLOTS = 16;
@@ -55,10 +56,7 @@ public final class Rimio {
     private OwnRedis ownRedis;
     private Etcd etcd;
     private boolean embedded;
-    private boolean lossyDisks;
-    private boolean upgradable;
     private boolean relayed;
-    private boolean links;
     private String namespace;
     private final Map<String, Relay> relays = new HashMap<>();
 
@@ -137,27 +135,9 @@ public final class Rimio {
         return this;
     }
 
-    /** All nodes begin as the release of {@code --old-binary}; {@code node(1).upgrade()} changes one to that of {@code --binary}. */
-    public Rimio upgradable() {
-        upgradable = true;
-        return this;
-    }
-
     /** Nodes reach each other by relays, so that one can answer errors to the others while it serves the case: {@code node(2).answersErrors(500)}. */
     public Rimio relayed() {
         relayed = true;
-        return this;
-    }
-
-    /** With links between the nodes that can be broken. */
-    public Rimio links() {
-        links = true;
-        return this;
-    }
-
-    /** Each node has a disk of its own that can lose power, run full and be slow. The case is skipped where the machine has neither FUSE nor ptrace. */
-    public Rimio onLossyDisks() {
-        lossyDisks = true;
         return this;
     }
 

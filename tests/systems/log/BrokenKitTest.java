@@ -125,10 +125,10 @@ class BrokenKitTest {
 
     private Result judged(Kit kit) {
         return TestCase.run(folder.resolve("run" + ++runs), c -> {
-            var linked = new Cluster(c, kit, new ClusterConfig("linked", 3, true, 1, 1, Map.of(), new Bounds(1)));
+            var linked = new Cluster(c, kit, new ClusterConfig("linked", 3, true, 1, Map.of(), new Bounds(1)));
             var plain = kit == Kit.ONE_FOR_BOTH
                     ? linked
-                    : new Cluster(c, kit, new ClusterConfig("plain", 3, false, 1, 1, Map.of(), new Bounds(1)));
+                    : new Cluster(c, kit, new ClusterConfig("plain", 3, false, 1, Map.of(), new Bounds(1)));
             Object told = story.newInstance(c, linked, plain);
             for (String step : List.of("addresses", "misuse", "lostProxy", "rules", "closed")) {
                 var method = told.getClass().getDeclaredMethod(step);

@@ -22,7 +22,7 @@ class LogRefusalsTest {
 
     private RefusalTable table(String settings) {
         return new RefusalTable(folder, settings, (c, obstacle, timeScale) -> {
-            var config = new ClusterConfig("log", 1, false, 1, 1, Map.of(), new Bounds(timeScale));
+            var config = new ClusterConfig("log", 1, false, 1, Map.of(), new Bounds(timeScale));
             var cluster = c.closeAtEnd(
                     new LogCluster(c, new MemoryBroker().driver(new TinyLog(c, config), obstacle), config));
             cluster.launch();

@@ -17,7 +17,7 @@ class LostQuorumTest {
     @Test
     void nodesThatEndedByThemselvesAreToBlame(@TempDir Path folder) {
         Result result = TestCase.run(folder, c -> {
-            var config = new ClusterConfig("", 3, false, 1, 1, Map.of(), new Bounds(1));
+            var config = new ClusterConfig("", 3, false, 1, Map.of(), new Bounds(1));
             try (var cluster = new LogCluster(c, new TinyLog(c, config), config)) {
                 cluster.launch();
                 cluster.waitForLeader(cluster.bounds().election(), cluster.ids());

@@ -48,7 +48,7 @@ class OpenTransactionTest {
     private boolean settles(long stableOffset, Bounds bounds) {
         List<Boolean> settled = new ArrayList<>();
         Result result = TestCase.run(folder, c -> {
-            var config = new ClusterConfig("", 1, false, 1, 1, Map.of(), bounds);
+            var config = new ClusterConfig("", 1, false, 1, Map.of(), bounds);
             try (var cluster = new LogCluster(c, new TinyLog(c, config), config);
                     var runner = new WorkloadRunner(c, LoadControl.STEADY, 1)) {
                 cluster.deployment().markJudged();

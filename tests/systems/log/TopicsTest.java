@@ -80,7 +80,7 @@ class TopicsTest {
         var admin = new LateLeader();
         var asked = new AtomicInteger();
         Result result = TestCase.run(folder, c -> {
-            var config = new ClusterConfig("", NODES.size(), false, 1, 1, Map.of(), new Bounds(1));
+            var config = new ClusterConfig("", NODES.size(), false, 1, Map.of(), new Bounds(1));
             var tiny = new TinyLog(c, config);
             var driver = (Driver) Proxy.newProxyInstance(
                     Driver.class.getClassLoader(),

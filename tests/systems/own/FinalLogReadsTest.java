@@ -171,7 +171,7 @@ class FinalLogReadsTest {
 
     private Result judge(MemoryLog log, double timeScale) {
         return TestCase.run(folder, c -> {
-            var config = new ClusterConfig("", LAST_NODE, false, 1, 1, Map.of(), new Bounds(timeScale));
+            var config = new ClusterConfig("", LAST_NODE, false, 1, Map.of(), new Bounds(timeScale));
             var server = new OwnServer<LogServer>(log, "MemoryLog", "memory-log", "");
             try (var cluster = new LogCluster(c, new OwnLog(c, Deployment.local(c), config, server, false), config)) {
                 cluster.launch();

@@ -83,7 +83,7 @@ class LogHuntTest {
 
     private Result hunt(Defect defect, String load) {
         Case.Body hunt = c -> Hunt.run(c, setup -> {
-            var config = new ClusterConfig(setup.name(), 1, false, 1, 1, Map.of(), new Bounds(1));
+            var config = new ClusterConfig(setup.name(), 1, false, 1, Map.of(), new Bounds(1));
             var server = new OwnServer<LogServer>(new MemoryLog(defect), "MemoryLog", "memory-log", "");
             var cluster =
                     c.closeAtEnd(new LogCluster(c, new OwnLog(c, Deployment.local(c), config, server, false), config));

@@ -56,13 +56,7 @@ public final class FalseDriver extends KafkaDriver {
                 ? TIMEOUTS_MS - wanted.electionTimeoutMs()
                 : wanted.electionTimeoutMs();
         return new ClusterConfig(
-                wanted.name(),
-                wanted.nodeCount(),
-                wanted.links(),
-                electionMs,
-                wanted.heartbeatIntervalMs(),
-                settings,
-                wanted.bounds());
+                wanted.name(), wanted.nodeCount(), wanted.links(), electionMs, settings, wanted.bounds());
     }
 
     private boolean has(Defect d) {

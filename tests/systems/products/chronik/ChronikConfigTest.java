@@ -16,7 +16,7 @@ import systems.log.Bounds;
 import systems.log.ClusterConfig;
 
 class ChronikConfigTest {
-    private static final ClusterConfig TWO = new ClusterConfig("", 2, true, 1000, 100, Map.of(), new Bounds(1));
+    private static final ClusterConfig TWO = new ClusterConfig("", 2, true, 1000, Map.of(), new Bounds(1));
     private final ChronikConfig first = ChronikConfig.of(TWO, Optional.empty(), 0, 0);
 
     @AfterEach
