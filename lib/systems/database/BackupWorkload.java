@@ -31,7 +31,7 @@ final class BackupWorkload implements Workload {
 
     private final DatabaseAccess access;
     private final Case c;
-    private final FileBackups backups;
+    private final Driver driver;
     private final ListWorkload lists;
     private final StoredLists earlier;
     /** Null until a backup is complete. */
@@ -43,10 +43,10 @@ final class BackupWorkload implements Workload {
 
     private record Restored(StoredLists lists, Outcome write) {}
 
-    record Backup(FileBackups backups, Path folder) implements Op.Read<Server, Void> {
+    record Backup(Driver driver, Path folder) implements Op.Read<Server, Void> {
         @Override
         public Void send(Server server) {
-            backups.take(server, folder);
+            driver.take(server, folder);
             return null;
         }
 
@@ -62,9 +62,9 @@ final class BackupWorkload implements Workload {
         }
     }
 
-    BackupWorkload(DatabaseAccess access, FileBackups backups, ListWorkload lists, StoredLists earlier) {
+    BackupWorkload(DatabaseAccess access, Driver driver, ListWorkload lists, StoredLists earlier) {
         this.access = access;
-        this.backups = backups;
+        this.driver = driver;
         this.lists = lists;
         this.earlier = earlier;
         c = access.database().c;
@@ -79,7 +79,7 @@ final class BackupWorkload implements Workload {
     private void backUp(Caller<Server> caller) {
         if (taken != null) return;
         Path folder = c.workspace().freshDataFolder("restored");
-        var sent = caller.send(new Backup(backups, folder));
+        var sent = caller.send(new Backup(driver, folder));
         if (sent.ok()) {
             taken = sent;
         } else {
@@ -110,7 +110,7 @@ final class BackupWorkload implements Workload {
             var place = Deployment.local(c);
             place.useFolders(List.of(folder));
             place.markJudged();
-            try (var copy = access.database().beside(place, backups.restore(folder, place));
+            try (var copy = access.database().beside(place, driver.restore(folder, place));
                     var session = copy.session()) {
                 restored = new Restored(
                         StoredLists.read(session), session.transact(Level.READ_COMMITTED, t -> t.append("restored")));

@@ -154,7 +154,10 @@ public final class DatabaseCluster extends JudgedCluster {
 
     /** Backs up the files of the database while it runs, and starts a new server on them. */
     public DatabaseCluster restoredFromFiles() {
-        return beside("from-files", folder -> driver.backup(writable.getFirst(), folder));
+        return beside("from-files", folder -> {
+            driver.take(writable.getFirst(), folder);
+            return driver.restore(folder, deployment);
+        });
     }
 
     /** Clients write to the replica from now on, which the case has promoted. Returns that server. */

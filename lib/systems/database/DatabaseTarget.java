@@ -53,9 +53,9 @@ final class DatabaseTarget implements Target {
         round.expect("change-feed", "feed changes", feed.isPresent());
         if (round.has("change-feed")) feed.ifPresent(it -> workloads.add(new FeedWorkload(access, it)));
         // a copy of damaged files need not be restorable
-        Optional<FileBackups> backups = driver.fileBackups().filter(_ -> !round.hasFailingDisk());
         round.expect("backup", "restored backups", !round.hasFailingDisk());
-        if (round.has("backup")) backups.ifPresent(it -> workloads.add(new BackupWorkload(access, it, lists, durable)));
+        if (round.has("backup") && !round.hasFailingDisk() && driver.hasBackupTools())
+            workloads.add(new BackupWorkload(access, driver, lists, durable));
         round.run(workloads);
         durable = store.stored();
     }

@@ -1,6 +1,7 @@
 package systems.database;
 
 import cluster.OlderRelease;
+import deploy.Deployment;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -26,12 +27,15 @@ public interface Driver {
     /** Dumps a schema by the product's own programs, and loads it into another server that runs. */
     void dump(Server from, Server to, String schema);
 
-    /** Prepares a server on a backup of the files of one that runs. */
-    Server backup(Server from, Path folder);
+    /** Backs up the files of a running server into an empty folder. It throws unless the backup is complete. */
+    void take(Server from, Path folder);
 
-    /** The two halves of {@link #backup}, for a hunt; empty if the tools are missing. */
-    default Optional<FileBackups> fileBackups() {
-        return Optional.empty();
+    /** Prepares a server of this deployment on the backup in the folder. */
+    Server restore(Path folder, Deployment place);
+
+    /** Whether the programs that {@link #take} needs are installed. */
+    default boolean hasBackupTools() {
+        return true;
     }
 
     /** A change feed of this name, for a hunt; empty if the server has none with its settings. */

@@ -200,7 +200,7 @@ public final class KvCluster extends ElectingCluster<KvNode> {
     /** Starts these again, in this order, and waits until they serve. */
     @Override public void restart(Integer... ids) {
         for (int id : ids) node(id).launch();
-        Together.each(Stream.of(ids).map(this::node).toList(), KvNode::awaitAnswer);
+        Together.each(Stream.of(ids).map(this::node).toList(), KvNode::awaitReady);
     }
 
     @Override public void remove(int id) { members.remove(id); }

@@ -123,7 +123,7 @@ public final class KvNode extends Machine {
     /** Ends the process of a node that is no member any more, unless it has ended by itself. */
     public void retire() { process().stop(); }
 
-    @Override protected void awaitAnswer() { awaitAnswer(cluster.bounds().health()); }
+    @Override public void awaitReady() { awaitAnswer(cluster.bounds().health()); }
 
     @Override public String httpUrl(String path) {
         return clientTls().scheme() + "://" + address(Api.HTTP) + path;

@@ -132,7 +132,7 @@ public final class Members {
     void promote(int id) {
         Set<Integer> rest = rest();
         cluster.node(id).process().start();
-        cluster.node(id).awaitAnswer();
+        cluster.node(id).awaitReady();
         waiting.within("joined-in-time", cluster.bounds().joined(), () -> cluster.clientAmong(rest).addLearner(id).seen());
         removed.remove(id);
         waiting.within("promoted-in-time", cluster.bounds().promoted(), () -> cluster.clientAmong(rest).changeMembership(rest()).seen());

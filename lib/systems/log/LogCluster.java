@@ -191,7 +191,7 @@ public class LogCluster extends ElectingCluster<LogNode> {
 
     /** Waits until those of these answer that were started again. */
     @Override public void waitForAnswers(Set<Integer> among) {
-        Together.each(among.stream().map(this::node).filter(LogNode::returns).toList(), LogNode::awaitAnswer);
+        Together.each(among.stream().map(this::node).filter(LogNode::returns).toList(), LogNode::awaitReady);
     }
 
     /** A fresh topic with one partition on every node, which acknowledges what a quorum has; returns when all replicas are in sync. */

@@ -76,7 +76,7 @@ public final class LogNode extends Machine {
         relaunch();
     }
 
-    @Override protected void awaitAnswer() {
+    @Override public void awaitReady() {
         c.setUp(() -> driver.settle(List.of(id())));
         awaitAnswer(bounds.restartAgrees());
     }

@@ -114,7 +114,7 @@ public abstract class DrivenCluster<T extends SessionServer, S extends Session<?
         c.closeAtEnd(this);
         deployment.launch(deployment.ids());
         requireReachable(own);
-        c.setUp(() -> nodes.forEach(DrivenNode::awaitAnswer));
+        c.setUp(() -> nodes.forEach(DrivenNode::awaitReady));
         List<DrivenNode> untried = new ArrayList<>(nodes);
         waiting.setUp("a client of " + driver.name() + " is served at each node", bound(), () -> {
             for (; !untried.isEmpty() && unfinishedDriver == null; untried.removeFirst())
@@ -267,7 +267,7 @@ public abstract class DrivenCluster<T extends SessionServer, S extends Session<?
         List<DrivenNode> down = nodes.stream().filter(node -> !node.runs()).toList();
         processes.requireAlive();
         deployment.launch(down.stream().map(DrivenNode::id).toList());
-        c.setUp(() -> down.forEach(DrivenNode::awaitAnswer));
+        c.setUp(() -> down.forEach(DrivenNode::awaitReady));
     }
 
     public List<DrivenNode> nodes() {

@@ -33,7 +33,7 @@ public final class DrivenNode extends Machine {
     }
 
     @Override
-    protected void awaitAnswer() {
+    public void awaitReady() {
         try {
             own.awaitAnswer(id(), startLimit);
         } catch (DriverCheck.Wrong e) {

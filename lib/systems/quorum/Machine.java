@@ -27,17 +27,9 @@ public abstract class Machine extends BreakableNode {
         return stopLimit;
     }
 
-    /** After a start. */
-    protected abstract void awaitAnswer();
-
     /** 1, 2, 3 and so on. */
     public int id() {
         return id;
-    }
-
-    @Override
-    public void awaitReady() {
-        awaitAnswer();
     }
 
     @Override

@@ -154,7 +154,7 @@ public final class ServiceCluster extends JudgedCluster {
 
     /** Waits until each node is ready, and takes the step after the first start. Called once. */
     public ServiceCluster awaitReady() {
-        nodes.forEach(ServiceNode::awaitAnswer);
+        nodes.forEach(ServiceNode::awaitReady);
         described.first.accept(this);
         LossyDisks.settle(c);
         served = described.judged;

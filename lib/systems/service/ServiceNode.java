@@ -158,11 +158,11 @@ public class ServiceNode extends Machine implements RoundListener {
     /** Starts the process again, with the same addresses, data and command line, and waits until it serves. */
     public void start() {
         c.setUp(process::start);
-        c.setUp(this::awaitAnswer);
+        c.setUp(this::awaitReady);
     }
 
     @Override
-    protected void awaitAnswer() {
+    public void awaitReady() {
         var hinted = new AtomicBoolean();
         long start = System.nanoTime();
         c.settingUp(() -> Wait.until(name() + " serves", startLimit, new Waited(), () -> {

@@ -98,11 +98,13 @@ class SqlRefusalsTest {
                                     deployment,
                                     List.of(postgres.primary(data)),
                                     sound -> obstructed(sound, obstacle));
+                            Driver refusing = obstacle.before(Driver.class, postgres);
                             cluster.start(Reflection.newProxy(
                                     Driver.class,
-                                    (_, method, arguments) -> method.getName().equals("fileBackups")
-                                            ? Optional.of(obstacle.before(FileBackups.class, postgres))
-                                            : Obstacle.invoke(postgres, method, arguments)));
+                                    (_, method, arguments) -> Obstacle.invoke(
+                                            method.getName().matches("take|restore") ? refusing : postgres,
+                                            method,
+                                            arguments)));
                             return cluster.huntTarget();
                         })
                 .twoAtATime();

@@ -28,11 +28,10 @@ import kit.text.Secrets;
 import search.Choices;
 import systems.database.Address;
 import systems.database.Driver;
-import systems.database.FileBackups;
 import systems.database.Server;
 
 /** MariaDB or MySQL from the PATH, or by {@code --binary}, as a process of one case. */
-public final class MariaDbDriver implements Driver, FileBackups {
+public final class MariaDbDriver implements Driver {
     /** Settings for a binary log whose readers find their place by transaction ids; the loose ones are MySQL's. */
     public static final Map<String, String> FEED = Map.of(
             "log-bin",
@@ -196,14 +195,8 @@ public final class MariaDbDriver implements Driver, FileBackups {
     }
 
     @Override
-    public Server backup(Server from, Path folder) {
-        take(from, folder);
-        return restore(folder, deployment);
-    }
-
-    @Override
-    public Optional<FileBackups> fileBackups() {
-        return isMariaDb && findTool("mariadb-backup").isEmpty() ? Optional.empty() : Optional.of(this);
+    public boolean hasBackupTools() {
+        return !isMariaDb || findTool("mariadb-backup").isPresent();
     }
 
     /** Uses mariadb-backup, or MySQL's clone plugin. */

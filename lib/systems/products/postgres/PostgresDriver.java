@@ -29,11 +29,10 @@ import search.Choices;
 import systems.database.Address;
 import systems.database.Driver;
 import systems.database.Feed;
-import systems.database.FileBackups;
 import systems.database.Server;
 
 /** PostgreSQL from Maven Central, or by {@code --binary}, as processes of one case. */
-public final class PostgresDriver implements Driver, FileBackups {
+public final class PostgresDriver implements Driver {
     public static final String USUAL_VERSION = "18.6.0";
     /** Settings for logical replication; a subscriber that lost its publisher tries again soon. */
     public static final Map<String, String> FEED = Map.of("wal_level", "logical", "wal_retrieve_retry_interval", "200");
@@ -135,17 +134,6 @@ public final class PostgresDriver implements Driver, FileBackups {
     @Override
     public Optional<Feed> feed(String name) {
         return "logical".equals(settings.get("wal_level")) ? Optional.of(new PostgresFeed(name)) : Optional.empty();
-    }
-
-    @Override
-    public Server backup(Server from, Path folder) {
-        take(from, folder);
-        return restore(folder, deployment);
-    }
-
-    @Override
-    public Optional<FileBackups> fileBackups() {
-        return Optional.of(this);
     }
 
     /** Follows the manual's "Making a Base Backup Using the Low Level API". A slot keeps the log meanwhile. */
