@@ -9,6 +9,7 @@ import hunt.finding.Rate;
 import hunt.finding.SavedFinding;
 import hunt.finding.Signature;
 import hunt.finding.Story;
+import hunt.finding.WithoutProbes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,7 +35,14 @@ class ReplayCommandTest {
                         "",
                         new SavedFinding.Origin(hunt, "etcd", "", List.of(flags), "found_x.java"),
                         new SavedFinding.Recipe(3, List.of(), List.of(), new Rate(8, 10), ""),
-                        new SavedFinding.Sighting("c1", "", "", "", new Story(List.of(), "UTC", 0, List.of())))
+                        new SavedFinding.Sighting(
+                                "c1",
+                                "",
+                                "",
+                                "",
+                                new Story(List.of(), "UTC", 0, List.of()),
+                                false,
+                                WithoutProbes.NOT_NEEDED))
                 .write(folder);
         return Files.writeString(folder.resolve("found_x.java"), "Replay.on(\"etcd\")")
                 .toRealPath()

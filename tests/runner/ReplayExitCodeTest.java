@@ -8,6 +8,7 @@ import hunt.finding.Rate;
 import hunt.finding.SavedFinding;
 import hunt.finding.Signature;
 import hunt.finding.Story;
+import hunt.finding.WithoutProbes;
 import java.nio.file.Files;
 import java.util.List;
 import kit.Symptom;
@@ -40,7 +41,13 @@ class ReplayExitCodeTest {
                             new SavedFinding.Origin("001", "reference", "", List.of(), foundCase),
                             new SavedFinding.Recipe(1, List.of(), List.of(), Rate.UNKNOWN, ""),
                             new SavedFinding.Sighting(
-                                    "c1", "001/it.holds", "", "", new Story(List.of(), "UTC", 0, List.of())))
+                                    "c1",
+                                    "001/it.holds",
+                                    "",
+                                    "",
+                                    new Story(List.of(), "UTC", 0, List.of()),
+                                    false,
+                                    WithoutProbes.NOT_NEEDED))
                     .write(repository.root);
             Files.writeString(repository.root.resolve("schedule.json"), "{}");
             var ended = repository.run("replay", "finding.json", "--retries", "1");

@@ -6,8 +6,6 @@ import java.util.function.Predicate;
 public enum Trait implements Predicate<FaultKind> {
     /** A nemesis draws it only if asked to. */
     ON_REQUEST,
-    /** A schedule has each of its steps at most once. */
-    UNREPEATABLE,
     /** It acts on links. Such faults add up, whereas a node has one fault at a time. */
     ON_NETWORK,
     /** It goes with any other fault on its nodes, and the step {@code recover} does not end it. */

@@ -10,9 +10,7 @@ import search.ScheduleStep;
 final class UpgradeKind extends FaultKind {
 
     UpgradeKind() {
-        super(FaultDescription.untilRestart("upgrade")
-                .labelled("upgrade", "another release")
-                .with(Trait.UNREPEATABLE));
+        super(FaultDescription.untilRestart("upgrade").labelled("upgrade", "another release"));
     }
 
     @Override

@@ -75,11 +75,7 @@ public record SavedFinding(
             String counterexample,
             Story story,
             boolean fromReplay,
-            WithoutProbes withoutProbes) {
-        public Sighting(String cluster, String check, String expected, String counterexample, Story story) {
-            this(cluster, check, expected, counterexample, story, false, WithoutProbes.NOT_NEEDED);
-        }
-    }
+            WithoutProbes withoutProbes) {}
 
     public SavedFinding {
         if (!name.matches("[\\w-]+")) throw new IllegalArgumentException("its name is not that of a file");

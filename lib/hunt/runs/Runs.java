@@ -15,10 +15,6 @@ public interface Runs {
      */
     CompletableFuture<Run> submit(Order order, Predicate<Run> keepsFiles);
 
-    default CompletableFuture<Run> submit(Order order) {
-        return submit(order, _ -> false);
-    }
-
     /** Deletes the files that were kept. */
     void discard(Run run);
 }

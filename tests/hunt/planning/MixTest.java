@@ -52,8 +52,9 @@ class MixTest {
         var pace = new Pace();
         pace.addFailover(FaultKinds.named("kill"), 300);
         Stream<String> faults = FaultKinds.ALL.stream()
-                .filter(Trait.DAMAGES_NODE.or(Trait.UNREPEATABLE).negate())
-                .map(FaultKind::name);
+                .filter(Trait.DAMAGES_NODE.negate())
+                .map(FaultKind::name)
+                .filter(name -> !name.equals("upgrade"));
         List<String> names = Stream.concat(faults, Stream.of("compact")).toList();
         new FakeHunt(folder).run("", c -> {
             simulated = new Scene(new FakeReplicas(c, 3, FakeReplicas.Defect.NONE), names, pace, Style.PLAIN);

@@ -10,6 +10,7 @@ import hunt.finding.SavedFinding;
 import hunt.finding.Signature;
 import hunt.finding.Story;
 import hunt.finding.StoryEvent;
+import hunt.finding.WithoutProbes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -112,7 +113,14 @@ class ReportScriptTest {
                 "",
                 new SavedFinding.Origin("001", "", "", List.of(), ""),
                 new SavedFinding.Recipe(3, List.of(), List.of("<img>"), Rate.UNKNOWN, ""),
-                new SavedFinding.Sighting("c1", "", "", "<img>", new Story(List.of(1, 2, 3), "UTC", hour, events)));
+                new SavedFinding.Sighting(
+                        "c1",
+                        "",
+                        "",
+                        "<img>",
+                        new Story(List.of(1, 2, 3), "UTC", hour, events),
+                        false,
+                        WithoutProbes.NOT_NEEDED));
     }
 
     private String render(String html) throws IOException {

@@ -109,11 +109,6 @@ final class CaseEvents extends OutputStream implements ControlService {
         if (character == '\n') printLine();
     }
 
-    @Override
-    public void write(byte[] bytes, int offset, int length) {
-        for (int i = 0; i < length; i++) write(bytes[offset + i]);
-    }
-
     private void printLine() {
         if (isShown) System.out.print(files.translate(line.toString(StandardCharsets.UTF_8)));
         line.reset();
