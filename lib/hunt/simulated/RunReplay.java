@@ -17,7 +17,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import kit.Case;
-import kit.Few;
 import kit.UsageError;
 
 /** Repeats a saved run of a hunt. If that cannot be exact, it tries the run's steps under many seeds. */
@@ -39,8 +38,7 @@ final class RunReplay {
         folder = file.toAbsolutePath().getParent();
         saved = SavedRun.read(file);
         earlier = saved.huntRun().orElseThrow(() -> new UsageError(file + " is not the run of a hunt"));
-        if (c.options().simulation().stopAt().isPresent())
-            announceChanges(saved.inputs().current().differences(saved.inputs()));
+        Replays.changesBeforeStop(c.options(), saved).ifPresent(c::announce);
     }
 
     boolean isOfWarmUp() {
@@ -69,21 +67,10 @@ final class RunReplay {
         c.announce("trace " + run.trace());
         Path own = c.workspace().caseFolder();
         List<String> changes = SavedRun.read(SavedRun.fileIn(own, run.name())).changesSince(saved);
-        announceChanges(changes);
+        Path savedLog = HuntedCase.callLog(folder, earlier.name());
+        c.announce(Replays.exactness(saved, changes, run.trace(), savedLog, HuntedCase.callLog(own, run.name())));
         hasSameInputs = changes.isEmpty();
-        if (!hasSameInputs) return false;
-        boolean isSame = run.trace().equals(saved.trace());
-        if (isSame) c.announce("exact: the saved run has the same inputs and trace");
-        else
-            c.announce("not exact: the saved run has the same inputs, but trace " + saved.trace()
-                    + Replays.difference(
-                            HuntedCase.callLog(folder, earlier.name()), HuntedCase.callLog(own, run.name())));
-        return isSame;
-    }
-
-    private void announceChanges(List<String> changes) {
-        if (!changes.isEmpty())
-            c.announce("not exact: inputs differ from the saved run: " + String.join(", ", Few.of(changes)));
+        return hasSameInputs && run.trace().equals(saved.trace());
     }
 
     private void tryOtherSeeds(Optional<Integer> given) {

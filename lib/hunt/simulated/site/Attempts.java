@@ -1,6 +1,5 @@
 package hunt.simulated.site;
 
-import hunt.finding.Rate;
 import hunt.inner.InnerRun;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -129,16 +128,7 @@ final class Attempts implements AutoCloseable {
         List<String> failed = result.telling(Verdict.FAIL).stream()
                 .map(Result.CheckResult::id)
                 .toList();
-        var saved = new SavedRun(
-                SavedRun.argumentsOf(c),
-                schedulerSeed,
-                outcome.hash(),
-                failed,
-                SavedRun.startOf(box),
-                machine.inputs(),
-                Rate.UNKNOWN,
-                List.of(),
-                false);
+        var saved = SavedRun.of(c, box, schedulerSeed, outcome.hash(), failed, machine.inputs(), List.of());
         return new Attempt(result, Optional.of(saved));
     }
 

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import kit.Few;
 import kit.Leftovers;
+import kit.Options;
 import kit.Result;
 import kit.SimulationOptions;
 import kit.Verdict;
@@ -88,27 +89,37 @@ public final class Replays {
 
     private Attempt replay(Path folder) throws IOException {
         SavedRun earlier = SavedRun.read(folder);
-        if (c.options().simulation().stopAt().isPresent())
-            noteChanges(earlier.inputs().current().differences(earlier.inputs()));
+        changesBeforeStop(c.options(), earlier).ifPresent(this::note);
         Attempt attempt = shown(earlier.schedulerSeed());
         if (attempt.saved().isEmpty()) return attempt;
         List<String> changes = attempt.saved().get().changesSince(earlier);
-        boolean isSame = attempt.saved().get().trace().equals(earlier.trace());
-        if (changes.isEmpty() && isSame) {
-            note("exact: the saved run has the same inputs and trace");
+        String trace = attempt.saved().get().trace();
+        note(exactness(earlier, changes, trace, folder.resolve(Attempts.CALL_LOG), callLog()));
+        if (changes.isEmpty() && trace.equals(earlier.trace())) {
             rate = earlier.rate();
             return attempt;
         }
-        noteChanges(changes);
-        if (changes.isEmpty())
-            note("not exact: the saved run has the same inputs, but trace " + earlier.trace()
-                    + difference(folder.resolve(Attempts.CALL_LOG), callLog()));
         return confirmed(withOtherSchedules(attempt, earlier, changes.isEmpty()));
     }
 
-    private void noteChanges(List<String> changes) {
-        if (!changes.isEmpty())
-            note("not exact: inputs differ from the saved run: " + String.join(", ", Few.of(changes)));
+    /** Names the changed inputs in advance, since a replay with {@code --stop-at} may not get to its end. */
+    public static Optional<String> changesBeforeStop(Options options, SavedRun saved) {
+        if (options.simulation().stopAt().isEmpty()) return Optional.empty();
+        return describe(saved.inputs().current().differences(saved.inputs()));
+    }
+
+    /** Says whether a replay with these changed inputs and this trace is exact. */
+    public static String exactness(SavedRun saved, List<String> changes, String trace, Path savedLog, Path log) {
+        return describe(changes)
+                .orElseGet(() -> trace.equals(saved.trace())
+                        ? "exact: the saved run has the same inputs and trace"
+                        : "not exact: the saved run has the same inputs, but trace " + saved.trace()
+                                + difference(savedLog, log));
+    }
+
+    private static Optional<String> describe(List<String> changes) {
+        if (changes.isEmpty()) return Optional.empty();
+        return Optional.of("not exact: inputs differ from the saved run: " + String.join(", ", Few.of(changes)));
     }
 
     /** The case keeps its seed, and so its steps. Returns the first attempt that does not pass, or else the last. */

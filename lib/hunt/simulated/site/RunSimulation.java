@@ -2,7 +2,6 @@ package hunt.simulated.site;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import hunt.finding.Rate;
 import hunt.inner.InnerRun;
 import hunt.runs.Order;
 import hunt.runs.Run;
@@ -202,16 +201,7 @@ final class RunSimulation {
         var ofHunt = List.of(
                 new SavedRun.HuntRun(run.name(), run.order(), run.report().steps()));
         RunInputs inputs = kernel.get(MachineCalls.class).inputs();
-        new SavedRun(
-                        SavedRun.argumentsOf(c),
-                        c.seed(),
-                        run.trace(),
-                        failed,
-                        SavedRun.startOf(box),
-                        inputs,
-                        Rate.UNKNOWN,
-                        ofHunt,
-                        false)
+        SavedRun.of(c, box, c.seed(), run.trace(), failed, inputs, ofHunt)
                 .write(SavedRun.fileIn(c.folder(), run.name()));
     }
 

@@ -139,7 +139,19 @@ public record SavedRun(
         return ofHunt.stream().findFirst();
     }
 
-    static List<String> argumentsOf(SimulatedCase c) {
+    /** A run that has just ended in this sandbox. It has no rate yet, and was not repeated. */
+    static SavedRun of(
+            SimulatedCase c,
+            Sandbox box,
+            long seed,
+            String trace,
+            List<String> failed,
+            RunInputs inputs,
+            List<HuntRun> ofHunt) {
+        return new SavedRun(argumentsOf(c), seed, trace, failed, startOf(box), inputs, Rate.UNKNOWN, ofHunt, false);
+    }
+
+    private static List<String> argumentsOf(SimulatedCase c) {
         Path file = CommandText.path(c.header().file().toAbsolutePath());
         boolean isBundled =
                 c.header().file().toAbsolutePath().startsWith(c.repository().cases());
@@ -153,7 +165,7 @@ public record SavedRun(
         return SecretWords.of(arguments).masked();
     }
 
-    static Map<String, String> startOf(Sandbox box) {
+    private static Map<String, String> startOf(Sandbox box) {
         Map<String, String> parts = new TreeMap<>();
         parts.put("the case's command line", String.join(" ", box.command()));
         parts.put("the working directory", box.directory().toString());
