@@ -66,20 +66,18 @@ public final class Corpus {
     }
 
     public List<KeptFinding> findings() {
-        return readAll(FINDING, KeptFinding.class);
+        return findingFiles().stream()
+                .flatMap(file -> read(file, KeptFinding.class).stream())
+                .toList();
     }
 
     boolean hasDamagedFinding() {
-        return findings().size() < files(FINDING).size();
+        return findings().size() < findingFiles().size();
     }
 
-    private <T> List<T> readAll(String prefix, Class<T> type) {
-        return files(prefix).stream().flatMap(file -> read(file, type).stream()).toList();
-    }
-
-    private List<Path> files(String prefix) {
+    private List<Path> findingFiles() {
         return Leftovers.entries(folder).stream()
-                .filter(file -> file.getFileName().toString().matches(prefix + "\\w+\\.json"))
+                .filter(file -> file.getFileName().toString().matches(FINDING + "\\w+\\.json"))
                 .map(file -> Map.entry(file, file.toFile().lastModified()))
                 .sorted(Map.Entry.<Path, Long>comparingByValue().thenComparing(Map.Entry::getKey))
                 .map(Map.Entry::getKey)
@@ -106,7 +104,7 @@ public final class Corpus {
         Files.createDirectories(folder);
         try (var _ = FileGuard.hold(folder.resolve(".lock"), LOCK_LIMIT, "writes the corpus")) {
             for (KeptFinding finding : findings) {
-                Path file = fileOf(FINDING, finding.identity());
+                Path file = fileOf(finding);
                 write(file, read(file, KeptFinding.class).map(finding::merge).orElse(finding));
             }
             if (!explored.equals(Explored.NOTHING)) write(folder.resolve(EXPLORED), explored.merge(explored()));
@@ -114,8 +112,9 @@ public final class Corpus {
         }
     }
 
-    private Path fileOf(String prefix, String identity) {
-        return folder.resolve(prefix + Digests.sha256(identity.getBytes(UTF_8)).substring(0, HASH_CHARS) + ".json");
+    private Path fileOf(KeptFinding finding) {
+        String hash = Digests.sha256(finding.identity().getBytes(UTF_8));
+        return folder.resolve(FINDING + hash.substring(0, HASH_CHARS) + ".json");
     }
 
     private static void write(Path file, Object value) throws IOException {
@@ -124,13 +123,13 @@ public final class Corpus {
 
     private void prune() throws IOException {
         List<Path> surplus = new ArrayList<>();
-        if (files(FINDING).size() > MAX_FINDINGS)
+        if (findingFiles().size() > MAX_FINDINGS)
             findings().stream()
                     .sorted(Comparator.comparing(KeptFinding::failsMerge)
                             .thenComparingLong(KeptFinding::seenAt)
                             .reversed())
                     .skip(MAX_FINDINGS)
-                    .forEach(finding -> surplus.add(fileOf(FINDING, finding.identity())));
+                    .forEach(finding -> surplus.add(fileOf(finding)));
         // the temporary files of writers that were killed
         Leftovers.entries(folder).stream()
                 .filter(file -> file.getFileName().toString().matches("\\..*\\.json\\.\\d+-\\d+"))

@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import kit.UsageError;
@@ -223,10 +222,6 @@ public final class Coverage {
         return rounds;
     }
 
-    synchronized Set<String> choiceNames() {
-        return new TreeSet<>(choices.keySet());
-    }
-
     public synchronized void undecided(String cluster, String reason) {
         undecided.put(cluster, reason);
     }
@@ -391,8 +386,8 @@ public final class Coverage {
         return json;
     }
 
-    public void requireKnownChoices(Set<String> names) {
-        requireKnownChoices(names, choiceNames());
+    public synchronized void requireKnownChoices(Set<String> names) {
+        requireKnownChoices(names, choices.keySet());
     }
 
     public static void requireKnownChoices(Set<String> names, Set<String> known) {

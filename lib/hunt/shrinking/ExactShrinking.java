@@ -4,7 +4,6 @@ import hunt.clusters.Occurrence;
 import hunt.finding.Edits;
 import hunt.finding.Rate;
 import hunt.runs.Order;
-import hunt.runs.Run;
 import hunt.steps.Script;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -12,7 +11,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import search.Choices;
@@ -56,7 +54,6 @@ final class ExactShrinking implements Shrinker.Subject {
     }
 
     private final SeededTrials trials;
-    private final BiConsumer<Run, Reproduction> saver;
     private final SmallestRun smallest;
     private final EditReduction edits;
     private final Map<Script, Trials.Answer> notFailed = new HashMap<>();
@@ -68,13 +65,12 @@ final class ExactShrinking implements Shrinker.Subject {
     private boolean hasReproduced;
     private boolean ranOutOfTime;
 
-    /** The saver gets each better result at once, with the run whose files are kept for it. */
-    ExactShrinking(FailedRun first, SeededTrials trials, Duration budget, BiConsumer<Run, Reproduction> saver) {
+    /** The host of the trials gets each better result at once, with the run whose files are kept for it. */
+    ExactShrinking(SeededTrials trials, Duration budget) {
         this.trials = trials;
-        this.saver = saver;
-        smallest = new SmallestRun(first, trials, saver);
+        smallest = new SmallestRun(trials);
         edits = new EditReduction(smallest, trials);
-        faultsAtFirst = first.faults();
+        faultsAtFirst = smallest.get().faults();
         startMs = trials.host().elapsedMs();
         budgetMs = budget.toMillis();
     }
@@ -178,7 +174,8 @@ final class ExactShrinking implements Shrinker.Subject {
             remarks.addAll(explanation.remarks());
             occurrence = occurrence.with(explanation.story());
         }
-        saver.accept(result.run(), new Reproduction(occurrence, result.script(), Rate.UNKNOWN, List.copyOf(remarks)));
+        trials.host()
+                .save(result.run(), new Reproduction(occurrence, result.script(), Rate.UNKNOWN, List.copyOf(remarks)));
         enter(Phase.MEASURING);
         Rate rate = trials.measure(result.script(), FAILURES_TO_MEASURE);
         if (rate.failures() < rate.attempts())

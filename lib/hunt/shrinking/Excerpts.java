@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import search.ScheduleStep;
 
 /** Short scripts for a fresh cluster, from the steps around a moment of a long one. */
@@ -96,11 +97,7 @@ final class Excerpts {
 
     /** The script preempts only at these functions, in place of a sample. */
     static Script preemptingAt(Script script, List<String> functions) {
-        return script.withRounds(script.rounds().stream()
-                .map(round -> round.with(round.steps().stream()
-                        .map(step -> preemptingAt(step, functions))
-                        .toList()))
-                .toList());
+        return Simplification.replaceSteps(script, step -> Stream.of(preemptingAt(step, functions)));
     }
 
     private static ScheduleStep preemptingAt(ScheduleStep step, List<String> functions) {

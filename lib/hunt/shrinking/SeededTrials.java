@@ -85,7 +85,7 @@ public final class SeededTrials implements Trials {
 
     @Override
     public Shrinker.Subject shrinking(Duration budget) {
-        return new ExactShrinking(host.first(), this, budget, host::save);
+        return new ExactShrinking(this, budget);
     }
 
     @Override

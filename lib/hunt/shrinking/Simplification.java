@@ -169,7 +169,7 @@ public record Simplification(
         return replaceSteps(script, step -> Stream.of(step).filter(it -> !FaultTraits.delaysThreads(it)));
     }
 
-    private static Script replaceSteps(Script script, Function<ScheduleStep, Stream<ScheduleStep>> replacement) {
+    static Script replaceSteps(Script script, Function<ScheduleStep, Stream<ScheduleStep>> replacement) {
         return script.withRounds(script.rounds().stream()
                 .map(round ->
                         round.with(round.steps().stream().flatMap(replacement).toList()))

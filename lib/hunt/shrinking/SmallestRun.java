@@ -1,21 +1,17 @@
 package hunt.shrinking;
 
 import hunt.coverage.Coverage;
-import hunt.runs.Run;
-import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 
 /** The smallest failing run so far. It is saved before its predecessor is deleted, so Ctrl-C always leaves one. */
 final class SmallestRun {
     private final SeededTrials trials;
-    private final BiConsumer<Run, Reproduction> saver;
     private final FailedRun first;
     private FailedRun current;
 
-    SmallestRun(FailedRun first, SeededTrials trials, BiConsumer<Run, Reproduction> saver) {
-        this.first = first;
+    SmallestRun(SeededTrials trials) {
         this.trials = trials;
-        this.saver = saver;
+        first = trials.host().first();
         current = first;
     }
 
@@ -36,7 +32,7 @@ final class SmallestRun {
             if (!isTaken) trials.discard(next);
         }
         if (!isTaken) return false;
-        saver.accept(next.run(), Reproduction.of(next.occurrence()));
+        trials.host().save(next.run(), Reproduction.of(next.occurrence()));
         if (!current.equals(first)) trials.discard(current); // the case's failed check names the first run's files
         current = next;
         trials.host().progress(next.run().name() + " fails with " + Coverage.counted(next.faults(), "fault"));
