@@ -2,6 +2,8 @@ package kit;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** What {@code --defect NAME} plants: the clauses that it breaks, or cases by their numbers of three digits, and what goes wrong. */
 public record SeededDefect(String system, String name, String clause, String text) {
@@ -12,9 +14,12 @@ public record SeededDefect(String system, String name, String clause, String tex
         return new SeededDefect(system, columns[0], columns[1].replaceAll("K(\\d)", "$1"), columns[2]);
     }
 
-    /** One that is a constant of an enum. */
-    public static SeededDefect of(String system, Enum<?> planted, String clause, String text) {
-        return new SeededDefect(system, flag(planted), clause, text);
+    /** Those that are the constants of an enum. */
+    public static <D extends Enum<D>> List<SeededDefect> of(
+            String system, D[] planted, Function<D, String> clause, Function<D, String> text) {
+        return Stream.of(planted)
+                .map(d -> new SeededDefect(system, flag(d), clause.apply(d), text.apply(d)))
+                .toList();
     }
 
     /** The constants that a command line names. @throws UsageError for a name that none has */

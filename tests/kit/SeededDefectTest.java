@@ -16,7 +16,8 @@ class SeededDefectTest {
 
     @Test
     void isNamedAsItIsListed() {
-        SeededDefect listed = SeededDefect.of("own", Planted.READS_NOTHING, "3", "nothing is read");
+        SeededDefect listed = SeededDefect.of("own", Planted.values(), _ -> "3", _ -> "nothing is read")
+                .getFirst();
         assertThat(listed, is(new SeededDefect("own", "reads-nothing", "3", "nothing is read")));
         assertThat(
                 SeededDefect.named(Planted.class, List.of("late", listed.name())),

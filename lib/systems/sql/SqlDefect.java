@@ -8,7 +8,6 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import kit.Case;
 import kit.SeededDefect;
 import systems.database.planted.Defect;
@@ -40,9 +39,7 @@ enum SqlDefect {
     }
 
     static List<SeededDefect> all(String system) {
-        return Stream.of(values())
-                .map(it -> SeededDefect.of(system, it, it.clauses, it.text))
-                .toList();
+        return SeededDefect.of(system, values(), it -> it.clauses, it -> it.text);
     }
 
     static SqlServer plant(Case c) {

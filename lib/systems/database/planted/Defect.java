@@ -1,6 +1,5 @@
 package systems.database.planted;
 
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import kit.SeededDefect;
@@ -105,8 +104,6 @@ public enum Defect {
 
     /** All that can be planted in the system of this name. */
     public static List<SeededDefect> all(String system) {
-        return Arrays.stream(values())
-                .map(d -> SeededDefect.of(system, d, d.breaks, d.text))
-                .toList();
+        return SeededDefect.of(system, values(), d -> d.breaks, d -> d.text);
     }
 }

@@ -1,6 +1,5 @@
 package systems.kafka.planted;
 
-import java.util.Arrays;
 import java.util.List;
 import kit.SeededDefect;
 
@@ -66,8 +65,6 @@ public enum Defect {
 
     /** All that can be planted in the system of this name. */
     public static List<SeededDefect> all(String system) {
-        return Arrays.stream(values())
-                .map(d -> SeededDefect.of(system, d, d.breaks, d.text))
-                .toList();
+        return SeededDefect.of(system, values(), d -> d.breaks, d -> d.text);
     }
 }

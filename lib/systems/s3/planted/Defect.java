@@ -3,7 +3,6 @@ package systems.s3.planted;
 import http.Relay;
 import http.Upstream;
 import http.Upstream.Request;
-import java.util.Arrays;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
@@ -75,9 +74,7 @@ public enum Defect {
     }
 
     public static List<SeededDefect> all(String system) {
-        return Arrays.stream(values())
-                .map(d -> SeededDefect.of(system, d, d.breaks, d.text))
-                .toList();
+        return SeededDefect.of(system, values(), d -> d.breaks, d -> d.text);
     }
 
     /** Lets a relay do what these names say. @throws kit.UsageError for one that is unknown */
