@@ -106,7 +106,7 @@ public final class ExchangeSearch {
         var observed = new AtomicReference<Observation>();
         c.scoped(() -> observed.set(observe(scenario, trial)));
         Observation seen = observed.get();
-        if (!seen.findings().isEmpty()) return List.of();
+        if (!seen.violations().isEmpty()) return List.of();
         if (!seen.gaps().isEmpty()) throw new Inconclusive(seen.gaps().getFirst());
         if (trial.recorded().isEmpty() || !seen.checked())
             throw new SetupError("a scenario must call trial.during(…), and check something");

@@ -131,7 +131,7 @@ final class CaseRun {
         this.slowdown = slowdown;
         console = new CaseConsole(header, options, seed, workspace.caseFolder(), host.isPresent());
         stack = new CaseStack(header.file());
-        Pauses.TerminalLender lender = host.isPresent() ? host.get()::lendTerminal : console::lendTerminal;
+        Pauses.TerminalLender lender = host.orElse(console)::lendTerminal;
         pauses = new Pauses(new Case(this), lender, () -> resources.liveServers());
     }
 
@@ -177,7 +177,7 @@ final class CaseRun {
         Result result = conclude();
         finished = true;
         CommandEnd.removeHook(atExit);
-        console.end(result);
+        console.ended(result);
         if (hold != null) hold.over();
         return result;
     }
@@ -475,7 +475,7 @@ final class CaseRun {
         }
         abandoned = true;
         ending = hasVerdictSoFar.getAsBoolean() ? null : new Ending(Verdict.ERROR, "interrupted" + inStep());
-        console.end(conclude());
+        console.ended(conclude());
     }
 
     private String inStep() { return currentStep.isEmpty() ? "" : " in step '" + currentStep + "'"; }
@@ -510,7 +510,7 @@ final class CaseRun {
             var result = new StepResult(title, verdict, from, elapsedMs() - from);
             steps.add(result);
             int evaluations = recorder.evaluations() - evaluatedBefore;
-            if (relaunch == null) console.stepDone(result, evaluations);
+            if (relaunch == null) console.stepEnded(result, evaluations);
             if (relaunch == null) host.ifPresent(h -> h.stepEnded(result, evaluations));
         }
     }
@@ -627,7 +627,7 @@ final class CaseRun {
         trail.note(text);
         if (notes.contains(text)) return;
         notes.add(text);
-        console.note(text);
+        console.noted(text);
         host.ifPresent(h -> h.noted(text));
     }
 
@@ -635,12 +635,12 @@ final class CaseRun {
         String text = Excerpt.of(said);
         trail.note(text);
         notes.add(text);
-        console.note(text);
+        console.noted(text);
         host.ifPresent(h -> h.prepares(text));
     }
 
     void progress(String text) {
-        console.progress(text);
+        console.stepBegins(header.name(), text);
         host.ifPresent(h -> h.stepBegins(header.name(), text));
     }
 

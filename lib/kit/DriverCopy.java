@@ -19,8 +19,26 @@ import kit.text.ResultFile;
 public record DriverCopy(Path original, Pattern place, String replacement) {
     private static final Pattern FIRST_VERSION = versionOf("[^\\s:]+:[^\\s:]+");
 
+    /** The library is {@code group:artifact:version}; the file names it in another version. */
+    public static DriverCopy ofLibrary(String name, String library) {
+        int colon = library.lastIndexOf(':');
+        Pattern version = DriverCopy.versionOf(Pattern.quote(library.substring(0, colon)));
+        return new DriverCopy(bundled(name), version, library.substring(colon + 1));
+    }
+
+    /** The program replaces the one that the file looks for. */
+    public static DriverCopy ofProgram(String name, Path program) {
+        Pattern call = Pattern.compile("(node\\.program\\(\"[^\"]*\"\\))");
+        return new DriverCopy(bundled(name), call, '"' + program.toString() + '"');
+    }
+
+    /** The unchanged file of {@code drivers/}, by the name of its class. */
+    public static Path bundled(String name) {
+        return Repository.find().root().resolve("drivers").resolve(name + ".java");
+    }
+
     /** Matches the version in the {@code //DEPS} line of a library, given a pattern for {@code group:artifact}. */
-    public static Pattern versionOf(String library) {
+    private static Pattern versionOf(String library) {
         return Pattern.compile("(?m)^//DEPS " + library + ":([^\\s:]+)");
     }
 

@@ -37,10 +37,6 @@ public final class Observation {
         return undecidedCheck;
     }
 
-    public List<Finding> findings() {
-        return violations();
-    }
-
     /** The findings with their symptoms. */
     public List<Finding> violations() {
         return List.copyOf(findings);

@@ -1,5 +1,6 @@
 package systems;
 
+import kit.DriverCopy;
 import cluster.ClusterBuilder;
 import cluster.LossyDisks;
 import deploy.Deployment;
@@ -27,7 +28,6 @@ import systems.kv.Driver;
 import systems.kv.KvCluster;
 import systems.kv.KvConfig;
 import systems.kv.TlsMode;
-import systems.own.BundledDriver;
 import systems.own.OwnKeyValue;
 import systems.own.OwnServer;
 import systems.own.Topology;
@@ -56,7 +56,7 @@ public final class KeyValue extends ClusterBuilder<KeyValue> {
     private boolean anyTopology;
     private boolean recorded;
     private TlsMode tls = TlsMode.OFF;
-    private Optional<BundledDriver> shelf = Optional.empty();
+    private Optional<DriverCopy> shelf = Optional.empty();
     private Optional<Path> etcd = Optional.empty();
     private Optional<Path> backup = Optional.empty();
     private KeyKind keys = KeyKind.EC_P256;
@@ -173,7 +173,7 @@ public final class KeyValue extends ClusterBuilder<KeyValue> {
 
     /** Of a server that {@code drivers/} has, whatever {@code --target} names. @param library a release of one that its {@code //DEPS} name, such as {@code org.apache.zookeeper:zookeeper:3.9.3} */
     public KeyValue shelf(String driver, String library) {
-        shelf = Optional.of(BundledDriver.ofLibrary(driver, library));
+        shelf = Optional.of(DriverCopy.ofLibrary(driver, library));
         return this;
     }
 

@@ -2,6 +2,7 @@ package systems;
 
 import static org.hamcrest.Matchers.is;
 
+import kit.DriverCopy;
 import cluster.ClusterBuilder;
 import cluster.LossyDisks;
 import deploy.Deployment;
@@ -25,7 +26,6 @@ import systems.log.Capability;
 import systems.log.ClusterConfig;
 import systems.log.Driver;
 import systems.log.LogCluster;
-import systems.own.BundledDriver;
 import systems.own.OwnLog;
 import systems.own.Topology;
 import systems.products.chronik.ChronikDriver;
@@ -49,7 +49,7 @@ public final class ReplicatedLog extends ClusterBuilder<ReplicatedLog> {
     private int electionTimeoutMs = 1000;
     private boolean tuned;
     private Optional<String> kafka = Optional.empty();
-    private Optional<BundledDriver> shelf = Optional.empty();
+    private Optional<DriverCopy> shelf = Optional.empty();
     private final Set<Capability> needed = EnumSet.noneOf(Capability.class);
 
     private ReplicatedLog(Case c) { this.c = c; }
@@ -113,7 +113,7 @@ public final class ReplicatedLog extends ClusterBuilder<ReplicatedLog> {
 
     /** Of a server that {@code drivers/} has, whatever {@code --target} names. @param program in place of the one that the driver looks for */
     public ReplicatedLog shelf(String driver, Path program) {
-        shelf = Optional.of(BundledDriver.ofProgram(driver, program));
+        shelf = Optional.of(DriverCopy.ofProgram(driver, program));
         return this;
     }
 

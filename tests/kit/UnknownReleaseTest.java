@@ -13,7 +13,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import systems.own.BundledDriver;
 import systems.own.OwnServer;
 
 /** A ledger's row about some releases excuses only a server that is known to be one of them. */
@@ -45,7 +44,7 @@ class UnknownReleaseTest {
 
     @Test
     void aBundledDriverHasTheReleaseOfItsLibraryWithoutATarget() {
-        Path file = BundledDriver.original("Sqlite");
+        Path file = DriverCopy.bundled("Sqlite");
         Result result = TestCase.run(temp, c -> {
             OwnServer.of(c, file, EmbeddedServer.class);
             c.check("release.is-known", c.release(), is(DriverCopy.defaultRelease(file)));

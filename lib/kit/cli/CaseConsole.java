@@ -1,5 +1,6 @@
 package kit.cli;
 
+import kit.Case;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -17,7 +18,7 @@ import kit.program.ProgramsUnderTest;
 import org.apache.commons.lang3.StringUtils;
 
 /** What a case shows while it runs: one line per step, then every failed check with what was asked, expected and got. */
-public final class CaseConsole {
+public final class CaseConsole implements Case.Host {
     private static final int REDRAW_MS = 500;
     private static final int COLUMNS = 79;
 
@@ -39,6 +40,11 @@ public final class CaseConsole {
         this.hosted = hosted;
     }
 
+    @Override
+    public Header header() {
+        return header;
+    }
+
     public void begin() {
         if (hosted) return;
         System.out.printf("=== Running %s === %s, seed %d%n", header.name(), tested(), seed);
@@ -50,23 +56,27 @@ public final class CaseConsole {
             .orElseGet(options::target);
     }
 
-    public void note(String text) {
+    @Override
+    public void noted(String text) {
         if (!hosted) status.above(() -> System.out.println("  " + ink.dim("· " + text)));
     }
 
+    @Override
     public void violated(String summary) {
         if (!hosted) status.above(() -> System.out.println("  " + ink.red("violation") + " " + summary));
     }
 
     /** Keeps the text in the last line of a terminal, until the step ends. */
-    public void progress(String text) {
+    @Override
+    public void stepBegins(String caseName, String text) {
         if (hosted || !ink.on()) return;
         boolean first = progress == null;
         progress = StringUtils.abbreviate("  " + text, COLUMNS);
         if (first) status.begin(REDRAW_MS, () -> progress);
     }
 
-    public void stepDone(StepResult step, int evaluations) {
+    @Override
+    public void stepEnded(StepResult step, int evaluations) {
         if (hosted) return;
         status.end();
         progress = null;
@@ -75,6 +85,7 @@ public final class CaseConsole {
     }
 
     /** See {@link kit.pause.Pauses.TerminalLender}. */
+    @Override
     public boolean lendTerminal(Consumer<Terminal> borrower) {
         Optional<Terminal> terminal = Terminal.ofCommand();
         status.end();
@@ -84,15 +95,17 @@ public final class CaseConsole {
     }
 
     /** The verdict, and where the servers are that stay. */
+    @Override
     public void holds(Result soFar, List<String> running, Hold hold) {
-        end(soFar);
+        ended(soFar);
         told = soFar.verdict();
         Stream.of(soFar.notes().stream(), running.stream()).flatMap(lines -> lines).forEach(line -> System.out.println("  " + line));
         System.out.println("The servers stay up. Press Enter or Ctrl-C to end them.");
         hold.untilEnter();
     }
 
-    public void end(Result result) {
+    @Override
+    public void ended(Result result) {
         if (hosted) return;
         status.end();
         if (result.verdict() == told) {

@@ -8,10 +8,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import kit.Case;
+import kit.DriverCopy;
 import kit.HuntOptions;
 import kit.Skipped;
 import systems.engine.states.Library;
-import systems.own.BundledDriver;
 import systems.own.OwnServer;
 import systems.own.SystemWithDrivers;
 
@@ -41,7 +41,7 @@ public final class ThisSystem extends SystemWithDrivers<EmbeddedServer> {
     static OwnServer<EmbeddedServer> load(Case c) {
         if (c.options().on().isPresent() || !c.options().at().isEmpty())
             throw new Skipped("a storage library runs in a local process, which the case starts");
-        Path file = c.options().driver().orElseGet(() -> BundledDriver.original(DEFAULT_DRIVER));
+        Path file = c.options().driver().orElseGet(() -> DriverCopy.bundled(DEFAULT_DRIVER));
         return c.settingUp(() -> OwnServer.of(c, file, EmbeddedServer.class));
     }
 

@@ -38,15 +38,14 @@ public abstract class DrivenSystem<T extends SessionServer> extends SystemWithDr
 
     /** Loads the file of {@code --driver}, or else the usual one in this version. */
     OwnServer<T> load(Case c, Optional<String> version) {
-        Path file = c.options().driver().orElseGet(() -> BundledDriver.original(defaultTarget));
+        Path file = c.options().driver().orElseGet(() -> DriverCopy.bundled(defaultTarget));
         return OwnServer.inRelease(c, this, file, driverType, version);
     }
 
     @Override
     public Optional<DriverCopy> driverOf(String target, String release) {
         return Optional.ofNullable(libraries.get(target))
-                .map(library -> BundledDriver.ofLibrary(defaultTarget, library + ":" + release)
-                        .copy());
+                .map(library -> DriverCopy.ofLibrary(defaultTarget, library + ":" + release));
     }
 
     @Override

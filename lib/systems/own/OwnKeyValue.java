@@ -26,6 +26,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import kit.Case;
+import kit.DriverCopy;
 import kit.Skipped;
 import kit.Together;
 import kit.Unchecked;
@@ -77,9 +78,14 @@ public final class OwnKeyValue extends OwnNodes implements Driver {
     }
 
     /** By a driver that needs no check. */
-    public static OwnKeyValue of(Case c, Deployment deployment, KvConfig config, BundledDriver shelf, int wanted) {
+    public static OwnKeyValue of(Case c, Deployment deployment, KvConfig config, DriverCopy shelf, int wanted) {
         return new OwnKeyValue(
-                c, deployment, config, OwnServer.of(c, shelf.file(c), KeyValueServer.class), true, wanted);
+                c,
+                deployment,
+                config,
+                OwnServer.of(c, shelf.write(c.repository()), KeyValueServer.class),
+                true,
+                wanted);
     }
 
     /** Prepares addresses, folders and command lines of all nodes; nothing is started. */

@@ -25,6 +25,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.LongConsumer;
 import java.util.stream.IntStream;
 import kit.Case;
+import kit.DriverCopy;
 import kit.Patience;
 import kit.Processors;
 import kit.Unchecked;
@@ -64,8 +65,8 @@ public final class OwnLog extends OwnNodes implements Driver {
     }
 
     /** By a driver that needs no check. */
-    public static OwnLog of(Case c, Deployment deployment, ClusterConfig config, BundledDriver shelf) {
-        return new OwnLog(c, deployment, config, OwnServer.of(c, shelf.file(c), LogServer.class), true);
+    public static OwnLog of(Case c, Deployment deployment, ClusterConfig config, DriverCopy shelf) {
+        return new OwnLog(c, deployment, config, OwnServer.of(c, shelf.write(c.repository()), LogServer.class), true);
     }
 
     /** Prepares addresses, folders and command lines of all nodes; nothing is started. */

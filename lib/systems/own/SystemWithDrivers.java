@@ -4,6 +4,7 @@ import driver.Server;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
+import kit.DriverCopy;
 import kit.Repository;
 import kit.TestedSystem;
 
@@ -31,6 +32,6 @@ public abstract class SystemWithDrivers<T extends Server> extends TestedSystem {
 
     @Override
     public Optional<Path> driverOf(String target) {
-        return Optional.ofNullable(bundledDrivers.get(target)).map(BundledDriver::original);
+        return Optional.ofNullable(bundledDrivers.get(target)).map(DriverCopy::bundled);
     }
 }

@@ -53,7 +53,7 @@ public final class CaseSite implements SimulationSite {
         Unchecked.run("cannot make the folder of the case", () -> Files.createDirectories(folder));
         var console = new CaseConsole(header, options, seed, folder, host.isPresent());
         console.begin();
-        Case.Host listener = host.orElse(new ConsoleHost(header, console));
+        Case.Host listener = host.orElse(console);
         return runUntilSignal(
                 new SimulatedCase(repository, header, options, seed, folder, listener, SimulationOptions.FLAGS));
     }
