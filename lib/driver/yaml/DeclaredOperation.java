@@ -35,9 +35,9 @@ public final class DeclaredOperation {
         if (!isSetUp && !keys.containsKey("writes")) throw node.wrong("needs writes: true or writes: false");
         writes = !keys.containsKey("writes") || keys.get("writes").flag();
         int defaultWeight = isSetUp ? 0 : 1;
-        weight = keys.containsKey("weight") ? DriverFile.number(keys.get("weight"), 0, MAX_WEIGHT) : defaultWeight;
+        weight = keys.containsKey("weight") ? DriverValues.number(keys.get("weight"), 0, MAX_WEIGHT) : defaultWeight;
         if (weight == 0 && !isSetUp && !isFinal) throw node.wrong("is never sent: it needs a weight, set-up or final");
-        for (ConfigNode argument : DriverFile.children(keys.get("args"))) {
+        for (ConfigNode argument : DriverValues.children(keys.get("args"))) {
             if (REQUEST_FIELDS.contains(argument.key()))
                 throw argument.wrong("is a field of every request; choose another name");
             arguments.put(argument.key(), Argument.read(argument, counter));

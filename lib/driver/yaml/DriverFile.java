@@ -4,31 +4,21 @@ import driver.FaultModel;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import kit.Digests;
 import kit.DriverFiles;
-import kit.FileKinds;
 import kit.FileVersion;
 import kit.TextFile;
 import kit.text.ConfigNode;
-import kit.text.PathPatterns;
-import org.apache.commons.lang3.ObjectUtils;
 
 /** A YAML driver as it is written. The constructor finds each mistake, so that the other methods throw none. */
 final class DriverFile {
-    private static final Pattern WORD = Pattern.compile("\"([^\"]*)\"|'([^']*)'|([^\\s\"']+)|(\\s+)|.");
-    private static final Pattern RELATIVE_PATH = Pattern.compile("(|[\\w.-]+=)(\\.\\.?/.*)");
     private static final List<String> COMMON_KEYS = List.of(
             "kind",
             "command",
@@ -110,15 +100,17 @@ final class DriverFile {
             default -> "client";
         };
         if (!has(needed)) throw new IOException("the key " + needed + " is missing");
-        ports = has("ports") ? nonEmpty(keys.get("ports")) : List.of("client");
-        peerPorts = has("peer-ports") || kind.equals("sql") || engine ? texts(keys.get("peer-ports")) : List.of("peer");
-        for (ConfigNode setting : children("settings")) settings.put(setting.key(), nonEmpty(setting));
-        nodes = has("nodes") ? number(keys.get("nodes"), 1, 9) : 3;
+        ports = has("ports") ? DriverValues.nonEmpty(keys.get("ports")) : List.of("client");
+        peerPorts = has("peer-ports") || kind.equals("sql") || engine
+                ? DriverValues.texts(keys.get("peer-ports"))
+                : List.of("peer");
+        for (ConfigNode setting : children("settings")) settings.put(setting.key(), DriverValues.nonEmpty(setting));
+        nodes = has("nodes") ? DriverValues.number(keys.get("nodes"), 1, 9) : 3;
         singleLeader = !has("single-leader") || keys.get("single-leader").flag();
         refusesRoot = has("refuses-root") && keys.get("refuses-root").flag();
         Map<String, ConfigNode> faults =
                 has("faults") ? keys.get("faults").members(engine ? ENGINE_FAULT_KEYS : FAULT_KEYS) : Map.of();
-        faultModel = readFaultModel(faults);
+        faultModel = DriverValues.readFaultModel(faults);
         asksRestored =
                 faults.containsKey("ask-restored") && faults.get("ask-restored").flag();
         if (asksRestored && !has("client")) throw faults.get("ask-restored").wrong("needs a client program");
@@ -126,18 +118,8 @@ final class DriverFile {
         if (has("release") && has("version-command"))
             throw keys.get("release").wrong("cannot be combined with version-command");
         readTemplates();
-        requireArchivePatterns();
-        Placeholders.keepSecrets(TextFile.typed(file));
-    }
-
-    private void requireArchivePatterns() throws IOException {
-        List<String> patterns = texts(keys.get("archive"));
-        if (patterns.contains("")) throw keys.get("archive").wrong("has an empty pattern");
-        try {
-            var _ = new PathPatterns(patterns);
-        } catch (IOException e) {
-            throw keys.get("archive").wrong("is wrong: " + e.getMessage());
-        }
+        DriverValues.requirePathPatterns(keys.get("archive"));
+        Template.keepSecrets(TextFile.typed(file));
     }
 
     private static Map<String, ConfigNode> readServerKeys(Path file, String kind) throws IOException {
@@ -157,33 +139,20 @@ final class DriverFile {
         return root.members(new LinkedHashSet<>(ENGINE_KEYS));
     }
 
-    private static FaultModel readFaultModel(Map<String, ConfigNode> faults) throws IOException {
-        var model =
-                new FaultModel(true, Set.copyOf(texts(faults.get("with"))), Set.copyOf(texts(faults.get("without"))));
-        ConfigNode limit = faults.get("at-most-down");
-        ConfigNode delay = faults.get("restored-after-seconds");
-        for (String key : List.of("restored-after-seconds", "ask-restored"))
-            if (limit == null && faults.containsKey(key)) throw faults.get(key).wrong("needs at-most-down");
-        if (limit != null) model = model.atMostDown(number(limit, 1, 9));
-        return delay == null ? model : model.restoredAfter(Duration.ofSeconds(number(delay, 0, 3600)));
-    }
-
-    static int number(ConfigNode node, int least, int most) throws IOException {
-        if (node.number() < least || node.number() > most) throw node.wrong("must be from " + least + " to " + most);
-        return (int) node.number();
-    }
-
     private void readTemplates() throws IOException {
         for (String key : List.of("members", "env", "files")) {
             maps.put(key, new LinkedHashMap<>());
             for (ConfigNode entry : children(key)) maps.get(key).put(entry.key(), entry.text());
         }
         for (String key : List.of("command", "restart-command", "client", "model", "invariant", "version-command")) {
-            List<String> words = has(key) ? words(keys.get(key)) : List.of();
+            List<String> words = has(key) ? DriverValues.words(keys.get(key)) : List.of();
             commands.put(
                     key,
                     words.stream()
-                            .map(word -> resolve(word, NODE_COMMANDS.contains(key)))
+                            .map(word -> NODE_COMMANDS.contains(key)
+                                    ? DriverValues.resolveForNode(
+                                            word, path, map("files").keySet())
+                                    : DriverValues.resolve(word, path))
                             .toList());
         }
         Placeholders.requireDistinctNames(this);
@@ -199,9 +168,7 @@ final class DriverFile {
             throw keys.get("ready").wrong("must be a URL such as http://{client}/health");
         if (has("url") && !text("url").matches("jdbc:(postgresql|mariadb):.*"))
             throw keys.get("url").wrong("must begin with jdbc:postgresql: or jdbc:mariadb:");
-        for (ConfigNode file : children("files"))
-            if (file.key().startsWith("/") || Path.of(file.key()).normalize().startsWith(".."))
-                throw file.wrong("must be a path inside the node's folder");
+        for (ConfigNode file : children("files")) DriverValues.requireInside(file);
     }
 
     boolean has(String key) {
@@ -227,7 +194,7 @@ final class DriverFile {
 
     /** The values of a key, each of which must be an allowed one. */
     List<String> among(String key, List<String> allowed) throws IOException {
-        List<String> values = texts(keys.get(key));
+        List<String> values = DriverValues.texts(keys.get(key));
         for (String value : values)
             if (!allowed.contains(value)) throw keys.get(key).wrong("has '" + value + "', which is none of " + allowed);
         return values;
@@ -245,57 +212,6 @@ final class DriverFile {
     }
 
     private List<ConfigNode> children(String key) throws IOException {
-        return children(keys.get(key));
-    }
-
-    static List<ConfigNode> children(ConfigNode node) throws IOException {
-        return node == null || node.isNone()
-                ? List.of()
-                : List.copyOf(node.members(node.keys()).values());
-    }
-
-    private static List<String> texts(ConfigNode node) throws IOException {
-        List<String> texts = new ArrayList<>();
-        if (node != null && !node.isNone())
-            for (ConfigNode entry : node.isList() ? node.list() : List.of(node)) texts.add(entry.text());
-        return texts;
-    }
-
-    private static List<String> nonEmpty(ConfigNode node) throws IOException {
-        if (texts(node).isEmpty()) throw node.wrong("needs at least one value");
-        return texts(node);
-    }
-
-    /** Splits before placeholders are filled in, so that a value with spaces stays one argument. */
-    private List<String> words(ConfigNode node) throws IOException {
-        if (node.isList()) return nonEmpty(node);
-        if (node.text().isBlank()) throw node.wrong("is empty");
-        List<String> words = new ArrayList<>();
-        var word = new StringBuilder();
-        for (var part = WORD.matcher(node.text().strip() + " "); part.find(); ) {
-            String text = ObjectUtils.firstNonNull(part.group(1), part.group(2), part.group(3));
-            if (text == null && part.group(4) == null) throw node.wrong("has a quote that is not closed");
-            if (part.group().matches("&&|[|;<>]")) throw node.wrong("runs in no shell; write sh -c '...'");
-            if (text != null) word.append(text);
-            else {
-                words.add(word.toString());
-                word.setLength(0);
-            }
-        }
-        return words;
-    }
-
-    /** Resolves ./file: for a node to one of its own files, and otherwise to a file beside the driver. */
-    private String resolve(String word, boolean ofNode) {
-        Matcher relative = RELATIVE_PATH.matcher(word);
-        if (!relative.matches()) return word;
-        String option = relative.group(1);
-        Path named = Path.of(relative.group(2)).normalize();
-        if (ofNode
-                && map("files").keySet().stream()
-                        .anyMatch(name -> Path.of(name).normalize().equals(named))) return option + "{data}/" + named;
-        Path file = path.resolveSibling(named).normalize();
-        boolean nodeNeedsCopy = ofNode && FileKinds.isDatabase(file) && !named.startsWith("..");
-        return option.isEmpty() && Files.isRegularFile(file) && !nodeNeedsCopy ? file.toString() : word;
+        return DriverValues.children(keys.get(key));
     }
 }

@@ -1,5 +1,7 @@
 package driver.yaml;
 
+import static driver.yaml.Template.SECRET;
+
 import driver.Place;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -7,12 +9,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kit.Options;
 import kit.text.ConfigNode;
-import kit.text.Secrets;
 import org.apache.commons.lang3.StringUtils;
 
 /**
@@ -22,12 +22,6 @@ import org.apache.commons.lang3.StringUtils;
  * @param id the node that the placeholders describe: another one within a list of members
  */
 record Placeholders(DriverFile file, Place node, int id, List<Integer> members) {
-    /** Doubled braces stand for single ones, and ${NAME} belongs to a shell. */
-    private static final Pattern PLACEHOLDER =
-            Pattern.compile("\\{(\\{[\\w.:-]+})}|(?<!\\$)\\{([A-Za-z][\\w.-]*|secret:\\w+)}");
-
-    private static final String SECRET = "secret:";
-
     Placeholders(DriverFile file, Place node, List<Integer> members) {
         this(file, node, node.id(), members);
     }
@@ -50,28 +44,14 @@ record Placeholders(DriverFile file, Place node, int id, List<Integer> members) 
 
     static void validate(DriverFile file, ConfigNode where, String text, boolean withMembers) throws IOException {
         List<String> known = names(file, withMembers);
-        for (Matcher found = PLACEHOLDER.matcher(text); found.find(); ) {
-            String name = found.group(2);
-            if (name != null && !name.startsWith(SECRET) && !known.contains(name))
+        for (String name : Template.namesIn(text))
+            if (!name.startsWith(SECRET) && !known.contains(name))
                 throw where.wrong("has the unknown placeholder {" + name + "}; known: " + String.join(", ", known));
-        }
-    }
-
-    /** Masks the secrets that a text names. The client inherits them, also where no node is started. */
-    static void keepSecrets(String text) {
-        PLACEHOLDER
-                .matcher(text)
-                .results()
-                .map(found -> found.group(2))
-                .filter(name -> name != null && name.startsWith(SECRET))
-                .map(name -> name.substring(SECRET.length()))
-                .filter(variable -> StringUtils.isNotBlank(System.getenv(variable)))
-                .forEach(variable -> Secrets.declare(variable, System.getenv(variable)));
     }
 
     /** The client belongs to no node, so it gets only the driver's folder and secrets. Other braces stay. */
     static String fillForClient(DriverFile file, String word) {
-        return PLACEHOLDER
+        return Template.PLACEHOLDER
                 .matcher(word)
                 .replaceAll(found -> Matcher.quoteReplacement(
                         switch (found.group(2)) {
@@ -83,10 +63,7 @@ record Placeholders(DriverFile file, Place node, int id, List<Integer> members) 
     }
 
     String fill(String text) {
-        return PLACEHOLDER
-                .matcher(text)
-                .replaceAll(found ->
-                        Matcher.quoteReplacement(found.group(1) != null ? found.group(1) : value(found.group(2))));
+        return Template.fill(text, this::value);
     }
 
     private String value(String name) {

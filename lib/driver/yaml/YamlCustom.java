@@ -47,12 +47,13 @@ public final class YamlCustom extends YamlServer {
         singleObject = file.has("single-object") && file.node("single-object").flag();
         ConfigNode limit = file.node("writes-per-object");
         if (limit != null && singleObject) throw limit.wrong("cannot be combined with single-object");
-        writesPerObject = limit == null ? OptionalInt.empty() : OptionalInt.of(DriverFile.number(limit, 1, MAX_WRITES));
+        writesPerObject =
+                limit == null ? OptionalInt.empty() : OptionalInt.of(DriverValues.number(limit, 1, MAX_WRITES));
     }
 
     private void readOperations(ConfigNode all) throws IOException {
         var counter = new AtomicLong();
-        for (ConfigNode entry : DriverFile.children(all)) {
+        for (ConfigNode entry : DriverValues.children(all)) {
             if (isTaken(entry.key())) throw entry.wrong("is an operation of the protocol; choose another name");
             operations.add(new DeclaredOperation(entry, counter));
         }

@@ -26,7 +26,6 @@ import java.util.stream.Stream;
 import kit.Case;
 import kit.ChildProcess;
 import kit.UsageError;
-import kit.text.Secrets;
 import search.Choices;
 
 /** What the YAML drivers of all kinds share: how a node starts, and the client program. */
@@ -187,15 +186,8 @@ public abstract class YamlServer implements Server {
         if (!file.has("command"))
             throw new UsageError(file.path.getFileName() + " has no command, and no --at names nodes that run");
         var placeholders = new Placeholders(file, node, members);
-        for (var entry : file.map("files").entrySet()) {
-            Path written = node.folder().resolve(entry.getKey());
-            Files.createDirectories(written.getParent());
-            String text = placeholders.fill(entry.getValue());
-            Secrets.keepAssignments(text);
-            Files.writeString(written, text);
-            if (entry.getValue().startsWith("#!") && !written.toFile().setExecutable(true))
-                throw new IOException("cannot make " + written + " executable");
-        }
+        for (var entry : file.map("files").entrySet())
+            DriverValues.writeFile(node.folder().resolve(entry.getKey()), placeholders.fill(entry.getValue()));
         membersOfNode.put(node.id(), members);
         return line("command", placeholders);
     }
