@@ -500,6 +500,7 @@ public class Node implements AutoCloseable, Running, Wait.Server {
         if (isAlive()) stop();
         wanted = false;
         ResourceGuard.OF_MACHINE.forget(this);
+        clock.discard();
         ports.forEach(Port::close);
         afterClose.forEach(Runnable::run);
     }

@@ -1,6 +1,7 @@
 package cluster;
 
 import com.google.common.base.Suppliers;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -32,6 +33,17 @@ public final class NodeClock {
         setting = next;
         control.get().set(next);
         return before;
+    }
+
+    /** Moves it by this time. Returns how far it is then ahead of the machine's, apart from any drift. */
+    public synchronized Duration step(Duration time) {
+        set(new ClockSetting(setting.since(), setting.ahead() + time.toNanos(), setting.gain()));
+        return Duration.ofNanos(setting.ahead());
+    }
+
+    /** Ends the watch over the processes of a node that will not start again. */
+    synchronized void discard() {
+        if (!setting.equals(ClockSetting.RIGHT)) set(ClockSetting.RIGHT);
     }
 
     /** Sets the clock of a process that it starts for this purpose. @throws Skipped where that is impossible */

@@ -33,6 +33,7 @@ public final class FaultKinds {
             new DiskDamageKind(DiskDamage.Type.TRUNCATE_FILE),
             new DiskDamageKind(DiskDamage.Type.WIPE_DISK),
             new ClockSkewKind(),
+            new ClockStepKind(),
             new UpgradeKind(),
             new FailpointKind(FailpointKind.Effect.KILL),
             new FailpointKind(FailpointKind.Effect.POWER_OFF),

@@ -21,6 +21,8 @@ public enum Trait implements Predicate<FaultKind> {
     NEEDS_SIMULATOR,
     /** It is over when its step ends. */
     MOMENTARY,
+    /** Its effect stays with the cluster, beyond the heal and the round. It also applies to a node that is down. */
+    LASTS,
     /** It strikes some time after its step. */
     STRIKES_LATER,
     /** Its step takes {@code any} for the least tried function or crash point. */

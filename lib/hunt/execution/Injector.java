@@ -163,9 +163,14 @@ public final class Injector implements AutoCloseable {
     private boolean allows(FaultKind kind, ScheduleStep step) {
         if (damages(kind) && 2 * (damaged.size() + 1) >= deployment.ids().size()) return false;
         boolean free = !kind.has(Trait.ON_NETWORK) && !kind.syntax().nodes(step).isEmpty()
-                ? isFree(step.number(0), other -> other.has(Trait.SHARES_NODE) && kind.has(Trait.SILENCES_NODE))
+                ? isFree(step.number(0), other -> goesWith(kind, other))
                 : active.stream().noneMatch(it -> it.step.equals(step));
         return free && kind.unavailable(deployment, step).isEmpty();
+    }
+
+    private static boolean goesWith(FaultKind kind, FaultKind active) {
+        if (kind.has(Trait.LASTS) && active.has(Trait.ENDS_PROCESS_AT_ONCE)) return true;
+        return active.has(Trait.SHARES_NODE) && kind.has(Trait.SILENCES_NODE);
     }
 
     /** A cluster that cannot do without a node has to recover it. */
@@ -289,7 +294,7 @@ public final class Injector implements AutoCloseable {
     }
 
     public void roundBegins() {
-        ofRound.clear();
+        ofRound.removeIf(fault -> !fault.kind.has(Trait.LASTS));
         background.roundBegins();
     }
 

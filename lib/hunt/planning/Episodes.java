@@ -354,6 +354,24 @@ record Episodes(StepWriter out, Dice dice) {
         });
     }
 
+    /** Times that were stored or sent under one clock meet another, after a restart or a catch-up. */
+    void clockStep() {
+        ScheduleStep step = out.draw(Scene.CLOCK_STEP, oneOf(Role.LEADER, Role.FOLLOWER, Role.ALL));
+        int moment = dice.between(0, 2); // before the fault, during it, or in the recovery
+        if (moment == 0) {
+            out.add(step);
+            out.add("await write");
+        }
+        single(oneOf(Role.LEADER, Role.FOLLOWER, Role.ALL));
+        if (moment == 1) out.add(step);
+        out.add("recover", "await write");
+        if (moment < 2 && dice.chance(30)) return;
+        out.pause(10, 300);
+        // an earlier step is corrected
+        out.add(step.name() + " " + step.arguments().getFirst() + " " + step.number(1) * (moment < 2 ? -1 : 1));
+        out.add("await write");
+    }
+
     /** Any request may renew a lease, flush a buffer or repair a replica, and so hide a timer that fails to. */
     void silence() {
         Role role = oneOf(Role.LEADER, Role.LEADER, Role.FOLLOWER, Role.ALL);

@@ -23,6 +23,7 @@ final class Mix {
             Map.of(Family.DENSE, 11, Family.BASIC, 8, Family.SWEEP, 2, Family.SLOW, 1);
     private static final int KEEP_PERCENT = 60;
     private static final int FAILING_DISK_PERCENT = 50;
+    private static final int ENDS_WITH_CLOCK_PERCENT = 60;
 
     private final Dice dice;
     private final Swarm swarm;
@@ -89,6 +90,13 @@ final class Mix {
         long end = faults + (dear ? ROUND_FAULTS.getFirst() : dice.oneOf(ROUND_FAULTS));
         while (faults < end) {
             episodes.add(draw(scene, subset));
+            faults += episodes.getLast().faults();
+        }
+        // a restart resets the timers that a clock step has upset, so the checks should often come first
+        if (Situation.CLOCK_STEP_AT_CRASH.isPossibleIn(all) && dice.chance(ENDS_WITH_CLOCK_PERCENT)) {
+            Situation last = Situation.CLOCK_STEP_AT_CRASH;
+            Scene withCrashes = forFamily(last.family(), all.in(scene.style()));
+            episodes.add(last.episode(dice, withCrashes, swarm.forEpisode(withCrashes, last)));
             faults += episodes.getLast().faults();
         }
         return episodes;

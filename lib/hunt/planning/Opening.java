@@ -29,6 +29,8 @@ record Opening(String fault, Situation situation, Optional<String> action) {
 
     private static final Opening AFTER_SNAPSHOT = new Opening("power-loss", Situation.CRASH_AFTER_CATCH_UP);
 
+    private static final Opening WITH_CLOCK_STEP = new Opening("kill", Situation.CLOCK_STEP_AT_CRASH);
+
     private Opening(String fault, Situation situation) {
         this(fault, situation, Optional.empty());
     }
@@ -39,7 +41,7 @@ record Opening(String fault, Situation situation, Optional<String> action) {
         for (Opening opening : scene.failsOver() ? WITH_FAILOVER : WITHOUT_FAILOVER)
             if (opening.isPossibleIn(scene) && openings.stream().noneMatch(it -> it.fault.equals(opening.fault)))
                 openings.add(opening);
-        List<Opening> further = new ArrayList<>(List.of(WITH_FIVE_NODES, AFTER_SNAPSHOT));
+        List<Opening> further = new ArrayList<>(List.of(WITH_FIVE_NODES, AFTER_SNAPSHOT, WITH_CLOCK_STEP));
         for (String action : scene.actions())
             further.add(new Opening("blackhole", Situation.ACTION_ON_ABSENT_NODE, Optional.of(action)));
         further.stream().filter(it -> it.isPossibleIn(scene)).forEach(openings::add);

@@ -216,6 +216,12 @@ public enum Situation {
             Episodes::missesMemberChange,
             some(hit -> hit.kind().has(Trait.SILENCES_NODE)
                     && hit.after().memberChanges() > hit.before().memberChanges())),
+    CLOCK_STEP_AT_CRASH(
+            2,
+            scene -> scene.names().contains(Scene.CLOCK_STEP),
+            Trait.ENDS_PROCESS_AT_ONCE,
+            Episodes::clockStep,
+            trace -> trace.count(hit -> hit.kind().has(Trait.LASTS)) > 0 && trace.count(Hit::restarts) > 0),
     SILENT_CLIENTS(
             1, _ -> true, Trait.SILENCES_NODE, Episodes::silence, trace -> trace.hadSilence && !trace.hits.isEmpty()),
     MINORITY_STAYS_DOWN(

@@ -98,7 +98,7 @@ public final class StepWriter {
         steps.add(mainFaultIs(Trait.NEEDS_PROBE) ? FaultSyntax.withPoint(step, NodeProbe.anyDuring(activity)) : step);
     }
 
-    private ScheduleStep draw(String name, Role role) {
+    ScheduleStep draw(String name, Role role) {
         return FaultKinds.find(name)
                 .map(kind -> draw(kind, role))
                 .orElseGet(() -> new ScheduleStep(name, List.of(aim(role))));

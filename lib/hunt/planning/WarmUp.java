@@ -60,8 +60,9 @@ record WarmUp(Planner planner, HuntedCluster cluster, Scene scene, StartCost sta
     }
 
     private boolean isWorthTrying(String name) {
-        boolean harmful =
-                FaultTraits.named(Trait.EXCUSES_CRASH.or(Trait.DAMAGES_NODE)).test(name);
+        boolean harmful = FaultTraits.named(
+                        Trait.EXCUSES_CRASH.or(Trait.DAMAGES_NODE).or(Trait.LASTS))
+                .test(name);
         boolean dear =
                 startCost == StartCost.HIGH && FaultTraits.named(Trait.RESTARTS).test(name);
         boolean measured = FaultTraits.named(Trait.SILENCES_NODE.and(Trait.LOSES_POWER.negate()))
