@@ -16,7 +16,7 @@
 //FILES runner/report/=runner/report/report.*
 //FILES deploy/remote/host.sh=deploy/remote/host.sh
 //FILES systems/names.properties=systems/names.properties
-//FILES runner/=runner/*.txt
+//FILES runner/=runner/*.txt runner/system.schema.json=runner/system.schema.json
 //FILES simulation/machine/=simulation/machine/*.txt simulation/time/=simulation/time/*.txt
 // Every version that cases share is pinned here; a case names a library by itself only where no other needs it.
 //DEPS io.netty:netty-bom:4.2.7.Final@pom

@@ -25,7 +25,8 @@ public final class AssertionFiles {
         folder = c.workspace().freshDataFolder("assertions");
     }
 
-    synchronized Map<String, String> forNextStart(String node) {
+    /** The variable that names a new file for this node or command. */
+    public synchronized Map<String, String> forNextStart(String node) {
         Path file = folder.resolve(node + "-" + ++starts + ".jsonl");
         // the server may run as another user; the case's data folder keeps everybody else out
         Unchecked.run(() ->

@@ -87,9 +87,7 @@ final class LocalContext implements NodeContext, AutoCloseable {
 
     private synchronized Port allocated(String port) {
         return furtherPorts.computeIfAbsent(
-                port,
-                _ -> addresses.newPort(
-                        id, Optional.ofNullable(plan.server().fixedPorts().get(port))));
+                port, _ -> addresses.newPort(id, plan.server().fixedPort(id, port)));
     }
 
     /** All its ports, that for clients first. */

@@ -7,6 +7,7 @@ import driver.Place;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import kit.Skipped;
 import kit.os.ClassPath;
 
@@ -34,6 +35,11 @@ public interface ServerSpec {
     /** The numbers of those ports that are the same on every node, by their names. Such nodes need a host each. */
     default Map<String, Integer> fixedPorts() {
         return Map.of();
+    }
+
+    /** The number of a port of one node, if it is fixed. */
+    default Optional<Integer> fixedPort(int id, String port) {
+        return Optional.ofNullable(fixedPorts().get(port));
     }
 
     /** The class path of {@link NodeContext#java}. */

@@ -28,7 +28,7 @@ record Answer(int status, HttpHeaders headers, byte[] body) {
     /** @param length that the server promised, or -1 */
     static byte[] body(BufferedSource in, long length) throws IOException {
         try {
-            if (in.request(LIMIT_BYTES + 1L)) throw new IOException("a body beyond " + LIMIT_BYTES + " bytes");
+            if (in.request(LIMIT_BYTES + 1L)) throw new BodyTooLarge(LIMIT_BYTES);
         } catch (ProtocolException e) {
             if (length < 0) throw e;
             throw new EOFException("the body ends after " + in.getBuffer().size() + " of " + length + " bytes");

@@ -1,6 +1,7 @@
 package hunt;
 
 import deploy.Deployed;
+import driver.FaultModel;
 import driver.Told;
 import java.time.Duration;
 import java.util.List;
@@ -53,6 +54,11 @@ public interface Target extends Deployed {
     /** The nodes that may get faults. */
     default List<Integer> faultTargets() {
         return deployment().ids();
+    }
+
+    /** The fault model of one node now. It may lack faults that the deployment's has. */
+    default FaultModel faultModel(int node) {
+        return deployment().faultModel();
     }
 
     /** Whether {@link #status} names a leader. */

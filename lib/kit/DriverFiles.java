@@ -28,7 +28,9 @@ public final class DriverFiles {
             "locks",
             "CoordinationServer",
             "sql",
-            "SqlServer"));
+            "SqlServer",
+            "system",
+            "SystemFile"));
 
     private DriverFiles() {}
 

@@ -19,7 +19,7 @@ public abstract class WaitObserver {
     }
 
     /** A check calls this before it waits for a time that the case has chosen. */
-    static void allow(Duration limit) {
+    public static void allow(Duration limit) {
         if (CURRENT.isBound()) CURRENT.get().allows(limit);
     }
 

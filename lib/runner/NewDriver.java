@@ -1,5 +1,6 @@
 package runner;
 
+import com.google.common.collect.ImmutableMap;
 import driver.CoordinationServer;
 import driver.EmbeddedServer;
 import driver.KeyValueServer;
@@ -33,7 +34,11 @@ import picocli.CommandLine.ParseResult;
 @Command(
         name = "driver",
         description = "Writes the skeleton of a driver for your own server or storage library.",
-        footer = {"  ${COMMAND-FULL-NAME} MyStore.java", "  ${COMMAND-FULL-NAME} mystore.yaml --lang go"})
+        footer = {
+            "  ${COMMAND-FULL-NAME} MyStore.java",
+            "  ${COMMAND-FULL-NAME} mystore.yaml --lang go",
+            "  ${COMMAND-FULL-NAME} mine.yaml --system"
+        })
 public final class NewDriver implements Subcommand {
     @Parameters(
             paramLabel = "FILE",
@@ -70,7 +75,11 @@ public final class NewDriver implements Subcommand {
         @Option(names = "--custom", description = "for a server with its own operations and model; needs --lang")
         boolean custom;
 
+        @Option(names = "--system", description = "for any services with requests as data; needs no program")
+        boolean system;
+
         String inYaml() {
+            if (system) return "system";
             if (custom) return "custom";
             if (log) return "log";
             if (sql) return "sql";
@@ -105,10 +114,11 @@ public final class NewDriver implements Subcommand {
             throw new UsageError("name a file such as MyStore.java, or a language with --lang");
         if (file == null) file = Path.of(embedded ? "myengine.yaml" : "mystore.yaml");
         if (language != null && !file.getFileName().toString().contains(".")) file = Path.of(file + ".yaml");
-        if (embedded && (kind.log || kind.queue || kind.locks || kind.custom))
+        if (embedded && (kind.log || kind.queue || kind.locks || kind.custom || kind.system))
             throw new UsageError("--embedded is for a key-value or SQL library: leave --" + kind.inYaml() + " out");
         if (embedded && kind.sql && DriverFiles.isYaml(file))
             throw new UsageError("--embedded --sql uses JDBC: name a file such as MyDatabase.java, or leave --sql out");
+        if (kind.system) return writeSystem();
         if (embedded && DriverFiles.isYaml(file)) return new EngineSkeleton(file, language).write();
         if (DriverFiles.isYaml(file)) return new YamlSkeleton(file, kind.inYaml(), language).write();
         if (language != null) throw new UsageError("--lang writes a YAML driver: name a file such as mystore.yaml");
@@ -131,6 +141,21 @@ public final class NewDriver implements Subcommand {
                 .replace("$RUN", run + written);
         Files.writeString(written, text, StandardOpenOption.CREATE_NEW);
         return written + "\nfill it in, then: " + run + CommandText.quoted(written.toString());
+    }
+
+    private String writeSystem() throws IOException {
+        if (language != null || !DriverFiles.isYaml(file))
+            throw new UsageError("--system writes only YAML: name a file such as mine.yaml, and leave --lang out");
+        String name = YamlSkeleton.nameOf(file);
+        String run = YamlSkeleton.huntCommand(file);
+        Path schema = file.resolveSibling(name + ".schema.json");
+        YamlSkeleton.writeAll(ImmutableMap.of(
+                file,
+                        YamlSkeleton.template("System.yaml")
+                                .replace("$NAME", name)
+                                .replace("$RUN", run),
+                schema, TextFile.beside(NewDriver.class, "system.schema.json")));
+        return file + "\n" + schema + "\nadapt the first to your services, then run: " + run;
     }
 
     private String skeleton() {

@@ -99,7 +99,7 @@ class DocumentsTest {
 
     @Test void theServiceToCopyIsTheOneThatRuns() throws IOException {
         String shown = "```java\n" + Files.readString(root.resolve("docs/examples/one_holder.java")) + "```";
-        assertThat(Files.readString(root.resolve("docs/application.md")), containsString(shown));
+        assertThat(Files.readString(root.resolve("docs/reference/services.md")), containsString(shown));
     }
 
     @Test void theOtherExamplesToCopyAreThoseThatRun() {

@@ -13,6 +13,7 @@ import hunt.coverage.Coverage;
 import hunt.coverage.TimeProfile;
 import hunt.steps.Expectation;
 import hunt.steps.FaultTraits;
+import hunt.steps.Repertoire;
 import hunt.steps.Role;
 import hunt.steps.StepSyntax;
 import hunt.steps.TakenStep;
@@ -279,7 +280,7 @@ public final class StepRunner implements AutoCloseable {
         List<Integer> aimed = words.stream()
                 .limit(group ? words.size() : 1)
                 .flatMap(word -> resolve(word).stream())
-                .filter(target.faultTargets()::contains)
+                .filter(node -> target.faultTargets().contains(node) && !Repertoire.spares(target, node, kind))
                 .distinct()
                 .toList();
         List<Integer> nodes = DownLimit.counts(kind) ? admit(aimed) : aimed;

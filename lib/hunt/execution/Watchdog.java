@@ -99,12 +99,16 @@ public final class Watchdog extends WaitObserver {
             overrun = Optional.of("broken off: " + state() + ", in " + caller());
             c.trail().note(overrun.get() + Ending.stack(watched));
             watched.interrupt();
-        } else if (nowMs() - beganMs
-                >= REPORT_AFTER.multipliedBy(reports + 1L).plus(planned).toMillis()) {
+        } else if (nowMs() - beganMs >= nextReport().plus(planned).toMillis()) {
             reports++;
             c.announce(state());
             if (reports == 1) c.trail().note("the stack of " + phase + ":" + Ending.stack(watched));
         }
+    }
+
+    /** Virtual time passes in an instant, so its reports come ever more rarely. */
+    private Duration nextReport() {
+        return REPORT_AFTER.multipliedBy(Simulator.isInside() ? 1L << (2 * reports) : reports + 1L);
     }
 
     private String state() {

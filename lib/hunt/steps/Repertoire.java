@@ -51,7 +51,7 @@ public record Repertoire(List<String> names, Map<String, String> leftOut) {
         for (FaultKind kind : FaultKinds.ALL) {
             String name = kind.name();
             if (kind.has(Trait.NEEDS_SIMULATOR) && !Simulator.isInside() && !asked.contains(name)) continue;
-            Optional<String> reason = asked.contains(name) || (standard && isModelled(kind, model))
+            Optional<String> reason = asked.contains(name) || (standard && isModelled(kind, target))
                     ? outsideModel(kind, model, asked).or(() -> new FaultDraws(deployment).unavailable(kind))
                     : Optional.of(standard ? "outside the fault model; --faults adds them" : "not in --faults");
             reason.ifPresentOrElse(why -> repertoire.leftOut.put(name, why), () -> repertoire.names.add(name));
@@ -62,6 +62,15 @@ public record Repertoire(List<String> names, Map<String, String> leftOut) {
             else repertoire.names.add(name);
         });
         return repertoire;
+    }
+
+    /** Whether a node's own fault model exempts it from a kind that other nodes get. */
+    public static boolean spares(Target target, int node, FaultKind kind) {
+        return !isModelled(kind, target.faultModel(node)) && isModelled(kind, target);
+    }
+
+    private static boolean isModelled(FaultKind kind, Target target) {
+        return target.deployment().ids().stream().anyMatch(node -> isModelled(kind, target.faultModel(node)));
     }
 
     private static boolean isModelled(FaultKind kind, FaultModel model) {
@@ -99,7 +108,7 @@ public record Repertoire(List<String> names, Map<String, String> leftOut) {
     public List<String> missing(Target target, Trait trait) {
         List<String> claimed = FaultKinds.ALL.stream()
                 .filter(kind -> kind.has(trait) && !kind.has(Trait.NEEDS_SIMULATOR))
-                .filter(kind -> isModelled(kind, target.deployment().faultModel()))
+                .filter(kind -> isModelled(kind, target))
                 .map(FaultKind::name)
                 .toList();
         return Collections.disjoint(claimed, names) ? claimed : List.of();

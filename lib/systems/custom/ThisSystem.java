@@ -21,7 +21,7 @@ public final class ThisSystem extends SystemWithDrivers<YamlCustom> {
     private static final String EXAMPLE = "bank.yaml";
 
     public ThisSystem() {
-        super("custom server", 851, 899, YamlCustom.class);
+        super("custom server", 851, 879, YamlCustom.class);
         targets = List.of(EXAMPLE);
         defaultTarget = EXAMPLE;
         flags = HuntOptions.flagsAnd(Set.of("--nodes", "--time-scale"));

@@ -252,7 +252,7 @@ public final class Service {
         return this;
     }
 
-    /** Hunts for {@code --minutes} (docs/application.md#hunt-it). Each round gets an empty cluster. */
+    /** Hunts for {@code --minutes} (docs/reference/services.md#hunt-it). Each round gets an empty cluster. */
     public void hunt(HuntRound body) {
         runHunt(false, body);
     }

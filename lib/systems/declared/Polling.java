@@ -1,0 +1,43 @@
+package systems.declared;
+
+import java.time.Duration;
+import kit.Patience;
+import kit.WaitObserver;
+import org.apache.commons.lang3.ObjectUtils;
+
+/** A wait whose probes are costly, so that its pauses grow. */
+final class Polling {
+    private static final Duration FIRST_PAUSE = Duration.ofMillis(20);
+    private static final int PAUSES_AT_LEAST = 8;
+
+    private final String condition;
+    private final Duration limit;
+    private final Duration longestPause;
+    private Patience patience;
+    private Duration pause = FIRST_PAUSE;
+
+    Polling(String condition, Duration limit) {
+        this(condition, limit, limit.dividedBy(PAUSES_AT_LEAST));
+    }
+
+    Polling(String condition, Duration limit, Duration longestPause) {
+        this.longestPause = longestPause;
+        this.condition = condition;
+        this.limit = limit;
+        restart();
+    }
+
+    /** Begins the time anew, after some progress. */
+    void restart() {
+        patience = Patience.of(limit);
+    }
+
+    /** Pauses before a further probe. Returns false if the time is over. */
+    boolean goesOn(Object lastSeen) {
+        if (patience.isOver()) return false;
+        WaitObserver.poll(condition + "; last seen: " + lastSeen);
+        patience.pause(pause);
+        pause = ObjectUtils.min(pause.multipliedBy(2), longestPause);
+        return true;
+    }
+}
