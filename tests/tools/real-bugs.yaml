@@ -620,3 +620,15 @@ bugs:
       check: 'recovery\.keeps-synced-writes'
       text: 'after an earlier crash'
       steps: 'crash-state \S+ compact-file: [^\n]*truncate'
+
+  h2-killed-creation:
+    product: h2
+    summary: A kill between the two pages of the first write leaves a file that does not open.
+    affected: 2.5.252
+    also: ">=2.2.220"
+    report: no report found
+    unconfirmed: It was seen only in crash states, and nothing had been committed.
+    symptom:
+      check: 'recovery\.opens'
+      text: 'failed at 4096'
+      steps: 'crash-state kill create:'
