@@ -34,6 +34,7 @@ final class Names {
 
     Names(List<ServiceEntry> services, Map<String, List<String>> settings, Path folder) throws IOException {
         global.put("here", new Meaning(_ -> folder.toString()));
+        global.put("scratch", new Meaning(view -> view.cluster().scratch.toString()));
         for (var setting : settings.entrySet())
             define(Map.of(setting.getKey(), new Meaning(view -> view.cluster().setting(setting.getKey()))));
         for (ServiceEntry service : services) {
@@ -77,6 +78,8 @@ final class Names {
         Function<View, Helper> server = view -> view.cluster().bundled(service);
         Function<View, String> address = all.get(prefix).value();
         all.put(prefix + ".url", new Meaning(view -> server.apply(view).url(address.apply(view)), nodes));
+        if (service.bundled.get().equals("s3"))
+            all.put(prefix + ".bucket", new Meaning(server.andThen(it -> StringUtils.substringAfterLast(it.url(), "/"))));
         all.put(prefix + ".user", new Meaning(server.andThen(Helper::user)));
         all.put(prefix + ".password", new Meaning(server.andThen(Helper::password)));
         return all;

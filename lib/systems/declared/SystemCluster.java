@@ -36,6 +36,9 @@ final class SystemCluster {
     final SystemFile file;
     final Deployment deployment;
     final Programs programs;
+    /** A folder that no fault touches, for the state of its clients. */
+    final Path scratch;
+
     final Map<String, String> saved = new ConcurrentHashMap<>();
     private final Case c;
     private final List<Member> members;
@@ -48,6 +51,7 @@ final class SystemCluster {
         this.c = c;
         this.file = file;
         members = file.members();
+        scratch = c.workspace().freshDataFolder("scratch");
         deployment = Deployment.local(c).withLinks(true).onLossyDisks(setup.lossyDisks());
         chooseNetwork();
         deployment.tolerates(file.faultModel);

@@ -107,7 +107,7 @@ final class TemplateWorkload implements Workload {
         DriverValues.writeFile(folder.resolve("stop-faults"), "#!/bin/sh\n: >\"${0%/*}/quiet\"\n");
         variables = Map.of(
                 "ANTITHESIS_STOP_FAULTS", folder.resolve("stop-faults").toString(),
-                "TMPDIR", Files.createDirectory(folder.resolve("tmp")).toString());
+                "TMPDIR", cluster.scratch.toString());
     }
 
     /** A singleton is the only driver of its timeline. */
