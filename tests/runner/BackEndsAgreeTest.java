@@ -94,7 +94,8 @@ class BackEndsAgreeTest {
             command: ['%s', -S, '{here}/engine.py']
             settings: {trait: [%s]}
             """.formatted(python.strip(), BUG));
-        repository.with(NAME, "//TIMEOUT 900\n//TAGS hunt", "hunt.Hunt.run(c, systems.engine.EmbeddedStore.forHunt(c));");
+        repository.with(
+                NAME, "//TIMEOUT 900\n//TAGS hunt", "hunt.Hunt.run(c, systems.engine.EmbeddedStore.forHunt(c));");
         Path source = repository.root.resolve("cases/" + NAME + ".java");
         Files.writeString(source, Files.readString(source).replace("//SYSTEM none", "//SYSTEM engine"));
         checkTable(server, "--driver store.yaml --faults crash-states --choose value-bytes=10");

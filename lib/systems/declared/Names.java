@@ -79,7 +79,9 @@ final class Names {
         Function<View, String> address = all.get(prefix).value();
         all.put(prefix + ".url", new Meaning(view -> server.apply(view).url(address.apply(view)), nodes));
         if (service.bundled.get().equals("s3"))
-            all.put(prefix + ".bucket", new Meaning(server.andThen(it -> StringUtils.substringAfterLast(it.url(), "/"))));
+            all.put(
+                    prefix + ".bucket",
+                    new Meaning(server.andThen(it -> StringUtils.substringAfterLast(it.url(), "/"))));
         all.put(prefix + ".user", new Meaning(server.andThen(Helper::user)));
         all.put(prefix + ".password", new Meaning(server.andThen(Helper::password)));
         return all;
