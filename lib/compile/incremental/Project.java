@@ -1,7 +1,9 @@
 package compile.incremental;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -24,7 +26,10 @@ record Project(Path script, ScriptSources directives, List<SourceFile> sources) 
 
     private static String text(Path file) {
         try {
-            String text = Files.readString(file);
+            String text = StandardCharsets.UTF_8
+                    .newDecoder()
+                    .decode(ByteBuffer.wrap(Files.readAllBytes(file)))
+                    .toString();
             // javac, and thus a stock JBang, would reject it as an "illegal character"
             if (text.startsWith("\ufeff")) throw new BuildError(file + " has a byte-order mark: save it without one");
             return text;

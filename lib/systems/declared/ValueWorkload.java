@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import kit.Case;
+import kit.Patience;
 import kit.WaitObserver;
 import kit.simulated.Simulator;
 import org.apache.commons.lang3.ObjectUtils;
@@ -109,8 +110,9 @@ final class ValueWorkload implements Workload {
 
     /** Otherwise a crash would excuse the loss of all values. */
     @Override
-    public void beforeFaults() throws InterruptedException {
-        Thread.sleep(requests.durableAfter.plus(requests.durableAfter.dividedBy(2)));
+    public void beforeFaults() {
+        Duration age = requests.durableAfter.plus(requests.durableAfter.dividedBy(2));
+        if (age.isPositive()) Patience.of(age).pause(age);
     }
 
     @Override

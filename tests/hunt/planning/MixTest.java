@@ -126,12 +126,15 @@ class MixTest {
     }
 
     @Test
-    void theBasicFaultsAreFollowedByASnapshotAndEachAction() {
+    void theBasicFaultsAreFollowedByASnapshotAClockStepAndEachAction() {
         for (int seed = 0; seed < SEEDS; seed++) {
-            List<Episode> next = hunt(seed, realTime, 8, 1).subList(6, 8);
+            List<Episode> next = hunt(seed, realTime, 9, 1).subList(6, 9);
             assertThat(
                     next.stream().map(Episode::situation).toList(),
-                    contains(Situation.CRASH_AFTER_CATCH_UP, Situation.ACTION_ON_ABSENT_NODE));
+                    contains(
+                            Situation.CRASH_AFTER_CATCH_UP,
+                            Situation.CLOCK_STEP_AT_CRASH,
+                            Situation.ACTION_ON_ABSENT_NODE));
             assertThat(next.getFirst().steps().toString(), matchesPattern(".*catch-up, power-loss (all|followers).*"));
             assertThat(
                     next.getLast().steps().toString(),

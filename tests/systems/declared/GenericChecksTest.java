@@ -71,7 +71,7 @@ class GenericChecksTest {
         String steps = "await write; kill 1";
         assertVerdict(
                 user.replay(store("is-late") + WRITE + READ.replace("1", "3"), steps), Verdict.FAIL, "late value");
-        assertVerdict(user.replay(store("is-late") + WRITE + READ.replace("1", "20"), steps), Verdict.PASS);
+        assertVerdict(user.replay(store("is-slow") + WRITE + READ.replace("1", "3"), steps), Verdict.PASS);
     }
 
     @Test

@@ -14,6 +14,7 @@ import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import kit.ChildProcess;
+import kit.Leftovers;
 import kit.Repository;
 import kit.Result;
 import kit.TestCase;
@@ -40,6 +41,7 @@ record SystemFolder(Path folder) {
     }
 
     Result replay(String yaml, String steps, String... flags) throws IOException {
+        Leftovers.deleteTree(folder.resolve("runs"));
         Files.copy(
                 Repository.find().root().resolve("tests/systems/declared/store.py"),
                 folder.resolve("store.py"),

@@ -29,9 +29,10 @@ class TemplateTest {
     private static final String STEPS = "wait 700; pause 1; wait 100; recover; wait 300";
 
     private static String assertion(String type, String message) {
-        String json = "{\"antithesis_assert\": {\"display_type\": \"%s\", \"message\": \"%s\", \"hit\": true,"
-                + " \"must_hit\": true, \"condition\": false}}";
-        return "echo '" + json.formatted(type, message) + "' >>\"$ANTITHESIS_SDK_LOCAL_OUTPUT\"";
+        return """
+            echo '{"antithesis_assert": {"display_type": "%s", "message": "%s", "hit": true, "must_hit": true, \
+            "condition": false}}' >>"$ANTITHESIS_SDK_LOCAL_OUTPUT"\
+            """.formatted(type, message);
     }
 
     @Test
