@@ -36,6 +36,11 @@ public interface Target extends Deployed {
         return true;
     }
 
+    /** False if its clients are programs whose single writes are unseen. A hunt then waits for ready nodes instead. */
+    default boolean showsWrites() {
+        return true;
+    }
+
     /** How long a hunt waits for the first failover, and for a write to a healed cluster. */
     default Duration longestOutage() {
         return Duration.ofSeconds(10);

@@ -22,6 +22,8 @@ final class Awaits {
     private static final int CRASH_POINT_MS = 70;
     /** The time that a failpoint needs to be drawn, reached and held. */
     private static final long FAILPOINT_MS = 1000;
+
+    private static final int UNSEEN_WRITE_MS = 10;
     /** In failover times. */
     private static final int LONGEST = 3;
 
@@ -118,7 +120,8 @@ final class Awaits {
 
     /** A user's workload need not record its requests. */
     private boolean servesSince(long nanos) {
-        if (!requests.isEmpty() || cluster.placement.isPresent()) return requests.wasServedSince(nanos);
+        if (cluster.target.showsWrites() && (!requests.isEmpty() || cluster.placement.isPresent()))
+            return requests.wasServedSince(nanos);
         return injector.isHealed() && cluster.deployment.nodes().stream().allMatch(BreakableNode::isReady);
     }
 
@@ -126,7 +129,8 @@ final class Awaits {
         cluster.releaseClients();
         long wanted = requests.writes() + count;
         cluster.placement.ifPresent(it -> it.aimAtWrites(wanted));
-        until(Demand.MANY_WRITES, longestMs(), () -> requests.writes() >= wanted);
+        long limitMs = cluster.target.showsWrites() ? longestMs() : (long) count * UNSEEN_WRITE_MS;
+        until(Demand.MANY_WRITES, limitMs, () -> requests.writes() >= wanted);
     }
 
     /** Once the majority is gone, the other nodes have nothing more to write. */

@@ -29,6 +29,7 @@ public record Liveness(Case c, ClusterControl cluster, Awaits awaits) {
         boolean cleanly =
                 cluster.injector.soleKind().filter(Trait.SILENCES_NODE).isPresent();
         if (!cleanly || !cluster.hasMajority() || !cluster.hasAllMembers() || requests.isEmpty()) return false;
+        if (!cluster.target.showsWrites()) return false;
         long since = System.nanoTime();
         awaits.write();
         await(

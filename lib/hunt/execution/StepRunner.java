@@ -346,7 +346,8 @@ public final class StepRunner implements AutoCloseable {
 
     /** Until their first request has ended, clients look like a workload that records none. */
     private void awaitFirstRequest() {
-        if (coverage.rounds() == 0) awaits.until(FIRST_REQUEST.toMillis(), () -> !coverage.requests.isEmpty());
+        if (coverage.rounds() == 0 && target.showsWrites())
+            awaits.until(FIRST_REQUEST.toMillis(), () -> !coverage.requests.isEmpty());
     }
 
     public void expectCatchUp() {

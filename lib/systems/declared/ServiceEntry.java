@@ -118,6 +118,11 @@ final class ServiceEntry {
         return port.equals(ports.keySet().iterator().next()) ? NodeContext.CLIENT_PORT : "port-" + port;
     }
 
+    /** The bundled Kafka tells its clients an address on loopback, which nodes on the private network cannot reach. */
+    boolean needsLoopback() {
+        return bundled.filter("kafka"::equals).isPresent();
+    }
+
     boolean hasFixedPort() {
         return ports.values().stream().anyMatch(Optional::isPresent);
     }

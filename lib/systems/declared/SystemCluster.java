@@ -82,6 +82,7 @@ final class SystemCluster {
 
     /** Members of a cluster usually need the same list of addresses, which proxies cannot give them. */
     private void chooseNetwork() {
+        if (file.services.stream().anyMatch(ServiceEntry::needsLoopback)) return;
         if (file.services.stream().anyMatch(ServiceEntry::hasFixedPort))
             deployment.requirePrivateNetwork("a service has a fixed port");
         else if (file.services.stream().anyMatch(service -> !service.memberLists.isEmpty())

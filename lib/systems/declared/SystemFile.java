@@ -106,6 +106,9 @@ public final class SystemFile {
         }
         if (services.stream().allMatch(service -> service.bundled.isPresent()))
             throw keys.node("services").wrong("needs one with a command");
+        for (ServiceEntry service : services)
+            if (service.hasFixedPort() && services.stream().anyMatch(ServiceEntry::needsLoopback))
+                throw service.keys.node("ports").wrong("cannot fix a number beside the bundled kafka");
         if (members().size() > MAX_NODES) throw keys.node("services").wrong("has more than " + MAX_NODES + " nodes");
         orderStarts();
     }

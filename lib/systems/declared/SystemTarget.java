@@ -88,6 +88,11 @@ public final class SystemTarget implements Target {
                                 it.log.size() < (it.requests.readsOneValue() ? MAX_SINGLY_READ_VALUES : MAX_VALUES));
     }
 
+    @Override
+    public boolean showsWrites() {
+        return values.isPresent();
+    }
+
     /** A node without files gets no disk faults. If no node has any, they miss, and the hunt says so. */
     @Override
     public FaultModel faultModel(int id) {

@@ -218,7 +218,11 @@ final class TemplateWorkload implements Workload {
         try {
             boolean isDue =
                     command.prefix() == Prefix.SINGLETON_DRIVER ? !singletonHasBegun.getAndSet(true) : !isEnding;
-            if (isDue && !isCancelled) caller.send(new Run(this, command));
+            if (!isDue || isCancelled) return;
+            caller.send(new Run(this, command));
+            // further faults would meet no client
+            if (command.prefix() == Prefix.SINGLETON_DRIVER && cluster.file.values.isEmpty())
+                round.skipRemainingSteps();
         } finally {
             running.decrementAndGet();
             lock.unlock();

@@ -1,6 +1,7 @@
 package systems.declared;
 
 import static org.hamcrest.MatcherAssert.assertThat;
+import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.is;
 import static org.hamcrest.Matchers.not;
@@ -59,6 +60,18 @@ class TemplateTest {
     }
 
     @Test
+    void faultsComeWhileASingletonRunsAndNotAfterIt() throws IOException {
+        user.script("main/singleton_driver_a", "sleep 2");
+        Result result = user.replay(SYSTEM, "await write; pause 1; wait 100; recover; wait 9000; kill 1");
+        assertThat(
+                result.faults().stream()
+                        .map(Result.FaultResult::name)
+                        .distinct()
+                        .toList(),
+                contains("pause"));
+    }
+
+    @Test
     void eventuallyKillsTheOthersAndFailsByItsExitCode() throws IOException {
         user.script("main/singleton_driver_a", "sleep 900");
         user.script("main/eventually_b", "echo no leader >&2; exit 7");
@@ -72,7 +85,7 @@ class TemplateTest {
         user.script("main/singleton_driver_a", "sleep 1; \"$ANTITHESIS_STOP_FAULTS\" 5");
         String fragile = SYSTEM.replace("none", "exits");
         assertThat(user.replay(fragile, "wait 20000; kill 1").verdict(), is(not(Verdict.FAIL)));
-        user.script("main/singleton_driver_a", "true");
+        user.script("main/singleton_driver_a", "sleep 5");
         assertVerdict(user.replay(fragile, "wait 100; kill 1"), Verdict.FAIL, "code 3");
     }
 
