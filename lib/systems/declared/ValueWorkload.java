@@ -15,6 +15,8 @@ import systems.declared.ValueLog.Value;
 import workload.Caller;
 import workload.ClientGroup;
 import workload.Connector;
+import workload.Generator;
+import workload.LoadShape;
 import workload.Op;
 import workload.OpHistory;
 import workload.Rhythm;
@@ -28,6 +30,8 @@ final class ValueWorkload implements Workload {
     private static final Duration LEAST_GRACE = Simulator.isInside() ? Duration.ofMinutes(8) : Duration.ZERO;
     /** The final reads and the backlog of a worker grow with each value. */
     private static final int WRITES_UNDER_LOAD = 1000;
+
+    private static final int WRITES_IN_A_ROW = 520;
 
     private final Values values;
     private final ValueRequests requests;
@@ -70,8 +74,31 @@ final class ValueWorkload implements Workload {
         requests = values.requests;
     }
 
+    /** Lean rounds write too little between two restarts to fill a buffer or a batch, so one of them begins with more. */
+    @Override
+    public void prepare(WorkloadRunner runner) {
+        if (!round.isLean() || round.load() != LoadShape.GROWTH || isCostly()) return;
+        runner.runOnce(writers(caller -> {
+                    for (int i = values.log.size(); i < WRITES_IN_A_ROW; i++) next(caller);
+                })
+                .count(1));
+    }
+
     @Override
     public List<ClientGroup<?>> clients() {
+        int enough = values.log.size() + (isCostly() ? 0 : WRITES_UNDER_LOAD);
+        return List.of(writers(this::next)
+                .overlapping(isCostly() ? Rhythm.SPARSE : Rhythm.STEADY)
+                .lightWhen(() -> values.log.size() >= enough));
+    }
+
+    private boolean isCostly() {
+        return requests.write.transport() instanceof ShellTransport
+                || requests.readsOneValue()
+                || requests.declaredDelay.isPresent();
+    }
+
+    private ClientGroup<Member> writers(Generator<Member> generator) {
         Connector<Member> connector = new Connector<>() {
             @Override
             public Member connect(int node) {
@@ -83,17 +110,8 @@ final class ValueWorkload implements Workload {
                 return requests.write.timeout();
             }
         };
-        boolean isCostly = requests.write.transport() instanceof ShellTransport
-                || requests.readsOneValue()
-                || requests.declaredDelay.isPresent();
-        int enough = values.log.size() + (isCostly ? 0 : WRITES_UNDER_LOAD);
-        return List.of(ClientGroup.writers(
-                        "w",
-                        connector,
-                        requests.write.nodes().stream().map(Member::id).toList(),
-                        this::next)
-                .overlapping(isCostly ? Rhythm.SPARSE : Rhythm.STEADY)
-                .lightWhen(() -> values.log.size() >= enough));
+        return ClientGroup.writers(
+                "w", connector, requests.write.nodes().stream().map(Member::id).toList(), generator);
     }
 
     private void next(Caller<Member> caller) {

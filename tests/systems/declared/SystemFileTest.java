@@ -65,6 +65,13 @@ class SystemFileTest {
     }
 
     @Test
+    void theBundledKafkaExcludesFixedPorts() {
+        String services = START + "  b: {bundled: kafka}\n  c: {command: x, ports: {client: 80}}\n";
+        var error = assertThrows(IOException.class, () -> read(services + WRITE + READ));
+        assertThat(error.getMessage(), containsString("line 5: ports cannot fix a number"));
+    }
+
+    @Test
     void clockStepsAreOnUnlessTheSystemOrAServiceExcludesThem() throws IOException {
         String other = "  b: {command: x, faults: {with: [clock-step]}}\n";
         assertThat(stepsClocks(read(START + WRITE + READ)), contains(true));
