@@ -177,7 +177,8 @@ public class Node implements AutoCloseable, Running, Wait.Server {
     /** Sets further variables, which are asked for anew at each start. */
     public void setsAtEachStart(Supplier<Map<String, String>> variables) { variablesOfStart = variables; }
 
-    protected synchronized List<ProcessHandle> processes() { return process == null ? List.of() : process.family(); }
+    /** Takes no lock: the keeper of its clock asks while holding the clock, which {@link #close} needs. */
+    protected List<ProcessHandle> processes() { return process == null ? List.of() : process.family(); }
 
     /** All its further starts are probed. */
     public void probeBy(NodeProbe given) {

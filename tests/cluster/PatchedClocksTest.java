@@ -14,17 +14,22 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import kit.ChildProcess;
 import kit.Patience;
+import kit.Result;
 import kit.Skipped;
+import kit.TestCase;
 import kit.Unchecked;
+import kit.Verdict;
 import kit.os.OperatingSystem;
 import kit.os.ProcessTable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
 
 @Tag("long")
 @EnabledOnOs(OS.LINUX)
@@ -57,6 +62,22 @@ class PatchedClocksTest {
         } finally {
             process.destroyForcibly();
         }
+    }
+
+    /** Otherwise its keeper could deadlock with the node's close. */
+    @Test
+    void aClockIsSetWhileItsNodeIsLocked(@TempDir Path folder) {
+        Result result = TestCase.run(folder, c -> {
+            Node node = c.closeAtEnd(new Node(c, "n1", List.of(), List.of("sleep", "600"), Map.of()));
+            node.start();
+            Thread step = Thread.ofPlatform().unstarted(() -> node.clock().step(Duration.ofHours(1)));
+            synchronized (node) {
+                step.start();
+                c.check("clock.is-set", step.join(Duration.ofSeconds(20)), is(true));
+            }
+            step.join();
+        });
+        assertThat(result.toString(), result.verdict(), is(Verdict.PASS));
     }
 
     @Test

@@ -128,7 +128,7 @@ public abstract class HostedNode extends Node {
     }
 
     @Override
-    protected synchronized List<ProcessHandle> processes() {
+    protected List<ProcessHandle> processes() {
         return ProcessHandle.of(pid())
                 .filter(_ -> isAlive())
                 .map(ProcessTable::withDescendants)

@@ -42,6 +42,10 @@ public final class TimeProfile {
                 .sum();
     }
 
+    public synchronized long finalReadsMs() {
+        return spentMs.getOrDefault(Phase.FINAL_READS, 0L);
+    }
+
     synchronized Map<Phase, Long> spentMs() {
         return new TreeMap<>(spentMs);
     }

@@ -1,5 +1,6 @@
 package hunt.planning;
 
+import com.google.common.primitives.Longs;
 import fault.kinds.Trait;
 import hunt.clusters.ClusterRun;
 import hunt.clusters.Clusters;
@@ -36,6 +37,8 @@ public final class Exploration {
     private static final long FAILOVERS_PER_ROUND = 4;
     /** A round's steps take so many times as long as its warm-up, heal and checks. */
     private static final int STEPS_PER_OVERHEAD = 3;
+    /** Also in a young hunt, so that final reads take under a quarter of the time. */
+    private static final int STEPS_PER_FINAL_READS = 4;
 
     private final Case c;
     private final Clusters clusters;
@@ -141,7 +144,8 @@ public final class Exploration {
     private long roundMs() {
         long overheadMs = coverage.time.overheadMs() / Math.max(1, coverage.rounds());
         long byAge = Math.min(Math.min(STEPS_PER_OVERHEAD * overheadMs, coverage.huntedMs() / 12), MAX_ROUND_MS);
-        long bySlowness = Math.max(overheadMs, FAILOVERS_PER_ROUND * coverage.pace.failoverMs());
+        long byReads = STEPS_PER_FINAL_READS * coverage.time.finalReadsMs() / Math.max(1, coverage.rounds());
+        long bySlowness = Longs.max(overheadMs, byReads, FAILOVERS_PER_ROUND * coverage.pace.failoverMs());
         long leftMs = limitMs - coverage.huntedMs();
         return Math.clamp(Math.min(Math.max(byAge, bySlowness), leftMs), MIN_ROUND_MS, MAX_SLOW_ROUND_MS);
     }

@@ -20,7 +20,7 @@ final class Comparison {
 
     final List<Value> duplicated = new ArrayList<>();
     final List<Integer> invented;
-    int confirmedWrites;
+    final List<Value> confirmed = new ArrayList<>();
     int confirmedDeletes;
 
     Comparison(
@@ -47,7 +47,7 @@ final class Comparison {
             if (!isPresent && mustBePresent) missing.add(value);
             else if (isPresent && counts.getMin() == 0 && !requests.isSharded) diverged.add(value);
             else if (isPresent && mustBeAbsent) undeleted.add(value);
-            else if (mustBePresent) confirmedWrites++;
+            else if (mustBePresent) confirmed.add(value);
             else if (mustBeAbsent) confirmedDeletes++;
             if (requests.isUnique && (requests.isSharded ? counts.getSum() : counts.getMax()) > mentions)
                 duplicated.add(value);

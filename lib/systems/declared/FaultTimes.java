@@ -38,9 +38,8 @@ final class FaultTimes {
     private long lastSafeMs(FaultResult crash) {
         long safeMs = crash.atMs() - durableAfterMs;
         for (FaultResult earlier : faults.reversed())
-            if (earlier.atMs() <= crash.atMs()
-                    && endMs(earlier) >= safeMs
-                    && !earlier.name().equals("clock step")) safeMs = Math.min(safeMs, earlier.atMs() - durableAfterMs);
+            if (earlier.atMs() <= crash.atMs() && endMs(earlier) >= safeMs && !isClockStep(earlier))
+                safeMs = Math.min(safeMs, earlier.atMs() - durableAfterMs);
         return safeMs;
     }
 
@@ -70,14 +69,24 @@ final class FaultTimes {
                 .map(ENDS::get);
     }
 
-    /** Names the fault that came nearest to a request. */
+    /** Names the fault that came nearest to a request, and any step of its node's clock before it, which still holds. */
     String nearestTo(ValueLog.Change change) {
         long ms = change.acknowledgedMs.orElse(change.sentMs);
         return faults.stream()
                 .min(Comparator.comparingLong(fault -> Math.abs(fault.atMs() - ms)))
                 .map(fault -> "the nearest fault was the " + fault.name() + " of " + fault.target() + ", "
-                        + Math.abs(fault.atMs() - ms) + " ms " + (fault.atMs() < ms ? "earlier" : "later"))
+                        + Math.abs(fault.atMs() - ms) + " ms " + (fault.atMs() < ms ? "earlier" : "later")
+                        + (hadClockStep(change.node, ms) ? "; the clock of " + change.node + " had been stepped" : ""))
                 .orElse("there was no fault");
+    }
+
+    private boolean hadClockStep(Member node, long untilMs) {
+        return faults.stream()
+                .anyMatch(fault -> isClockStep(fault) && fault.target().equals(node.name()) && fault.atMs() <= untilMs);
+    }
+
+    private static boolean isClockStep(FaultResult fault) {
+        return fault.name().equals("clock step");
     }
 
     String last() {

@@ -116,7 +116,7 @@ record ValueChecks(
     }
 
     private List<Counterexample> undeleted() {
-        return about("deleted value", atLast.undeleted, value -> value.delete.orElseThrow(), _ -> "is still there");
+        return about("resurrected value", atLast.undeleted, value -> value.delete.orElseThrow(), _ -> "is still there");
     }
 
     private List<Counterexample> duplicated() {

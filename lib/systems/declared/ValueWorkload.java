@@ -145,11 +145,13 @@ final class ValueWorkload implements Workload {
         checks = Optional.of(
                 new ValueChecks(requests, values.log.format, faults, inTime, atLast, delay, delay.plus(grace)));
         if (!atLast.isSettled()) return;
+        round.checked(
+                "acknowledged values",
+                atLast.confirmed.stream().filter(value -> !value.wasRead).count());
         values.log.all().stream()
                 .filter(value ->
                         atLast.readings.stream().anyMatch(it -> it.numbers().contains(value.number)))
                 .forEach(value -> value.wasRead = true);
-        round.checked("acknowledged values", atLast.confirmedWrites);
         round.requireEvidence("acknowledged values", "no acknowledged value was old enough to be owed");
         if (requests.delete.isPresent()) round.checked("deleted values", atLast.confirmedDeletes);
     }

@@ -114,6 +114,7 @@ public final class Replays {
                 .orElseGet(() -> trace.equals(saved.trace())
                         ? "exact: the saved run has the same inputs and trace"
                         : "not exact: the saved run has the same inputs, but trace " + saved.trace()
+                                + " (a folder that a program lists may have gained or lost a file)"
                                 + difference(savedLog, log));
     }
 
