@@ -48,6 +48,7 @@
 //DEPS org.mariadb.jdbc:mariadb-java-client:3.5.6
 //DEPS us.bpsm:edn-java:0.7.1
 //DEPS net.fornwall:jelf:0.12.0
+//DEPS io.github.icedland.iced:iced-x86:1.21.0
 //DEPS org.ow2.asm:asm:9.11.1
 //DEPS org.junit.jupiter:junit-jupiter-api:5.14.4
 

@@ -71,7 +71,11 @@ final class ElfImages {
 
     /** The file from which a shared image was parsed may have gone with its sandbox. */
     Optional<String> source(ElfImage image, String function) {
-        return image.source(function, files.apply(paths.get(image)));
+        return image.source(function, fileOf(image));
+    }
+
+    Path fileOf(ElfImage image) {
+        return files.apply(paths.get(image));
     }
 
     private Optional<ElfImage> readIfChanged(Path file) throws IOException {

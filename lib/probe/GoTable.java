@@ -4,6 +4,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -44,27 +45,27 @@ final class GoTable {
     }
 
     /** Empty for any other program. An external linker may have merged the table into another section. */
-    static List<Entry> read(ElfFile elf, ByteBuffer file, ElfSectionHeader text) {
-        if (elf.firstSectionByName(".go.buildinfo") == null) return List.of();
+    static Optional<GoTable> find(ElfFile elf, ByteBuffer file) {
+        if (elf.firstSectionByName(".go.buildinfo") == null) return Optional.empty();
         for (String name : List.of(".gopclntab", ".data.rel.ro.gopclntab", ".data.rel.ro")) {
             ElfSection section = elf.firstSectionByName(name);
             if (section == null) continue;
             long end = section.header.sh_offset + section.header.sh_size;
             for (int at = (int) section.header.sh_offset; at + Long.BYTES <= end; at += Long.BYTES)
-                if (HEADERS.contains(file.getLong(at))) return new GoTable(file, at).entries(text);
+                if (HEADERS.contains(file.getLong(at))) return Optional.of(new GoTable(file, at));
         }
-        return List.of();
+        return Optional.empty();
     }
 
-    private List<Entry> entries(ElfSectionHeader text) {
+    List<Entry> entries(ElfSectionHeader text) {
         OptionalInt base = findBase(text);
         if (base.isEmpty()) return List.of();
         List<Entry> entries = new ArrayList<>();
         for (int i = 0; i < word(COUNT); i++) {
-            int function = table(FUNCTIONS) + file.getInt(table(FUNCTIONS) + i * Long.BYTES + Integer.BYTES);
+            int function = recordOf(i);
             String name = string(table(NAMES) + file.getInt(function + NAME));
             entries.add(new Entry(
-                    name, base.getAsInt() + entryOffset(i), base.getAsInt() + entryOffset(i + 1), source(function)));
+                    name, base.getAsInt() + entryOffset(i), base.getAsInt() + entryOffset(i + 1), source(function, 0)));
         }
         return entries;
     }
@@ -84,18 +85,40 @@ final class GoTable {
                 .count();
     }
 
-    private String source(int function) {
+    /** The line of the instruction at this offset in the file. */
+    Optional<String> sourceAt(ElfSectionHeader text, int offset) {
+        int inText = offset - findBase(text).orElseThrow();
+        int index = 0;
+        while (index + 1 < word(COUNT) && entryOffset(index + 1) <= inText) index++;
+        return Optional.of(source(recordOf(index), inText - entryOffset(index))).filter(line -> !line.isEmpty());
+    }
+
+    /** Code that was inlined from another file counts as the last line of the function's own file before it. */
+    private String source(int function, int inFunction) {
         int fileValues = file.getInt(function + FILE);
         int lineValues = file.getInt(function + LINE);
         if (fileValues == 0 || lineValues == 0) return "";
-        int name = file.getInt(table(UNITS) + Integer.BYTES * (file.getInt(function + UNIT) + firstValue(fileValues)));
-        return name < 0 ? "" : string(table(FILES) + name) + ":" + firstValue(lineValues);
+        int ownFile = valueAt(fileValues, 0);
+        int at = inFunction;
+        while (valueAt(fileValues, at) != ownFile) at--;
+        int name = file.getInt(table(UNITS) + Integer.BYTES * (file.getInt(function + UNIT) + ownFile));
+        return name < 0 ? "" : string(table(FILES) + name) + ":" + valueAt(lineValues, at);
     }
 
-    /** A table of values begins with the difference to -1, as a zigzag varint. */
-    private int firstValue(int offset) {
-        int encoded = (int) FrameProgram.number(file.duplicate().position(table(VALUES) + offset));
-        return ((encoded >>> 1) ^ -(encoded & 1)) - 1;
+    /** A table has pairs of varints: the zigzag difference to the previous value or to -1, and a length of code. */
+    private int valueAt(int offset, int inFunction) {
+        ByteBuffer pairs = file.duplicate().position(table(VALUES) + offset);
+        int value = -1;
+        for (long end = 0; end <= inFunction; end += FrameProgram.number(pairs)) {
+            int encoded = (int) FrameProgram.number(pairs);
+            if (encoded == 0 && end > 0) break;
+            value += (encoded >>> 1) ^ -(encoded & 1);
+        }
+        return value;
+    }
+
+    private int recordOf(int index) {
+        return table(FUNCTIONS) + file.getInt(table(FUNCTIONS) + index * Long.BYTES + Integer.BYTES);
     }
 
     private int entryOffset(int index) {

@@ -25,7 +25,8 @@ final class OwnCode {
     private static final Pattern NAMESPACES = Pattern.compile("_.*|std|core|alloc|boost|absl|google|gimli|addr2line"
             + "|object|miniz_oxide|rustc_\\w+|hashbrown|(tokio|futures|serde|tracing|hyper|tower|axum|clap|regex|http"
             + "|rustls|prost|parking_lot)(_\\w+)?|mio|h2|tonic|bytes|log|ring|reqwest|std_detect|adler2?|itoa"
-            + "|ryu|zmij|memchr|once_cell|smallvec|getrandom|fastrand|rustix|xxhash_rust|lz4_flex|anyhow|chrono");
+            + "|ryu|zmij|memchr|once_cell|smallvec|getrandom|fastrand|rustix|xxhash_rust|lz4_flex|anyhow|chrono"
+            + "|test|getopts|testing");
 
     private static final Pattern FILES = Pattern.compile("(ba|da|z|k|a)?sh|busybox|env|setpriv|nsenter|timeout|sleep"
         + "|tee|cat|(lib)?(python|ruby|perl|node)[\\d.]*(so.*)?|.*\\.cpython-.*|beam\\.smp|ld-.*|lib(c|m|dl|rt|util"

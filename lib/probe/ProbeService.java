@@ -63,6 +63,16 @@ public final class ProbeService {
                 .findFirst();
     }
 
+    /** The sites of a program that has just been loaded. Empty if it has no code of its own, as an interpreter. */
+    public Optional<CodeSites.Loaded> sitesOf(Program program) throws IOException {
+        return new AddressSpace(program, new Catalog(images))
+                .scan().stream()
+                        .filter(it -> !it.image().ownFunctions().isEmpty())
+                        .map(it -> CodeSites.of(it, images.fileOf(it.image())))
+                        .filter(loaded -> !loaded.sites().isEmpty())
+                        .findFirst();
+    }
+
     public boolean hasProbes() {
         return !probes.isEmpty();
     }

@@ -1,5 +1,7 @@
 package runner;
 
+import hunt.command.CommandHunt;
+import hunt.command.SavedCommand;
 import hunt.finding.FindingFile;
 import hunt.finding.ReplayFlags;
 import hunt.finding.SavedFinding;
@@ -11,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import kit.Repository;
 import kit.Unchecked;
 import kit.UsageError;
 import kit.cleanup.RunFolders;
@@ -88,6 +91,8 @@ public class ReplayCommand extends RunnerCommand {
     @Override
     public int execute(ParseResult parsed, PrintStream out, PrintStream err) {
         finding = RunFolders.resolveLatest(finding);
+        List<SavedCommand> ofCommand = SavedCommand.allIn(finding);
+        if (!ofCommand.isEmpty()) return replayCommand(ofCommand, parsed, out);
         Optional<ReplayPlace> elsewhere = otherPlace(parsed, err);
         if (elsewhere.isPresent()) return elsewhere.get().replay(name(), givenFlags(parsed, true), out, err);
         List<String> arguments = runArguments(parsed);
@@ -104,6 +109,18 @@ public class ReplayCommand extends RunnerCommand {
         if (exitCode != 0 || hadNoFailure || gap.isEmpty()) return exitCode;
         err.println("The finding may still be there: " + gap.get() + ".");
         return 1;
+    }
+
+    private int replayCommand(List<SavedCommand> saved, ParseResult parsed, PrintStream out) {
+        List<String> flags = givenFlags(parsed, false);
+        if (!defaultFlags().isEmpty() || !flags.stream().allMatch(flag -> flag.startsWith("--runs=")))
+            throw new UsageError("a finding of simulate is shrunk already, and its replay takes no option but --runs");
+        return CommandHost.ofSimulation(out, reports)
+                .run(
+                        Repository.find().runs(),
+                        flags,
+                        SavedRun.replayCommand(Unchecked.get(finding::toRealPath)),
+                        c -> CommandHunt.replay(c, saved));
     }
 
     private String name() {

@@ -121,6 +121,11 @@ final class Overlay implements AutoCloseable {
         return changed;
     }
 
+    /** The path by which this JVM reaches a file as the programs inside see it. */
+    Path viewOf(Path file) {
+        return Path.of(OperatingSystem.here().folder(holder.pid()).toString(), "root", file.toString());
+    }
+
     /** Programs that run inside keep their view. */
     @Override
     public void close() {

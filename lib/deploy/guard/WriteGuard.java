@@ -2,7 +2,9 @@ package deploy.guard;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -118,6 +120,24 @@ public final class WriteGuard implements AutoCloseable {
                 program.environment().putIfAbsent("TMPDIR", "/var/tmp");
         } else program.environment().putIfAbsent("PYTHONDONTWRITEBYTECODE", "1");
         return program.command(line);
+    }
+
+    /** Copies the files that programs have written below a folder. Returns false if it was not copied on write. */
+    public boolean copyChanges(Path folder, Path target) throws IOException {
+        if (overlay.isEmpty()) return false;
+        for (Path file : overlay.get().changedFiles()) {
+            Path view = overlay.get().viewOf(file);
+            if (!file.startsWith(folder) || !Files.exists(view, LinkOption.NOFOLLOW_LINKS)) continue;
+            Path copy = target.resolve(folder.relativize(file));
+            Files.createDirectories(copy.getParent());
+            Files.copy(
+                    view,
+                    copy,
+                    LinkOption.NOFOLLOW_LINKS,
+                    StandardCopyOption.COPY_ATTRIBUTES,
+                    StandardCopyOption.REPLACE_EXISTING);
+        }
+        return true;
     }
 
     private List<Path> writableFor(List<String> line) {

@@ -34,6 +34,7 @@ enum CommandName {
     EXPLAIN,
     SHELL,
     HUNT,
+    SIMULATE,
     CRASH,
     REPLAY,
     SHRINK,
@@ -77,6 +78,7 @@ enum CommandName {
             case EXPLAIN -> new ExplainCommand();
             case SHELL -> new ShellCommand();
             case HUNT -> new HuntCommand(new Reports());
+            case SIMULATE -> new SimulateCommand();
             case CRASH -> new CrashCommand();
             case REPLAY -> new ReplayCommand(new Reports());
             case SHRINK -> new ShrinkCommand(new Reports());

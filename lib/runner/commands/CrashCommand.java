@@ -3,12 +3,17 @@ package runner.commands;
 import crash.CrashTest;
 import crash.command.SourceFolder;
 import java.io.PrintStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.stream.Stream;
 import kit.Case;
+import kit.PackedCollection;
+import kit.Repository;
+import kit.Unchecked;
 import kit.UsageError;
 import kit.cli.CommandText;
 import kit.cli.FailureText;
@@ -20,6 +25,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParseResult;
+import runner.CommandHost;
+import runner.report.Reports;
 
 /** {@code casebook crash}. */
 @Command(
@@ -120,7 +127,18 @@ public final class CrashCommand implements Subcommand {
                 CommandText.command("crash"),
                 parsed.hasMatchedOption("--seed") ? 0 : seed,
                 words.subList(1, words.size()));
-        return new CrashHost(out).run(new SourceFolder(folder), seed, again, this::run);
+        var source = new SourceFolder(folder);
+        source.requireRoomOutside();
+        return new CommandHost("crash", "A command's files survive a crash at any point.", out, new Reports())
+                .run(runsOutside(source), List.of("--seed=" + seed), again, this::run);
+    }
+
+    private static Path runsOutside(SourceFolder folder) {
+        return Stream.of(Repository.find().runs(), PackedCollection.cache().resolveSibling("runs"))
+                .filter(runs -> !folder.contains(runs))
+                .filter(runs -> Unchecked.orElse(false, () -> Files.isWritable(Files.createDirectories(runs))))
+                .findFirst()
+                .orElseGet(() -> Unchecked.get(() -> Files.createTempDirectory("casebook-runs-")));
     }
 
     private void run(Case c) {

@@ -70,6 +70,11 @@ public final class MachineCalls {
         return RunInputs.of(outerFiles.used());
     }
 
+    /** As {@link #inputs}, but it reads them in the open sandbox, which also has the additions to a private copy. */
+    public RunInputs inputsIn(Sandbox sandbox) {
+        return RunInputs.of(outerFiles.used(), sandbox::outerPath);
+    }
+
     /** The outer files that the run has missed for lack of {@link SandboxSpec#show}. */
     public List<Path> hiddenPaths() {
         return outerFiles.missed();

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
 import java.util.zip.CRC32C;
@@ -26,9 +27,14 @@ public record RunInputs(SortedMap<String, String> machine, SortedMap<String, Str
 
     /** Describes this machine, and these files as they are now. Missing files are left out. */
     static RunInputs of(Set<String> paths) {
+        return of(paths, UnaryOperator.identity());
+    }
+
+    /** The operator gives the place at which a file can be read. */
+    static RunInputs of(Set<String> paths, UnaryOperator<String> places) {
         SortedMap<String, String> files = new TreeMap<>();
         ByteBuffer block = ByteBuffer.allocateDirect(BLOCK_BYTES);
-        for (String path : paths) Unchecked.quietly(() -> files.put(path, digest(path, block)));
+        for (String path : paths) Unchecked.quietly(() -> files.put(path, digest(places.apply(path), block)));
         return new RunInputs(describeMachine(), files);
     }
 

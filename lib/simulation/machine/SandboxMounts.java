@@ -73,9 +73,14 @@ final class SandboxMounts {
         createDevices();
         createSysFiles();
         for (Path entry : spec.show(spec.home()).shown) keep(entry);
+        String layers = spec.privateCopy.isEmpty() ? "" : keepLayers(spec.privateCopy.get());
         bind(stored(DEV), DEV);
         for (Path fresh : FRESH) if (!fresh.startsWith(DEV) && Files.isDirectory(fresh)) bind(stored(fresh), fresh);
-        overlay(spec.home()); // most programs can do with a home that is read-only or missing
+        var _ = overlay(spec.home(), "."); // most programs can do with a home that is read-only or missing
+        if (spec.privateCopy.isPresent() && !overlay(spec.privateCopy.get().folder(), layers))
+            throw new SandboxUnavailable("there can be no private copy of "
+                    + spec.privateCopy.get().folder()
+                    + "; use a folder of the project's own, without mounts in it, and Linux 5.11 or later");
         bind(stored(STORE), STORE);
         makeReadOnly(STORE);
         process.require("enter /", Sys.CHDIR.number(), "/");
@@ -120,14 +125,25 @@ final class SandboxMounts {
         bind(entry, stored(entry));
     }
 
-    /** Makes the folder writable if it can. The options name it as ".", which needs no escapes. */
-    private void overlay(Path folder) throws IOException {
-        if (FRESH.contains(folder)) return;
+    /** Later mounts may cover both folders. Returns their new names, as the lower layers of an overlay. */
+    private String keepLayers(SandboxSpec.PrivateCopy copy) throws IOException {
+        Path top = spareFolder();
+        Path bottom = spareFolder();
+        bind(copy.additions(), top);
+        bind(copy.folder(), bottom);
+        return top + ":" + bottom;
+    }
+
+    /** Returns whether the folder has become writable. The layers may name it as ".", which needs no escapes. */
+    private boolean overlay(Path folder, String layers) throws IOException {
+        if (FRESH.contains(folder) || folder.getParent() == null) return false;
         Path upper = spareFolder();
-        String options = "userxattr,xino=off,lowerdir=.,upperdir=" + upper + ",workdir=" + spareFolder();
-        if (process.call(Sys.CHDIR.number(), folder.toString()) < 0) return;
-        if (process.call(Sys.MOUNT.number(), "overlay", folder.toString(), "overlay", MS_NOATIME, options) < 0) return;
+        String options = "userxattr,xino=off,lowerdir=" + layers + ",upperdir=" + upper + ",workdir=" + spareFolder();
+        String path = folder.toString();
+        if (process.call(Sys.CHDIR.number(), path) < 0) return false;
+        if (process.call(Sys.MOUNT.number(), "overlay", path, "overlay", MS_NOATIME, options) < 0) return false;
         sandbox.writableFolders.add(new WritableFolder(pinned(upper), Optional.of(folder)));
+        return true;
     }
 
     private void bind(Path source, Path target) throws IOException {

@@ -4,6 +4,7 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.NavigableSet;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -23,6 +24,9 @@ public final class SandboxSpec {
     final NavigableSet<Path> shown = new TreeSet<>();
     final NavigableSet<Path> unlisted = new TreeSet<>();
     Path directory = Sandbox.WORK;
+    Optional<PrivateCopy> privateCopy = Optional.empty();
+
+    record PrivateCopy(Path folder, Path additions) {}
 
     /** Only HOME is inherited from the outer environment. */
     public SandboxSpec(List<String> command) {
@@ -46,6 +50,12 @@ public final class SandboxSpec {
     /** The working directory, by default {@link Sandbox#WORK}. */
     public SandboxSpec directory(Path folder) {
         directory = folder.toAbsolutePath();
+        return show(folder);
+    }
+
+    /** Makes an outer folder writable, without changing it. The files of a second folder lie on top of its own. */
+    public SandboxSpec privateCopy(Path folder, Path additions) {
+        privateCopy = Optional.of(new PrivateCopy(real(folder), additions));
         return show(folder);
     }
 

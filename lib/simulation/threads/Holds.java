@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import simulation.kernel.Clock;
 import simulation.kernel.Kernel;
@@ -21,6 +22,7 @@ public final class Holds {
     private final List<Hold> all = new ArrayList<>();
     private final Map<String, Integer> counts = new HashMap<>();
     private Predicate<String> dropped = _ -> false;
+    private BiConsumer<SimThread, Hold> listener = (_, _) -> {};
 
     final class Hold {
         private final SimThread thread;
@@ -66,6 +68,14 @@ public final class Holds {
         dropped = ids;
     }
 
+    static String placeOf(String id) {
+        return id.substring(id.indexOf('/') + 1, id.lastIndexOf('/'));
+    }
+
+    void onBegin(BiConsumer<SimThread, Hold> given) {
+        listener = given;
+    }
+
     /** Lets a thread that waits actively give way. That is not listed as a preemption. */
     static void suspend(Tracee thread, Clock clock, long nanos) {
         long end = clock.after(nanos, () -> {}).time(); // the clock must not jump past it
@@ -82,6 +92,7 @@ public final class Holds {
         if (thread.get(NAME) == null) thread.set(NAME, thread.readName());
         var planned = new Preemption(id, kernel.now(), nanos, node, thread.tid(), thread.get(NAME), place);
         all.add(new Hold(thread, planned));
+        listener.accept(thread, all.getLast());
         return Optional.of(all.getLast());
     }
 }

@@ -114,7 +114,7 @@ public final class ThreadFaults implements Lifecycle {
         return fault.witness().orElse("");
     }
 
-    private NodePolicy policyOf(SimNode node) {
+    NodePolicy policyOf(SimNode node) {
         if (node.get(ThreadPolicy.KEY) == null) node.set(ThreadPolicy.KEY, new NodePolicy(kernel.clock()));
         return (NodePolicy) node.get(ThreadPolicy.KEY);
     }

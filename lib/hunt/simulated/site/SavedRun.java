@@ -151,6 +151,12 @@ public record SavedRun(
         return new SavedRun(argumentsOf(c), seed, trace, failed, startOf(box), inputs, Rate.UNKNOWN, ofHunt, false);
     }
 
+    /** The same for a plain command, whose words are the arguments. */
+    public static SavedRun ofCommand(List<String> words, Sandbox box, long seed, String trace, RunInputs inputs) {
+        List<String> masked = SecretWords.of(words).masked();
+        return new SavedRun(masked, seed, trace, List.of(), startOf(box), inputs, Rate.UNKNOWN, List.of(), false);
+    }
+
     private static List<String> argumentsOf(SimulatedCase c) {
         Path file = CommandText.path(c.header().file().toAbsolutePath());
         boolean isBundled =

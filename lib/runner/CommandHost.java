@@ -1,34 +1,30 @@
-package runner.commands;
+package runner;
 
-import crash.command.SourceFolder;
+import hunt.command.CommandHunt;
 import java.io.PrintStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import kit.Case;
 import kit.Header;
 import kit.Options;
-import kit.PackedCollection;
-import kit.Repository;
 import kit.Result;
 import kit.SharedJvmHost;
-import kit.Unchecked;
 import kit.UsageError;
 import kit.Verdict;
 import kit.cleanup.RunFolders;
 import kit.cli.Ink;
 import kit.cli.StatusLine;
-import runner.RunResult;
-import runner.report.Reports;
+import org.apache.commons.lang3.ArrayUtils;
 
-/** Runs the body of {@code casebook crash} as a case, prints its progress and findings, and writes its reports. */
-final class CrashHost implements SharedJvmHost {
+/** Runs the body of a subcommand as a case, prints its progress and findings, and writes its reports. */
+public class CommandHost implements SharedJvmHost {
     private static final int REDRAW_MS = 250;
     private static final Duration LOGGED_PROGRESS_PERIOD = Duration.ofSeconds(10);
 
-    private final Repository repository = Repository.find();
+    private final Header header;
+    private final List<RunListener> reports;
     private final Ink ink = Ink.forStandardOutput();
     private final PrintStream out;
     private final StatusLine status;
@@ -36,16 +32,29 @@ final class CrashHost implements SharedJvmHost {
     private volatile long loggedNanos = System.nanoTime();
     private volatile UsageError usageError;
 
-    CrashHost(PrintStream out) {
+    /** The description is the claim that the case tests. */
+    public CommandHost(String name, String description, PrintStream out, RunListener... reports) {
+        // the body has its own time limits
+        header = Header.withoutSource(
+                Path.of(name + ".java").toAbsolutePath(), description, "service", Integer.MAX_VALUE);
+        this.reports = List.of(reports);
         this.out = out;
         status = new StatusLine(out);
     }
 
-    /** Returns the exit code. */
-    int run(SourceFolder folder, long seed, String again, Case.Body body) {
-        folder.requireRoomOutside();
-        Path run = RunFolders.begin(runsOutside(folder));
-        Options options = Options.parse(header(), "--run-folder=" + run, "--seed=" + seed);
+    public static CommandHost ofSimulation(PrintStream out, RunListener... reports) {
+        return new CommandHost(
+                CommandHunt.NAME, "A command succeeds under any schedule of its threads.", out, reports) {
+            /** A hunt prints its findings itself. */
+            @Override
+            public void checked(String id, Optional<Result.Failure> failure) {}
+        };
+    }
+
+    /** Returns the exit code. The flags are options of a case. */
+    public int run(Path runs, List<String> flags, String again, Case.Body body) {
+        Path run = RunFolders.begin(runs);
+        Options options = Options.parse(header, ArrayUtils.add(flags.toArray(String[]::new), "--run-folder=" + run));
         if (ink.on()) status.begin(REDRAW_MS, () -> progress);
         Result result = Case.run(options, this, c -> {
             try {
@@ -56,27 +65,16 @@ final class CrashHost implements SharedJvmHost {
             }
         });
         if (usageError != null && result.verdict() == Verdict.ERROR) throw usageError;
-        new Reports().runEnded(RunResult.ofOneCase(run, header(), result, again));
+        reports.forEach(report -> report.runEnded(RunResult.ofOneCase(run, header, result, again)));
         out.println(ink.verdict(result.verdict()) + (result.reason() == null ? "" : " " + result.reason()));
         if (!result.verdict().good()) out.println("  again   " + again);
         out.println("  report  " + run.resolve("report.html").toUri());
         return result.verdict().exitCode();
     }
 
-    private Path runsOutside(SourceFolder folder) {
-        return Stream.of(repository.runs(), PackedCollection.cache().resolveSibling("runs"))
-                .filter(runs -> !folder.contains(runs))
-                .filter(runs -> Unchecked.orElse(false, () -> Files.isWritable(Files.createDirectories(runs))))
-                .findFirst()
-                .orElseGet(() -> Unchecked.get(() -> Files.createTempDirectory("casebook-runs-")));
-    }
-
-    /** The command, each check and the search have their own time limits, so the case needs none. */
     @Override
     public Header header() {
-        Path file = Path.of("crash.java").toAbsolutePath();
-        return Header.withoutSource(
-                file, "A command's files survive a crash at any point.", "service", Integer.MAX_VALUE);
+        return header;
     }
 
     @Override

@@ -1,0 +1,132 @@
+package probe;
+
+import com.github.icedland.iced.x86.FlowControl;
+import com.github.icedland.iced.x86.Instruction;
+import com.github.icedland.iced.x86.Mnemonic;
+import com.github.icedland.iced.x86.OpKind;
+import com.github.icedland.iced.x86.Register;
+import com.github.icedland.iced.x86.dec.ByteArrayCodeReader;
+import com.github.icedland.iced.x86.dec.Decoder;
+import com.google.common.cache.CacheBuilder;
+import com.google.common.collect.Maps;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import kit.Unchecked;
+
+/** The calls, atomic instructions and memory accesses of a program's own code, at which another thread could matter. */
+public final class CodeSites {
+    private static final Map<ElfImage, CodeSites> DECODED =
+            CacheBuilder.newBuilder().weakKeys().<ElfImage, CodeSites>build().asMap();
+    private static final Pattern RUNTIME_HELPER = Pattern.compile("runtime\\.(morestack|panic[A-Z]|gcWrite|duff).*");
+    private static final Set<Integer> NO_ACCESS = Set.of(Mnemonic.LEA, Mnemonic.NOP);
+
+    private final NavigableMap<Integer, Site> byOffset = new TreeMap<>();
+
+    /**
+     * One instruction.
+     *
+     * @param offset that in the file
+     * @param synchronizes false for a plain load or store
+     */
+    public record Site(String function, int inFunction, int offset, byte firstByte, boolean synchronizes) {
+        /** Its name, which holds for one build. */
+        public String place() {
+            return function + "+" + inFunction;
+        }
+    }
+
+    /** The sites of a file that a process has loaded. The bias turns their offsets into addresses. */
+    public record Loaded(NavigableMap<Integer, Site> sites, long bias, Function<Site, Optional<String>> source) {}
+
+    private CodeSites(ElfImage image, byte[] file) {
+        List<ElfImage.Entry> entries = List.copyOf(image.entriesBetween(0, Integer.MAX_VALUE));
+        for (int i = 0; i < entries.size(); i++) {
+            ElfImage.Entry entry = entries.get(i);
+            int end = i + 1 < entries.size() ? entries.get(i + 1).offset() : image.codeEnd();
+            if (entry.hasSymbol() && image.ownFunctions().containsKey(entry.function()))
+                addFunction(image, entry, Arrays.copyOfRange(file, entry.offset(), end));
+        }
+    }
+
+    static Loaded of(AddressSpace.Mapping mapping, Path file) {
+        ElfImage image = mapping.image();
+        CodeSites code = DECODED.computeIfAbsent(
+                image, _ -> new CodeSites(image, Unchecked.get(() -> Files.readAllBytes(file))));
+        return new Loaded(
+                Maps.unmodifiableNavigableMap(code.byOffset),
+                mapping.region().bias(),
+                site -> image.sourceAt(site.offset(), file));
+    }
+
+    /** Follows the jumps from the entry, since a trap in a table between instructions would damage its data. */
+    private void addFunction(ElfImage image, ElfImage.Entry entry, byte[] code) {
+        var reader = new ByteArrayCodeReader(code);
+        var decoder = new Decoder(Long.SIZE, reader, 0);
+        var seen = new BitSet();
+        Deque<Long> pending = new ArrayDeque<>(List.of(0L));
+        while (!pending.isEmpty()) {
+            long at = pending.pop();
+            if (at < 0 || at >= code.length || seen.get((int) at)) continue;
+            seen.set((int) at);
+            reader.setPosition((int) at);
+            decoder.setIP(at);
+            Instruction next = decoder.decode();
+            boolean synchronizes = isAtomic(next) || isCallOfInterest(next, image, entry);
+            if (synchronizes || accessesSharedMemory(next, image)) {
+                int offset = entry.offset() + (int) at;
+                byOffset.put(offset, new Site(entry.function(), (int) at, offset, code[(int) at], synchronizes));
+            }
+            pending.addAll(successors(next));
+        }
+    }
+
+    private static List<Long> successors(Instruction instruction) {
+        return switch (instruction.getFlowControl()) {
+            case FlowControl.NEXT, FlowControl.CALL, FlowControl.INDIRECT_CALL -> List.of(instruction.getNextIP());
+            case FlowControl.CONDITIONAL_BRANCH -> List.of(instruction.getNextIP(), instruction.getNearBranchTarget());
+            case FlowControl.UNCONDITIONAL_BRANCH -> List.of(instruction.getNearBranchTarget());
+            default -> List.of();
+        };
+    }
+
+    private static boolean isAtomic(Instruction instruction) {
+        return instruction.getLockPrefix() || (instruction.getMnemonic() == Mnemonic.XCHG && usesMemory(instruction));
+    }
+
+    private static boolean isCallOfInterest(Instruction instruction, ElfImage image, ElfImage.Entry caller) {
+        return instruction.getMnemonic() == Mnemonic.CALL
+                && image.entryAt(caller.offset() + instruction.getNearBranchTarget())
+                        .filter(callee ->
+                                RUNTIME_HELPER.matcher(callee.function()).matches())
+                        .isEmpty();
+    }
+
+    /** The stack and the thread's own variables are not shared. Go keeps those at r14. */
+    private static boolean accessesSharedMemory(Instruction instruction, ElfImage image) {
+        int base = instruction.getMemoryBase();
+        return usesMemory(instruction)
+                && instruction.getFlowControl() == FlowControl.NEXT
+                && !NO_ACCESS.contains(instruction.getMnemonic())
+                && instruction.getSegmentPrefix() == Register.NONE
+                && base != Register.RSP
+                && base != Register.RBP
+                && !(base == Register.R14 && image.isGo());
+    }
+
+    private static boolean usesMemory(Instruction instruction) {
+        return IntStream.range(0, instruction.getOpCount()).anyMatch(i -> instruction.getOpKind(i) == OpKind.MEMORY);
+    }
+}

@@ -1,0 +1,168 @@
+package simulation.threads;
+
+import java.io.IOException;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.random.RandomGenerator;
+import kit.Unchecked;
+import probe.CodeSites;
+import probe.CodeSites.Site;
+import probe.ProbeService;
+import simulation.kernel.Kernel;
+import simulation.kernel.Lifecycle;
+import simulation.kernel.SimProcess;
+import simulation.kernel.SimThread;
+import trace.Program;
+import trace.Register;
+import trace.TraceListener;
+import trace.Tracee;
+
+/**
+ * Holds threads at a drawn share of the {@link CodeSites} of each process. Unlike function entries, these include
+ * inlined locks and plain accesses. A site rests after each hold, for a growing time, so that hot code costs little.
+ */
+public final class SiteTraps implements Lifecycle, TraceListener {
+    private static final byte BREAKPOINT = (byte) 0xcc;
+    private static final List<Integer> SITES_PER_TRAP = List.of(2, 4, 16, 64);
+    /** A program with more sites gets a smaller share of traps, or the holds would stop it. */
+    private static final int SITES_OF_SMALL_PROGRAM = 2_000;
+
+    private static final int LEAST_TRAPS = 8;
+    private static final double REST_GROWTH = 1.5;
+
+    private final Kernel kernel;
+    private final Optional<ThreadPlan> plan;
+    private final Map<Program, Code> programs = new HashMap<>();
+    private final Map<Site, Double> restFactors = new HashMap<>();
+    private Optional<Observer> observer = Optional.empty();
+
+    /** Is told of each trap that a thread reaches. */
+    interface Observer {
+        void reached(SimThread thread, Site site, CodeSites.Loaded code);
+    }
+
+    /** A trap at a site that is not armed is only for the observer. */
+    private record Code(CodeSites.Loaded loaded, Set<Site> armed) {}
+
+    /** Without a plan, it holds no thread. */
+    SiteTraps(Kernel kernel, Optional<ThreadPlan> plan) {
+        this.kernel = kernel;
+        this.plan = plan;
+        kernel.add(this);
+        kernel.listen(this);
+    }
+
+    void reportTo(Observer given) {
+        observer = Optional.of(given);
+    }
+
+    boolean hasSites(SimThread thread) {
+        return programs.containsKey(thread.process().program());
+    }
+
+    @Override
+    public void programLoaded(SimThread thread) throws IOException {
+        if (plan.isEmpty() && observer.isEmpty()) return;
+        Program program = thread.process().program();
+        Optional<CodeSites.Loaded> loaded = kernel.get(ProbeService.class).sitesOf(program);
+        if (loaded.isEmpty()) return;
+        List<Site> drawn =
+                plan.map(it -> draw(it, loaded.get().sites().values())).orElse(List.of());
+        programs.put(program, new Code(loaded.get(), new HashSet<>(drawn)));
+        setTraps(program, drawn);
+    }
+
+    private List<Site> draw(ThreadPlan given, Collection<Site> sites) {
+        if (given.places() != null) {
+            Set<String> places = Set.copyOf(given.places());
+            return sites.stream().filter(site -> places.contains(site.place())).toList();
+        }
+        RandomGenerator random = kernel.random("sites");
+        int scale = Math.max(1, sites.size() / SITES_OF_SMALL_PROGRAM);
+        int sitesPerTrap = Math.clamp(sites.size() / LEAST_TRAPS, 2, scale * ThreadPlan.oneOf(SITES_PER_TRAP, random));
+        boolean withAccesses = random.nextBoolean();
+        return sites.stream()
+                .filter(site -> (withAccesses || site.synchronizes()) && random.nextInt(sitesPerTrap) == 0)
+                .toList();
+    }
+
+    /** Lets the observer see the next pass through each site of all processes. That does not change the run. */
+    void observeAllSites() {
+        programs.forEach((program, code) -> Unchecked.run(
+                () -> setTraps(program, List.copyOf(code.loaded.sites().values()))));
+    }
+
+    /** The sites are in ascending order. */
+    private void setTraps(Program program, List<Site> sites) throws IOException {
+        if (sites.isEmpty()) return;
+        int first = sites.getFirst().offset();
+        long address = programs.get(program).loaded.bias() + first;
+        byte[] bytes = new byte[sites.getLast().offset() - first + 1];
+        program.memory().read(address, bytes.length).get(0, bytes);
+        sites.forEach(site -> bytes[site.offset() - first] = BREAKPOINT);
+        program.memory().write(address, bytes);
+    }
+
+    @Override
+    public void processStarted(SimProcess child, SimThread creator) {
+        Code code = programs.get(creator.process().program());
+        if (code != null) programs.put(child.program(), new Code(code.loaded, new HashSet<>(code.armed)));
+    }
+
+    @Override
+    public void programEnded(Program program) {
+        programs.remove(program);
+    }
+
+    @Override
+    public boolean trapped(Tracee tracee) throws IOException {
+        Program program = tracee.program();
+        Code code = programs.get(program);
+        if (code == null) return false;
+        long address = tracee.get(Register.RIP) - 1;
+        long offset = address - code.loaded.bias();
+        Site site = offset == (int) offset ? code.loaded.sites().get((int) offset) : null;
+        if (site == null) return false;
+        program.memory().write(address, site.firstByte());
+        tracee.set(Register.RIP, address);
+        observer.ifPresent(it -> it.reached(threadOf(tracee), site, code.loaded));
+        if (code.armed.remove(site)) preempt(tracee, site, () -> arm(program, site));
+        return true;
+    }
+
+    /** Each site has its own stream, so that a plan with fewer sites repeats the draws of the others. */
+    private void preempt(Tracee tracee, Site site, Runnable arm) {
+        RandomGenerator random = kernel.random("holds at " + site.place());
+        if (random.nextBoolean()) {
+            tracee.step(arm); // the first pass of a burst must not be the only one to be held
+            return;
+        }
+        long nanos = plan.orElseThrow().drawHoldNanos(random);
+        double factor = restFactors.merge(site, REST_GROWTH, (earlier, growth) -> earlier * growth);
+        long restNanos = (long) (factor * plan.orElseThrow().drawHoldNanos(random));
+        kernel.clock().atInBackground(kernel.clock().deadlineIn(restNanos), arm);
+        kernel.get(Holds.class)
+                .begin(threadOf(tracee), site.place(), nanos)
+                .ifPresent(hold -> tracee.holdUntil(hold::isOver));
+    }
+
+    private void arm(Program program, Site site) {
+        Code code = programs.get(program);
+        if (code == null) return;
+        code.armed.add(site);
+        Unchecked.quietly(() -> setTraps(program, List.of(site))); // the process may be ending
+    }
+
+    private SimThread threadOf(Tracee tracee) {
+        return kernel.processes().stream()
+                .flatMap(process -> process.threads().stream())
+                .filter(thread -> thread.tracee() == tracee)
+                .findFirst()
+                .orElseThrow();
+    }
+}

@@ -1,0 +1,91 @@
+package hunt.command;
+
+import static org.hamcrest.MatcherAssert.assertThat;
+import static org.hamcrest.Matchers.*;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import kit.ChildProcess;
+import org.apache.commons.lang3.StringUtils;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import runner.UserFolder;
+import simulation.Simulation;
+
+/** {@code casebook simulate} on programs without a test tool. */
+@Tag("long")
+class CommandHuntTest {
+    private final UserFolder user;
+
+    CommandHuntTest(@TempDir Path folder) {
+        user = new UserFolder(folder);
+    }
+
+    @BeforeEach
+    void build() throws IOException {
+        assumeTrue(Simulation.unavailable().isEmpty(), "needs a simulation");
+        user.copy("tests/hunt/command", "flaky.c");
+        compile("-UFIXED");
+    }
+
+    private void compile(String flag) {
+        ProcessBuilder compiler = ChildProcess.of("gcc", "-g", "-pthread", flag, "-o", "flaky", "flaky.c");
+        var _ = ChildProcess.output(compiler.directory(user.path().toFile()), Map.of());
+    }
+
+    private void script(String text) throws IOException {
+        Files.writeString(user.path().resolve("test.sh"), text);
+    }
+
+    @Test
+    void aRaceInAChildIsShrunkToItsLineAndReplayedUntilItIsFixed() throws IOException {
+        script("./flaky race || exit 5");
+        String said = user.run("simulate --seed 1 --runs 150 -- sh test.sh", 1);
+        assertThat(said, containsString("exit code 5: failed in "));
+        assertThat(said, matchesPattern("(?s).*held at flaky.c:18 .* another thread ran flaky.c:1[378].*"));
+        assertThat(StringUtils.countMatches(said, "was held at"), is(1));
+        assertThat(Files.readString(user.path().resolve("runs/latest/junit.xml")), containsString("count == 2"));
+        String replay = "replay " + user.path().resolve("runs/latest").toRealPath();
+        assertThat(user.run(replay, 1), containsString("exact replay of exit code 5"));
+        compile("-DFIXED");
+        assertThat(user.run(replay + " --runs 40", 0), containsString("0 of 40 attempts failed"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        --runs 10 ./flaky deadlock           | 1 | deadlock: failed in 10 of 10 runs | under every seed
+        --runs 2 --timeout 9 ./flaky hang    | 1 | time limit                        | after 9 s of virtual time
+        --runs 12 ./flaky fast               | 1 | exit code 1                       | improbably fast machine
+        --runs 150 ./flaky slow              | 1 | was held at                       | improbably slow machine
+        ./flaky network                      | 3 | needs the network                 | 192.0.2.1
+        ./flaky docker                       | 3 | needs Docker                      | does not have
+        ./absent                             | 3 | cannot start ./absent             | ENOENT
+        """)
+    void eachWayToFailIsNamed(String words, int exitCode, String first, String second) throws IOException {
+        assertThat(
+                user.run("simulate --seed 1 " + words, exitCode), allOf(containsString(first), containsString(second)));
+    }
+
+    @Test
+    void eachRunHasTheVariablesAndACopyOfTheFolder() throws IOException {
+        script("test \"$GREETING\" = hello && mkdir made && rm flaky.c");
+        ProcessBuilder command = user.command("simulate --runs 6 sh test.sh");
+        command.environment().put("GREETING", "hello");
+        assertThat(ChildProcess.output(command, Map.of()), stringContainsInOrder("6 runs", "PASS"));
+        assertThat(List.of(user.path().toFile().list()), containsInAnyOrder("flaky", "flaky.c", "test.sh", "runs"));
+    }
+
+    @Test
+    void aRaceReportFailsARunThatExitsWithZero() throws IOException {
+        script("echo 'WARNING: ThreadSanitizer: data race'");
+        assertThat(user.run("simulate --runs 1 sh test.sh", 1), containsString("race report: failed in 1 of 1"));
+    }
+}

@@ -1,0 +1,122 @@
+package hunt.command;
+
+import static org.hamcrest.MatcherAssert.assertThat;
+import static org.hamcrest.Matchers.*;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import driver.yaml.DriverValues;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+import kit.Leftovers;
+import kit.os.OperatingSystem;
+import org.apache.commons.lang3.StringUtils;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import runner.UserFolder;
+import simulation.Simulation;
+
+/** Each tool has a sound test, and one that fails under some seeds. */
+@Tag("long")
+class TestToolsTest {
+    private final UserFolder user;
+
+    TestToolsTest(@TempDir Path folder) throws IOException {
+        assumeTrue(Simulation.unavailable().isEmpty(), "needs a simulation");
+        user = new UserFolder(Files.createDirectory(folder.resolve("project")));
+    }
+
+    private void write(String name, String text) throws IOException {
+        DriverValues.writeFile(user.path().resolve(name), text);
+    }
+
+    private List<Path> files() {
+        return Leftovers.tree(user.path())
+                .filter(file -> !file.startsWith(user.path().resolve("runs")))
+                .sorted()
+                .toList();
+    }
+
+    private void assertFindsAndReplays(String command, String test) throws IOException {
+        List<Path> before = files();
+        String said = user.run("simulate --seed 1 --runs 12 --shrink-minutes 0 -- " + command, 1);
+        assertThat(said, matchesPattern("(?s).*" + Pattern.quote(test) + ": failed in [1-9] of 12 runs.*"));
+        assertThat(StringUtils.countMatches(said, ": failed in "), is(1));
+        assertThat(user.run("replay runs/latest", 1), containsString("exact replay of " + test));
+        assertThat(files(), is(before));
+    }
+
+    @Test
+    void goTest() throws IOException {
+        write("go.mod", "module example.com/coin\n");
+        write("other/other_test.go", "package other\nimport \"testing\"\nfunc TestOther(t *testing.T) { t.Fail() }\n");
+        write("coin/coin_test.go", """
+            package coin
+            import ("crypto/rand"; "os"; "testing")
+            func TestCoin(t *testing.T) { side := []byte{0}; rand.Read(side); if side[0] < 128 { t.Fail() } }
+            func TestCoinFolder(t *testing.T) { if os.Remove("coin_test.go") != nil { t.Fail() } }
+            """);
+        assertFindsAndReplays("go test ./... -run Coin", "TestCoin");
+        assertThat(user.run("simulate go test ./... -run Absent", 2), containsString("runs no test"));
+        write("coin/coin.go", "package coin\nvar side int = missing\n");
+        assertThat(user.run("simulate go test ./coin", 3), containsString("undefined: missing"));
+    }
+
+    @Test
+    void cargoTest() throws IOException {
+        write("Cargo.toml", "[package]\nname = \"coin\"\nversion = \"0.1.0\"\nedition = \"2021\"\n");
+        write("src/lib.rs", """
+            #[test]
+            fn coin() {
+                use std::hash::*;
+                assert!(std::collections::hash_map::RandomState::new().build_hasher().finish() % 2 == 0);
+            }
+            #[test]
+            fn sound() { assert!(std::env::var("CARGO_MANIFEST_DIR").is_ok()); }
+            """);
+        assertFindsAndReplays("cargo test", "coin");
+    }
+
+    @Test
+    @Tag("nightly")
+    void pytest() throws IOException {
+        assumeTrue(OperatingSystem.onPath("pytest").isPresent(), "needs pytest");
+        write("test_coin.py", "import random\ndef test_coin(): assert random.random() < 0.5\ndef test_sound(): pass\n");
+        assertFindsAndReplays("pytest", "test_coin.py::test_coin");
+    }
+
+    @Test
+    @Tag("nightly")
+    void nodeTest() throws IOException {
+        write("coin.test.js", """
+            const {describe, it} = require('node:test');
+            describe('all', () => { it('a coin', () => require('assert')(Math.random() < 0.5)); it('sound', () => {}); });
+            """);
+        assertFindsAndReplays("node --test", "a coin");
+    }
+
+    @Test
+    @Tag("nightly")
+    void mavenTest() throws IOException {
+        write("pom.xml", """
+            <project><modelVersion>4.0.0</modelVersion><groupId>a</groupId><artifactId>a</artifactId><version>1</version>
+            <properties><maven.compiler.source>17</maven.compiler.source>
+            <maven.compiler.target>17</maven.compiler.target></properties>
+            <dependencies><dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId>
+            <version>5.10.2</version><scope>test</scope></dependency></dependencies></project>
+            """);
+        write("src/test/java/a/CoinTest.java", """
+            package a;
+            import org.junit.jupiter.api.*;
+            class CoinTest {
+                @Test void coin() { Assertions.assertTrue(new java.security.SecureRandom().nextBoolean()); }
+                @Test void sound() {}
+                @Test void unselected() { Assertions.fail(); }
+            }
+            """);
+        assertFindsAndReplays("mvn test -Dtest=Coin*#coin+sound", "a.CoinTest.coin");
+    }
+}
