@@ -1,10 +1,10 @@
 package runner;
 
-import hunt.command.CommandHunt;
-import hunt.command.SavedCommand;
 import hunt.finding.FindingFile;
 import hunt.finding.ReplayFlags;
 import hunt.finding.SavedFinding;
+import hunt.simulated.command.CommandHunt;
+import hunt.simulated.command.SavedCommand;
 import hunt.simulated.site.SavedRun;
 import java.io.PrintStream;
 import java.nio.file.Files;

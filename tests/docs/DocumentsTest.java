@@ -86,6 +86,7 @@ class DocumentsTest {
         known.addAll(CommandSpec.forAnnotatedObject(new CrashCommand()).optionsMap().keySet());
         known.addAll(List.of("--help", "--all", "--peers", "--list-defects", "--data", "--enable-native-access", "--release", "--kills-only", "--resume", "--part", "--address"));
         known.add("--debug"); // JBang's
+        known.addAll(List.of("--test", "--collect-only")); // of Node.js and pytest
         ClauseTables.sources(root.resolve("reference")).forEach(server -> FLAG.matcher(read(server)).results().forEach(flag -> known.add(flag.group())));
         for (Path document : documents()) {
             var flag = FLAG.matcher(Files.readString(document));

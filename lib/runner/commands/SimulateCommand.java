@@ -1,6 +1,6 @@
 package runner.commands;
 
-import hunt.command.CommandHunt;
+import hunt.simulated.command.CommandHunt;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.Duration;

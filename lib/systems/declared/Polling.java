@@ -3,12 +3,15 @@ package systems.declared;
 import java.time.Duration;
 import kit.Patience;
 import kit.WaitObserver;
+import kit.simulated.Simulator;
 import org.apache.commons.lang3.ObjectUtils;
 
 /** A wait whose probes are costly, so that its pauses grow. */
 final class Polling {
     private static final Duration FIRST_PAUSE = Duration.ofMillis(20);
     private static final int PAUSES_AT_LEAST = 8;
+    /** A pause grows by one part in so many. A wait overshoots by as much, which is free in virtual time. */
+    private static final int PARTS_OF_GROWTH = Simulator.isInside() ? 1 : 6;
 
     private final String condition;
     private final Duration limit;
@@ -37,7 +40,7 @@ final class Polling {
         if (patience.isOver()) return false;
         WaitObserver.poll(condition + "; last seen: " + lastSeen);
         patience.pause(pause);
-        pause = ObjectUtils.min(pause.multipliedBy(2), longestPause);
+        pause = ObjectUtils.min(pause.plus(pause.dividedBy(PARTS_OF_GROWTH)), longestPause);
         return true;
     }
 }

@@ -28,7 +28,7 @@ def values():
     found = [line[1:] for line in lines if line[0] == "+" and line[1:] not in deleted]
     if not restarted:
         return found
-    if defect == "loses-first" or next(reads) < {"is-late": 15, "is-slow": 4}.get(defect, 0):
+    if defect == "loses-first" or next(reads) < {"is-late": 27, "is-slow": 4}.get(defect, 0):
         return found[1:]
     if defect == "loses-last":
         return [value for value in found if value != old[-1]]

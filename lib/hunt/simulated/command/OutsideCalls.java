@@ -1,4 +1,4 @@
-package hunt.command;
+package hunt.simulated.command;
 
 import java.net.InetAddress;
 import java.nio.ByteBuffer;

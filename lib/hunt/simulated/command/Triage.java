@@ -1,7 +1,7 @@
-package hunt.command;
+package hunt.simulated.command;
 
-import hunt.command.SeedRunner.Job;
 import hunt.finding.Rate;
+import hunt.simulated.command.SeedRunner.Job;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;

@@ -1,4 +1,4 @@
-package hunt.command;
+package hunt.simulated.command;
 
 import driver.yaml.DriverValues;
 import java.io.IOException;

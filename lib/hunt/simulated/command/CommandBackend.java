@@ -1,8 +1,7 @@
-package hunt.command;
+package hunt.simulated.command;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import hunt.clusters.Findings;
-import hunt.command.SeedRunner.Job;
 import hunt.coverage.Coverage;
 import hunt.coverage.Pace;
 import hunt.finding.Rate;
@@ -12,6 +11,7 @@ import hunt.lifecycle.Backend;
 import hunt.lifecycle.GivenSteps;
 import hunt.lifecycle.HuntState;
 import hunt.shrinking.Trials;
+import hunt.simulated.command.SeedRunner.Job;
 import hunt.steps.Script;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

@@ -1,4 +1,4 @@
-package hunt.command;
+package hunt.simulated.command;
 
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,4 +1,4 @@
-package hunt.command;
+package hunt.simulated.command;
 
 import hunt.finding.Rate;
 import hunt.simulated.site.SavedRun;

@@ -1,4 +1,4 @@
-package hunt.command;
+package hunt.simulated.command;
 
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.*;

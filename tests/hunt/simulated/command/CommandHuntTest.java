@@ -1,4 +1,4 @@
-package hunt.command;
+package hunt.simulated.command;
 
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.*;
@@ -32,7 +32,7 @@ class CommandHuntTest {
     @BeforeEach
     void build() throws IOException {
         assumeTrue(Simulation.unavailable().isEmpty(), "needs a simulation");
-        user.copy("tests/hunt/command", "flaky.c");
+        user.copy("tests/hunt/simulated/command", "flaky.c");
         compile("-UFIXED");
     }
 

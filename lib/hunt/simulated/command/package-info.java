@@ -1,2 +1,2 @@
 /** Hunts the schedules under which a plain command fails, in simulation (docs/reference/simulated-commands.md). */
-package hunt.command;
+package hunt.simulated.command;

@@ -1,4 +1,4 @@
-package hunt.command;
+package hunt.simulated.command;
 
 import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Multiset;

@@ -1,4 +1,4 @@
-package hunt.command;
+package hunt.simulated.command;
 
 import hunt.lifecycle.HuntState;
 import hunt.lifecycle.Lifecycle;

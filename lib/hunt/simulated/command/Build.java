@@ -1,4 +1,4 @@
-package hunt.command;
+package hunt.simulated.command;
 
 import deploy.guard.WriteGuard;
 import java.io.File;

@@ -1,9 +1,9 @@
-package hunt.command;
+package hunt.simulated.command;
 
 import hunt.Counterexamples;
-import hunt.command.SeedRunner.Job;
 import hunt.finding.Rate;
 import hunt.lifecycle.HuntState;
+import hunt.simulated.command.SeedRunner.Job;
 import hunt.simulated.site.SavedRun;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

@@ -1,4 +1,4 @@
-package hunt.command;
+package hunt.simulated.command;
 
 import java.util.List;
 import java.util.regex.Pattern;
