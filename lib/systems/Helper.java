@@ -57,8 +57,10 @@ public final class Helper extends ServiceNode {
         Path folder = c.workspace().freshDataFolder("postgres");
         var deployment = Deployment.local(c);
         deployment.useFolders(List.of(folder));
+        // a hunt draws its other settings, but the servers under test rely on its commits
+        Map<String, String> durable = Map.of("synchronous_commit", "on");
         Server server =
-                new PostgresDriver(c, deployment, Optional.of(PostgresDriver.USUAL_VERSION), Map.of()).primary(folder);
+                new PostgresDriver(c, deployment, Optional.of(PostgresDriver.USUAL_VERSION), durable).primary(folder);
         Node node = server.process().orElseThrow();
         c.closeAtEnd(server::end);
         var at = server.address();

@@ -52,6 +52,14 @@ class RequestsTest {
     }
 
     @Test
+    void theBundledPostgresSyncsItsCommitsWhateverAHuntDraws() throws IOException {
+        String rest = "  db: {bundled: postgres}\ncheck: {sql: show synchronous_commit, expect: '^on$'}\n";
+        assertVerdict(
+                user.replay(store("none") + rest + WRITE + READ, "pause 1", "--choose=synchronous_commit=off"),
+                Verdict.PASS);
+    }
+
+    @Test
     void tcpReachesTheBundledRedis() throws IOException {
         String rest = """
               cache: {bundled: redis}
