@@ -134,7 +134,12 @@ public final class Exploration {
                 .filter(scene.names()::contains)
                 .map(scene::only)
                 .orElse(scene);
+        mix.noteCostlyChecks(roundMsForReads() > MAX_ROUND_MS);
         return planner.plan(cluster, drawn).lasting(roundMs());
+    }
+
+    private long roundMsForReads() {
+        return STEPS_PER_FINAL_READS * coverage.time.finalReadsMs() / Math.max(1, coverage.rounds());
     }
 
     /**
@@ -144,8 +149,7 @@ public final class Exploration {
     private long roundMs() {
         long overheadMs = coverage.time.overheadMs() / Math.max(1, coverage.rounds());
         long byAge = Math.min(Math.min(STEPS_PER_OVERHEAD * overheadMs, coverage.huntedMs() / 12), MAX_ROUND_MS);
-        long byReads = STEPS_PER_FINAL_READS * coverage.time.finalReadsMs() / Math.max(1, coverage.rounds());
-        long bySlowness = Longs.max(overheadMs, byReads, FAILOVERS_PER_ROUND * coverage.pace.failoverMs());
+        long bySlowness = Longs.max(overheadMs, roundMsForReads(), FAILOVERS_PER_ROUND * coverage.pace.failoverMs());
         long leftMs = limitMs - coverage.huntedMs();
         return Math.clamp(Math.min(Math.max(byAge, bySlowness), leftMs), MIN_ROUND_MS, MAX_SLOW_ROUND_MS);
     }

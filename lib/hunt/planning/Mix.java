@@ -19,6 +19,8 @@ final class Mix {
     /** The faults of a round. A later fault may repair what an earlier one broke, so some rounds are checked soon. */
     private static final List<Integer> ROUND_FAULTS = List.of(10, 18, 30);
 
+    private static final int LONG_ROUND_FAULTS = 60;
+
     private static final Map<Family, Integer> CARDS =
             Map.of(Family.DENSE, 11, Family.BASIC, 8, Family.SWEEP, 2, Family.SLOW, 1);
     private static final int KEEP_PERCENT = 60;
@@ -35,6 +37,7 @@ final class Mix {
     private final Deque<Opening> pending = new ArrayDeque<>();
 
     private long faults;
+    private boolean hasCostlyChecks;
 
     /** The cost of a node's start. It sets the share of rounds with restarts. */
     enum StartCost {
@@ -62,6 +65,11 @@ final class Mix {
         situations = new Deck<>(dice, situation -> situation.cards);
     }
 
+    /** With costly checks, each round gets enough faults to fill its time. */
+    void noteCostlyChecks(boolean areCostly) {
+        hasCostlyChecks = areCostly;
+    }
+
     long plannedFaults() {
         return faults;
     }
@@ -87,7 +95,8 @@ final class Mix {
         Scene scene = forRound(all);
         Scene subset = subset(scene);
         boolean dear = startCost == StartCost.HIGH && scene.has(Trait.RESTARTS);
-        long end = faults + (dear ? ROUND_FAULTS.getFirst() : dice.oneOf(ROUND_FAULTS));
+        int drawnFaults = dear ? ROUND_FAULTS.getFirst() : dice.oneOf(ROUND_FAULTS);
+        long end = faults + (hasCostlyChecks ? LONG_ROUND_FAULTS : drawnFaults);
         while (faults < end) {
             episodes.add(draw(scene, subset));
             faults += episodes.getLast().faults();

@@ -143,6 +143,14 @@ class MixTest {
     }
 
     @Test
+    void costlyChecksMakeEachRoundLong() {
+        var mix = new Mix(new Dice(1), StartCost.LOW);
+        mix.noteCostlyChecks(true);
+        var _ = mix.nextRound(realTime);
+        assertThat(mix.plannedFaults(), greaterThan(59L));
+    }
+
+    @Test
     void realTimeGoesMostlyToBasicSituationsAndPartlyToFailpoints() {
         List<Episode> ran = hunt(1, realTime, 200, EPISODES_PER_ROUND);
         assertThat(percent(ran, MixTest::sweeps), both(greaterThan(10)).and(lessThan(25)));
