@@ -110,11 +110,17 @@ final class Overlay implements AutoCloseable {
 
     /** The files that the programs inside have written or deleted. */
     List<Path> changedFiles() throws IOException {
+        return changes(false);
+    }
+
+    /** Each folder comes before its content. */
+    List<Path> changes(boolean withFolders) throws IOException {
         List<Path> changed = new ArrayList<>();
         for (Path root : roots) {
             Path upper = OperatingSystem.here().folder(holder.pid()).resolve("cwd/" + roots.indexOf(root) + "/upper");
             if (!Files.isDirectory(upper)) continue;
-            try (Stream<Path> files = Files.find(upper, Integer.MAX_VALUE, (_, file) -> !file.isDirectory())) {
+            try (Stream<Path> files =
+                    Files.find(upper, Integer.MAX_VALUE, (_, file) -> withFolders || !file.isDirectory())) {
                 files.forEach(file -> changed.add(root.resolve(upper.relativize(file))));
             }
         }

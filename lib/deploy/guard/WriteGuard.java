@@ -125,17 +125,18 @@ public final class WriteGuard implements AutoCloseable {
     /** Copies the files that programs have written below a folder. Returns false if it was not copied on write. */
     public boolean copyChanges(Path folder, Path target) throws IOException {
         if (overlay.isEmpty()) return false;
-        for (Path file : overlay.get().changedFiles()) {
+        for (Path file : overlay.get().changes(true)) {
             Path view = overlay.get().viewOf(file);
             if (!file.startsWith(folder) || !Files.exists(view, LinkOption.NOFOLLOW_LINKS)) continue;
             Path copy = target.resolve(folder.relativize(file));
-            Files.createDirectories(copy.getParent());
-            Files.copy(
-                    view,
-                    copy,
-                    LinkOption.NOFOLLOW_LINKS,
-                    StandardCopyOption.COPY_ATTRIBUTES,
-                    StandardCopyOption.REPLACE_EXISTING);
+            if (Files.isDirectory(view, LinkOption.NOFOLLOW_LINKS)) Files.createDirectories(copy);
+            else
+                Files.copy(
+                        view,
+                        copy,
+                        LinkOption.NOFOLLOW_LINKS,
+                        StandardCopyOption.COPY_ATTRIBUTES,
+                        StandardCopyOption.REPLACE_EXISTING);
         }
         return true;
     }

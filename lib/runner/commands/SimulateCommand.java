@@ -69,7 +69,8 @@ public final class SimulateCommand implements Subcommand {
     public void validate(ParseResult parsed) {
         if (command.isEmpty() || command.getFirst().startsWith("-"))
             throw new UsageError("give a command after --; see " + CommandText.command("help simulate"));
-        if (timeoutSeconds < 1 || jobs < 1) throw new UsageError("--timeout and --jobs must be at least 1");
+        if (timeoutSeconds < 1 || jobs < 1 || (runs != null && runs < 1))
+            throw new UsageError("--runs, --timeout and --jobs must be at least 1");
     }
 
     @Override

@@ -14,11 +14,14 @@ import kit.ChildProcess;
 import kit.Leftovers;
 import kit.SetupError;
 import kit.TextFile;
+import kit.UsageError;
 import kit.cleanup.Lifeline;
 
 /** Runs build tools outside the simulation, and keeps what they write into the project apart from it. */
 final class Build {
     private static final int SHOWN_LINES = 30;
+    /** An exit code of pytest. */
+    private static final int NOTHING_COLLECTED = 5;
 
     /** The repository that has the current folder, or else that folder. */
     final Path project;
@@ -51,11 +54,15 @@ final class Build {
                 .redirectOutput(log.toFile());
         command.environment().keySet().retainAll(Set.of(Lifeline.TAG_VARIABLE));
         command.environment().putAll(tool.variables());
+        command.environment()
+                .put("TMPDIR", Files.createDirectories(scratch.resolve("tmp")).toString());
         WriteGuard guard = WriteGuard.of(c, List.of(project), c.workspace().dataFolder());
         if (!guard.copyChanges(project, additions))
             throw new SetupError("there can be no private copy of " + project + " for the build; use a folder of the"
                     + " project's own, without mounts in it");
         int exitCode = Lifeline.get().start(guard.protect(command)).waitFor();
+        if (exitCode == NOTHING_COLLECTED && tool.line().contains("--collect-only"))
+            throw new UsageError(CommandBackend.NO_TEST);
         if (exitCode != 0) {
             List<String> lines = TextFile.of(log).lines().toList();
             throw new SetupError("the build of the tests ended with exit code " + exitCode + ":\n"

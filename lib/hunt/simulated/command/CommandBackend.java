@@ -33,6 +33,8 @@ final class CommandBackend implements Backend {
     /** Without a given budget, a search ends once the rate of each failure is roughly known. */
     private static final int FAILURES_FOR_A_RATE = 20;
 
+    static final String NO_TEST = "the command runs no test, or skips all; check its filter and its folder";
+
     private final HuntState hunt;
     private final Case c;
     private final SeedRunner runner;
@@ -68,12 +70,21 @@ final class CommandBackend implements Backend {
 
     @Override
     public void search(long limitMs) {
-        hunt.step("simulate", () -> runner.runAll(() -> nextJob(limitMs), this::add));
+        hunt.step("simulate", () -> {
+            tallies.forEach(tally -> tally.hasNoTests = skipsAllTests(tally.program));
+            runner.runAll(() -> nextJob(limitMs), this::add);
+        });
         endMs = c.elapsedMs();
-        if (tallies.stream().allMatch(tally -> tally.hasNoTests))
-            throw new UsageError("the command runs no test; check its filter and its folder");
+        if (tallies.stream().allMatch(tally -> tally.hasNoTests)) throw new UsageError(NO_TEST);
         if (hunt.hasFailed()) c.announce(headline());
         hunt.step("shrink", () -> findings.explain(tallies));
+    }
+
+    private boolean skipsAllTests(TestProgram program) {
+        return program.verbose()
+                .map(it -> runner.run(new Job(it, ThreadPlan.drawn(nextSeed)), false))
+                .filter(run -> run.hasPassed() && !run.output().saysATestPassed())
+                .isPresent();
     }
 
     /** Each program gets at least one run. */
@@ -150,6 +161,7 @@ final class CommandBackend implements Backend {
 
     @Override
     public void repeat(Script script, Attempts attempts) {
+        if (skipsAllTests(replayed)) attempts.refuse(NO_TEST);
         runner.runAll(
                 () -> attempts.begin()
                         ? Optional.of(new Job(replayed, ThreadPlan.drawn(nextSeed++)))
@@ -157,7 +169,7 @@ final class CommandBackend implements Backend {
                 run -> {
                     runs.incrementAndGet();
                     run.gap().ifPresent(attempts::refuse);
-                    if (run.hasPassed() && run.output().saysNoTestRan()) attempts.refuse("the command runs no test");
+                    if (run.hasPassed() && run.output().saysNoTestRan()) attempts.refuse(NO_TEST);
                     attempts.add(findings.add(run, run.failures(), Rate.UNKNOWN), run.hasPassed());
                     c.progress(attempts.title());
                 });

@@ -6,7 +6,6 @@ import hunt.lifecycle.HuntState;
 import hunt.simulated.command.SeedRunner.Job;
 import hunt.simulated.site.SavedRun;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -36,6 +35,9 @@ final class CommandFindings {
     /** The number in the names of each failure's files, by its program and name. */
     private final Map<List<String>, Integer> numbers = new HashMap<>();
 
+    /** Many tests may fail in one run. */
+    private final Map<Job, SeedRun> repeated = new HashMap<>();
+
     private final Map<String, String> explanations = new ConcurrentSkipListMap<>();
     private volatile Optional<String> outsideNeed = Optional.empty();
 
@@ -62,7 +64,8 @@ final class CommandFindings {
             }
         }
         for (String failure : failures) {
-            var _ = add(run, List.of(failure), tally.rateOf(failure));
+            if (!add(run, List.of(failure), tally.rateOf(failure)).isEmpty())
+                c.announce("    " + replayCommand(run, failure));
         }
     }
 
@@ -95,7 +98,9 @@ final class CommandFindings {
 
     /** Returns the run with its details, for which it may have to be repeated. */
     private SeedRun save(SeedRun run, String failure, Rate rate) {
-        SeedRun detailed = run.details().isPresent() ? run : runner.run(new Job(run.program(), run.plan()), true);
+        SeedRun detailed = run.details().isPresent()
+                ? run
+                : repeated.computeIfAbsent(new Job(run.program(), run.plan()), job -> runner.run(job, true));
         var saved = new SavedCommand(
                 SavedCommand.VERSION,
                 settings.folder().toString(),
@@ -129,7 +134,8 @@ final class CommandFindings {
         SeedRun smallest = triage.shrink();
         boolean wasCutShort = isOver.getAsBoolean() && !smallest.holds().isEmpty();
         Rate rate = tally.rateOf(failure);
-        SeedRun repeated = save(smallest, failure, rate);
+        boolean hasNoPass = rate.failures() == rate.attempts();
+        SeedRun second = save(smallest, failure, rate);
         List<String> lines = new ArrayList<>();
         lines.add(String.format(
                 Locale.ROOT,
@@ -140,15 +146,19 @@ final class CommandFindings {
         if (tally.failsAlways(failure))
             lines.add("It fails under every seed, so the order of threads is not the cause. If it passes without"
                     + " Casebook, it needs something that the simulation lacks.");
+        else if (hasNoPass) lines.add("No run passed, but there were too few to tell whether the seed matters.");
         else if (!tally.failsOnOrdinaryMachine(failure))
             triage.improbableMachine().ifPresent(lines::add);
-        if (!tally.failsAlways(failure)) lines.addAll(storyOf(repeated));
+        if (!hasNoPass) lines.addAll(storyOf(second));
         if (wasCutShort) lines.add("Fewer holds may be enough; --shrink-minutes gives more time.");
-        if (!repeated.outcome().hash().equals(smallest.outcome().hash()))
+        if (!second.outcome().hash().equals(smallest.outcome().hash()))
             lines.add("A second run had another trace, so its replay may not be exact.");
-        Path file = c.workspace().file(prefixOf(smallest, failure) + SavedCommand.SUFFIX);
         explanations.put(failure, String.join("\n", lines));
-        c.announce(failure + ": " + String.join("\n    ", lines) + "\n    " + SavedRun.replayCommand(file));
+        c.announce(failure + ": " + String.join("\n    ", lines) + "\n    " + replayCommand(smallest, failure));
+    }
+
+    private String replayCommand(SeedRun run, String failure) {
+        return SavedRun.replayCommand(c.workspace().file(prefixOf(run, failure) + SavedCommand.SUFFIX));
     }
 
     private static List<String> storyOf(SeedRun run) {

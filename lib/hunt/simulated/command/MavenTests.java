@@ -60,6 +60,8 @@ record MavenTests(TestProgram typed, Build build) {
                 "-cp", String.join(":", "target/test-classes", "target/classes", libraries, launcherFor(libraries))));
         line.addAll(List.of("org.junit.platform.console.ConsoleLauncher", "--disable-banner", "--disable-ansi-colors"));
         line.addAll(List.of("--details=summary", "--include-classname=.*"));
+        property("groups").ifPresent(tags -> line.add("--include-tag=" + tags.replace(',', '|')));
+        property("excludedGroups").ifPresent(tags -> line.add("--exclude-tag=" + tags.replace(',', '|')));
         line.addAll(selectors);
         return new TestProgram(line, module, typed.variables());
     }

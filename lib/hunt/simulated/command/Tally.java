@@ -30,8 +30,10 @@ final class Tally {
     }
 
     void add(SeedRun run) {
-        hasNoTests |= run.hasPassed() && run.output().saysNoTestRan();
-        if (run.gap().isPresent() || hasNoTests) return;
+        boolean isEmpty = run.hasPassed() && run.output().saysNoTestRan();
+        hasNoTests |= isEmpty && decided == 0;
+        if (run.gap().isPresent() || isEmpty) return;
+        hasNoTests = false;
         decided++;
         for (String failure : run.failures()) {
             counts.add(failure);

@@ -32,9 +32,12 @@ record TestOutput(String text) {
             .toList();
 
     private static final Pattern RACE = Pattern.compile("^WARNING: (DATA RACE|ThreadSanitizer)", Pattern.MULTILINE);
-    private static final Pattern NO_TESTS = Pattern.compile(
-            "\\A\\s*(testing: warning: no tests to run\\nPASS\\n|running 0 tests\\n\\ntest result: .*\\n+)\\z"
-                    + "|^(#|\u2139) pass 0$|^\\[ +0 tests found +]$",
+    private static final Pattern NONE_PASSED = Pattern.compile(
+            "testing: warning: no tests to run|^test result: ok\\. 0 passed|^[#\u2139] pass 0$"
+                    + "|^\\[ +0 tests successful|^=* ?\\d+ (skipped|deselected).* in [\\d.]+s",
+            Pattern.MULTILINE);
+    private static final Pattern SOME_PASSED = Pattern.compile(
+            "--- PASS| ns/op|^ok\\s+\\S+\\s+[\\d.]+s$|\\b[1-9]\\d* (passed|tests successful)|^[#\u2139] pass [1-9]",
             Pattern.MULTILINE);
     private static final int SHOWN_LINES = 16;
 
@@ -57,7 +60,11 @@ record TestOutput(String text) {
     }
 
     boolean saysNoTestRan() {
-        return NO_TESTS.matcher(text).find();
+        return NONE_PASSED.matcher(text).find() && !saysATestPassed();
+    }
+
+    boolean saysATestPassed() {
+        return SOME_PASSED.matcher(text).find();
     }
 
     /** The lines from the report of this test on, or else the last ones. */

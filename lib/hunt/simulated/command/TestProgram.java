@@ -3,9 +3,11 @@ package hunt.simulated.command;
 import com.google.common.collect.Maps;
 import java.io.File;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import org.apache.commons.lang3.StringUtils;
 
@@ -41,6 +43,13 @@ record TestProgram(List<String> line, Path directory, Map<String, String> variab
         Map<String, String> all = new HashMap<>(variables);
         all.put(variable, value);
         return new TestProgram(line, directory, all);
+    }
+
+    /** Present for a test program of Go, which otherwise prints the same for passed and for skipped tests. */
+    Optional<TestProgram> verbose() {
+        List<String> words = new ArrayList<>(line);
+        words.add(1, "-test.v");
+        return Optional.of(withLine(words)).filter(_ -> line.contains("-test.paniconexit0"));
     }
 
     /** Tells the programs of one command apart, also after a change of their sources. */

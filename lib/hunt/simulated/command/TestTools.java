@@ -19,7 +19,7 @@ final class TestTools {
         #!/bin/sh
         set -e
         name=${1##*/}
-        test "$name" != rust_out || exit 0
+        test "$name" != rust_out || exec "$@" # a documentation test
         key=$(echo "$PWD/$name" | cksum | cut -d' ' -f1)
         copy=$RECORDED_TESTS/$key/$name
         mkdir -p "${copy%/*}"

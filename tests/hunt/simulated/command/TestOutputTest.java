@@ -3,7 +3,6 @@ package hunt.simulated.command;
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.*;
 
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -25,10 +24,16 @@ class TestOutputTest {
         assertThat(new TestOutput(text.replace('~', '\n').replace('^', '\t')).failedTests(), contains(test));
     }
 
-    @Test
-    void anEmptyPartOfALargerSuiteIsNotAnEmptySuite() {
-        String empty = "testing: warning: no tests to run\nPASS\n";
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        testing: warning: no tests to run                   | --- PASS: TestA (0.00s)
+        test result: ok. 0 passed; 0 failed; 1 ignored      | test result: ok. 2 passed; 0 failed
+        '# pass 0'                                          | # pass 1
+        ====== 2 skipped in 0.01s ======                    | 1 passed, 2 skipped in 0.01s
+        [         0 tests successful      ]                 | [        10 tests successful      ]
+        """)
+    void anEmptyPartOfALargerSuiteIsNotAnEmptySuite(String empty, String passed) {
         assertThat(new TestOutput(empty).saysNoTestRan(), is(true));
-        assertThat(new TestOutput(empty + "--- PASS: TestA (0.00s)\nPASS\n").saysNoTestRan(), is(false));
+        assertThat(new TestOutput(empty + "\n" + passed).saysNoTestRan(), is(false));
     }
 }

@@ -57,10 +57,12 @@ class TestToolsTest {
             package coin
             import ("crypto/rand"; "os"; "testing")
             func TestCoin(t *testing.T) { side := []byte{0}; rand.Read(side); if side[0] < 128 { t.Fail() } }
+            func TestSkips(t *testing.T) { t.Skip() }
             func TestCoinFolder(t *testing.T) { if os.Remove("coin_test.go") != nil { t.Fail() } }
             """);
         assertFindsAndReplays("go test ./... -run Coin", "TestCoin");
-        assertThat(user.run("simulate go test ./... -run Absent", 2), containsString("runs no test"));
+        for (String flags : List.of("-run Absent -json", "-run Skips"))
+            assertThat(user.run("simulate go test ./... " + flags, 2), containsString("runs no test"));
         write("coin/coin.go", "package coin\nvar side int = missing\n");
         assertThat(user.run("simulate go test ./coin", 3), containsString("undefined: missing"));
     }
@@ -69,6 +71,10 @@ class TestToolsTest {
     void cargoTest() throws IOException {
         write("Cargo.toml", "[package]\nname = \"coin\"\nversion = \"0.1.0\"\nedition = \"2021\"\n");
         write("src/lib.rs", """
+            /// ```should_panic
+            /// panic!();
+            /// ```
+            pub fn documented() {}
             #[test]
             fn coin() {
                 use std::hash::*;
@@ -76,6 +82,10 @@ class TestToolsTest {
             }
             #[test]
             fn sound() { assert!(std::env::var("CARGO_MANIFEST_DIR").is_ok()); }
+            """);
+        write("tests/folder.rs", """
+            #[test]
+            fn writes() { std::fs::write(concat!(env!("CARGO_TARGET_TMPDIR"), "/a"), "").unwrap(); }
             """);
         assertFindsAndReplays("cargo test", "coin");
     }
@@ -115,8 +125,9 @@ class TestToolsTest {
                 @Test void coin() { Assertions.assertTrue(new java.security.SecureRandom().nextBoolean()); }
                 @Test void sound() {}
                 @Test void unselected() { Assertions.fail(); }
+                @Test @Tag("slow") void slow() { Assertions.fail(); }
             }
             """);
-        assertFindsAndReplays("mvn test -Dtest=Coin*#coin+sound", "a.CoinTest.coin");
+        assertFindsAndReplays("mvn test -Dtest=Coin*#coin+sound+slow -DexcludedGroups=slow", "a.CoinTest.coin");
     }
 }
