@@ -22,7 +22,10 @@ final class FaultTimes {
     private final RangeSet<Long> volatileTimes = TreeRangeSet.create();
 
     FaultTimes(List<FaultResult> all, Duration durableAfter) {
-        faults = all.stream().filter(fault -> fault.witness() != null).toList();
+        // a power loss may not count as a test of the server's syncs, and still have ended it and taken its data
+        faults = all.stream()
+                .filter(fault -> fault.witness() != null || ENDS.contains(fault.name()))
+                .toList();
         durableAfterMs = durableAfter.toMillis();
         if (durableAfterMs > 0)
             for (FaultResult fault : faults)
