@@ -28,6 +28,7 @@ record KitLibraries(List<String> all) {
             "eu.rekawek.toxiproxy",
             "info.picocli",
             "net.fornwall",
+            "io.github.icedland.iced",
             "org.apache.commons:commons-lang3",
             "org.hamcrest",
             "org.hdrhistogram",

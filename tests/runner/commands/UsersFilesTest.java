@@ -75,6 +75,7 @@ class UsersFilesTest {
         run("merge hunt-corpus --corpus .", "report.md was not written by this command");
         run("compare runs/latest runs/latest", "clause scores");
         run("crash --folder app --check true -- cp code.py copy.py", "crash states");
+        run("simulate --runs 2 -- rm app/code.py", "PASS");
         try (var server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             run("load http://127.0.0.1:" + server.getLocalPort() + "/ --out .", "report.html was not written");
         }
