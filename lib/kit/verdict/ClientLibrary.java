@@ -47,6 +47,10 @@ public enum ClientLibrary {
             "the MariaDB driver",
             "org.mariadb",
             new Artifact("org.mariadb.jdbc:mariadb-java-client", "org.mariadb.jdbc.Driver")),
+    ICED(
+            "the instruction decoder",
+            "com.github.icedland",
+            new Artifact("io.github.icedland.iced:iced-x86", "com.github.icedland.iced.x86.Instruction")),
     SQLITE("the SQLite driver", "org.sqlite", new Artifact("org.xerial:sqlite-jdbc", "org.sqlite.JDBC"));
 
     /** An artifact as {@code GROUP:ARTIFACT}, with a class that shows whether it is present. */

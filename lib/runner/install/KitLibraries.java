@@ -28,7 +28,6 @@ record KitLibraries(List<String> all) {
             "eu.rekawek.toxiproxy",
             "info.picocli",
             "net.fornwall",
-            "io.github.icedland.iced",
             "org.apache.commons:commons-lang3",
             "org.hamcrest",
             "org.hdrhistogram",
