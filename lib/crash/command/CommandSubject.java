@@ -66,11 +66,6 @@ final class CommandSubject implements Subject<Printed> {
         return checker.sandboxes().readsBootId();
     }
 
-    @Override
-    public boolean readsStamps() {
-        return true;
-    }
-
     private Checker checkerOf(CrashState<Printed> state) {
         return readsBootId() ? checker.afterReboots(state.reboots()) : checker;
     }

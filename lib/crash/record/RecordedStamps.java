@@ -11,7 +11,9 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -34,23 +36,22 @@ public final class RecordedStamps implements TraceListener {
     private static final int NEWFSTATAT = 262;
     private static final int STATX = 332;
     // the offsets in struct stat, struct statx and struct linux_dirent64
-    private static final int STAT_INODE = 8;
-    private static final int STAT_ACCESSED = 72;
-    private static final int STAT_CHANGED = 104;
+    private static final Layout STAT_LAYOUT = new Layout(8, 72, 104, Optional.empty());
+    private static final Layout STATX_LAYOUT = new Layout(32, 64, 96, Optional.of(80));
     private static final int STAT_BYTES = 144;
-    private static final int STATX_INODE = 32;
-    private static final int STATX_ACCESSED = 64;
-    private static final int STATX_BORN = 80;
-    private static final int STATX_CHANGED = 96;
     private static final int STATX_DEVICE = 136;
     private static final int STATX_BYTES = 144;
     private static final int ENTRY_LENGTH = 16;
-    /** Moves the number of a new file away from those that are shown for others. */
+    /** Is added to a new file's inode number if that is already shown for another file. */
     private static final long DISTANCE = 1L << 30;
 
+    private final AtomicLong calls = new AtomicLong();
     private volatile Copy copy = new Copy(-1, Map.of(), Set.of());
 
-    /** The files are listed by their real numbers. The taken numbers are those that are shown for them. */
+    /** The offsets of an inode number and of times. */
+    private record Layout(int inode, int accessed, int changed, Optional<Integer> born) {}
+
+    /** The files by their real inode numbers, and the set of the numbers that are shown for them. */
     private record Copy(long device, Map<Long, CopiedFile> files, Set<Long> taken) {}
 
     /** A recorded time is shown until a program changes the real one. */
@@ -79,6 +80,11 @@ public final class RecordedStamps implements TraceListener {
                                 file -> next.files.put(file.id().inode(), new CopiedFile(shown, timesOf(file), times)));
         });
         copy = next;
+    }
+
+    /** The calls whose answers it has looked at. */
+    public long calls() {
+        return calls.get();
     }
 
     public boolean showsAny() {
@@ -137,8 +143,9 @@ public final class RecordedStamps implements TraceListener {
     }
 
     /** The answer is where the argument points. It has so many bytes, and as many more as the call returns. */
-    private static void editAnswer(Syscall call, int argument, int bytes, Predicate<ByteBuffer> edit) {
+    private void editAnswer(Syscall call, int argument, int bytes, Predicate<ByteBuffer> edit) {
         if (call.hasRun() || !call.thread().program().isAccessible()) return;
+        calls.incrementAndGet();
         call.onReturn(result -> {
             if (result.orElse(-1) < 0) return;
             ProcessMemory memory = call.thread().program().memory();
@@ -156,34 +163,24 @@ public final class RecordedStamps implements TraceListener {
     }
 
     private boolean showInStat(ByteBuffer fields) {
-        if (NativeFiles.deviceOfStat(fields.getLong(0)) != copy.device) return false;
-        long real = fields.getLong(STAT_INODE);
-        Inode.Times times = shownTimes(
-                real,
-                new Inode.Times(
-                        NativeFiles.timeAt(fields, STAT_ACCESSED),
-                        NativeFiles.timeAt(fields, STAT_CHANGED),
-                        Instant.EPOCH));
-        fields.putLong(STAT_INODE, shownNumber(real));
-        put(fields, STAT_ACCESSED, times.accessed());
-        put(fields, STAT_CHANGED, times.changed());
-        return true;
+        return NativeFiles.deviceOfStat(fields.getLong(0)) == copy.device && showIn(fields, STAT_LAYOUT);
     }
 
     private boolean showInStatx(ByteBuffer fields) {
-        if (NativeFiles.device(fields.getInt(STATX_DEVICE), fields.getInt(STATX_DEVICE + Integer.BYTES)) != copy.device)
-            return false;
-        long real = fields.getLong(STATX_INODE);
+        long device = NativeFiles.device(fields.getInt(STATX_DEVICE), fields.getInt(STATX_DEVICE + Integer.BYTES));
+        return device == copy.device && showIn(fields, STATX_LAYOUT);
+    }
+
+    private boolean showIn(ByteBuffer fields, Layout at) {
+        long real = fields.getLong(at.inode);
+        Instant born = at.born.map(offset -> NativeFiles.timeAt(fields, offset)).orElse(Instant.EPOCH);
         Inode.Times times = shownTimes(
                 real,
-                new Inode.Times(
-                        NativeFiles.timeAt(fields, STATX_ACCESSED),
-                        NativeFiles.timeAt(fields, STATX_CHANGED),
-                        NativeFiles.timeAt(fields, STATX_BORN)));
-        fields.putLong(STATX_INODE, shownNumber(real));
-        put(fields, STATX_ACCESSED, times.accessed());
-        put(fields, STATX_CHANGED, times.changed());
-        put(fields, STATX_BORN, times.born());
+                new Inode.Times(NativeFiles.timeAt(fields, at.accessed), NativeFiles.timeAt(fields, at.changed), born));
+        fields.putLong(at.inode, shownNumber(real));
+        put(fields, at.accessed, times.accessed());
+        put(fields, at.changed, times.changed());
+        at.born.ifPresent(offset -> put(fields, offset, times.born()));
         return true;
     }
 

@@ -6,6 +6,7 @@ import crash.state.Worker;
 import disk.Crash;
 import disk.CrashKind;
 import disk.Disk;
+import disk.Image;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
@@ -29,7 +30,7 @@ final class RecipeSearch<P> {
     /** The states that are tried for each earlier crash and for the last. The n-th origin gets an n-th of these. */
     record Effort(int origins, int states, Worker.Depth depth) {}
 
-    private record Identity(long image, long durableImage, int epoch) {}
+    private record Identity(long image, long stamps, long durableImage, int epoch) {}
 
     RecipeSearch(Checker<P> checker, Effort effort, long seed, BooleanSupplier isOver) {
         this.checker = checker;
@@ -74,8 +75,10 @@ final class RecipeSearch<P> {
                 for (Crash crash : crashes) {
                     var state = new CrashState<>(run, position, crash);
                     Disk disk = state.disk();
+                    Image left = disk.visible();
                     states.putIfAbsent(
-                            new Identity(disk.visible().hash(), disk.durable().hash(), points.epoch(position)), state);
+                            new Identity(left.hash(), left.stampsHash(), disk.durable().hash(), points.epoch(position)),
+                            state);
                 }
             }
         return states.values().stream().limit(limit).toList();

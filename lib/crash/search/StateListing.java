@@ -60,17 +60,12 @@ final class StateListing<P> {
                         add(position, crash, disk.after(crash).visible());
                 if (!points.allows(kind, position)) continue;
                 if (kind == CrashKind.KILL) add(position, Crash.KILL, disk.visible());
-                else if (kind == CrashKind.POWER_LOSS) add(position, Crash.POWER_LOSS, afterPowerLoss(disk));
+                else if (kind == CrashKind.POWER_LOSS) add(position, Crash.POWER_LOSS, disk.after(Crash.POWER_LOSS).visible());
                 else if (!points.precedesWrite(position)) sites.add(new Site(position, kind));
-                if (kind == CrashKind.METADATA && subject.readsStamps())
+                if (kind == CrashKind.METADATA)
                     for (Crash crash : disk.lossesWithNewTimes())
                         add(position, crash, disk.after(crash).visible());
             }
-    }
-
-    /** The durable image costs nothing, but lacks the stamps that a power loss leaves. */
-    private Image afterPowerLoss(Disk disk) {
-        return subject.readsStamps() ? disk.after(Crash.POWER_LOSS).visible() : disk.durable();
     }
 
     /** Adds the power losses that keep some unsynced changes. Beyond the budget, these are a sample. */

@@ -6,7 +6,7 @@ import disk.Image;
  * All that a subject can see of a crash. States with one appearance and the same promises need only one check.
  *
  * @param files the {@link Image#hash}
- * @param stamps the {@link Image#stampsHash}, or 0 for a subject that ignores it
+ * @param stamps the {@link Image#stampsHash}
  * @param reboots the number of new boot ids, or 0 for a subject that ignores them
  */
 public record Appearance(long files, long stamps, int reboots) {
@@ -14,7 +14,7 @@ public record Appearance(long files, long stamps, int reboots) {
     public static Appearance of(CrashState<?> state, Image image, Subject<?> subject) {
         return new Appearance(
                 image.hash(),
-                subject.readsStamps() ? image.stampsHash() : 0,
+                image.stampsHash(),
                 subject.readsBootId() ? state.reboots() : 0);
     }
 }

@@ -22,11 +22,6 @@ public interface Subject<P> {
         return false;
     }
 
-    /** Whether states with the same bytes are checked apart if their files differ in a time or an inode number. */
-    default boolean readsStamps() {
-        return false;
-    }
-
     /** Each thread of a search has one. */
     Worker<P> newWorker();
 }

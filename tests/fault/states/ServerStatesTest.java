@@ -128,6 +128,13 @@ class ServerStatesTest {
     }
 
     @Test
+    void aStateThatDiffersOnlyInATimeIsChecked() {
+        recovery = "test $(stat -c %Y state) != 1 || rm state";
+        Result result = search("echo new > next; sync next; touch -d @1 state; mv next state; sync .");
+        assertThat(failure(result).got(), containsString("between the utimes of `state` and the rename"));
+    }
+
+    @Test
     void aLostAcknowledgedWriteGetsItsMissingSyncAndADrawing() {
         Result result = search(RENAME);
         assertThat(failure(result).got(), is("was <Optional[1:end fails 999/state.is-kept]>"));

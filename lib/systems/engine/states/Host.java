@@ -40,7 +40,8 @@ final class Host implements AutoCloseable {
     final Library library;
     private final String name;
     private final Optional<Recorder> recorder;
-    private Optional<RecordedStamps> stamps = Optional.empty();
+    private final RecordedStamps stamps = new RecordedStamps();
+    private boolean showsStamps = true;
     private Deployment deployment;
     private Node node;
     private EngineProcess process;
@@ -56,24 +57,24 @@ final class Host implements AutoCloseable {
         this.library = library;
         this.name = name;
         this.recorder = recorder;
+        recorder.ifPresent(it -> it.stamps(stamps));
     }
 
-    /** From now on, the library sees the recorded inode numbers and times. That takes a stop at each stat. */
-    void showStamps() {
-        if (showsStamps()) return;
-        close();
-        stamps = Optional.of(new RecordedStamps());
-        recorder.ifPresent(it -> it.stamps(stamps.get()));
+    /** The library then sees the inode numbers and times of the copy, and not the recorded ones. */
+    Host withoutStamps() {
+        showsStamps = false;
+        return this;
     }
 
-    boolean showsStamps() {
-        return stamps.isPresent();
+    /** The calls at which its processes were stopped to be shown stamps. */
+    long stampCalls() {
+        return stamps.calls();
     }
 
     /** Writes the image for the next opening. */
     void load(Image image, Location location) {
         location.fill(image);
-        stamps.ifPresent(it -> it.show(image, location.folder));
+        if (showsStamps) stamps.show(image, location.folder);
     }
 
     /** Further sessions see the boot id that follows so many power losses. */
@@ -156,7 +157,7 @@ final class Host implements AutoCloseable {
     private List<TraceListener> newListeners() {
         List<TraceListener> listeners = new ArrayList<>();
         recorder.ifPresent(it -> listeners.addAll(List.of(it.newListener(), library.bootIdWatch)));
-        stamps.ifPresent(listeners::add);
+        if (showsStamps) listeners.add(stamps);
         return listeners;
     }
 

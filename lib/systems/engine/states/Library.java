@@ -53,7 +53,7 @@ public final class Library implements StateTarget<Promises> {
     final Locations locations;
     final HangDetector hangs;
     final PidFiles pidFiles = new PidFiles();
-    final StampUse stampUse = new StampUse();
+    final StampSample stampSample = new StampSample();
     final ColdStarts coldStarts = new ColdStarts();
     final FileWatch bootIdWatch = FileWatch.ofBootId();
     final AssertionFiles assertions;

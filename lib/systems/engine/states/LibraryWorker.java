@@ -22,13 +22,15 @@ import systems.engine.model.SerialHistory;
 import systems.engine.states.HangDetector.Limit;
 import systems.engine.states.Promises.Promise;
 
-/** A traced host that records, and one that checks. That is traced only if the library needs its stamps. */
+/** A host that records, and others that check. */
 final class LibraryWorker implements Worker<Promises> {
     private final Library library;
     private final StateCoverage coverage;
     private final Recorder recorder = new Recorder();
     private final Host recording;
     private final Host checking;
+    /** It takes the checks outside the {@link StampSample}, and runs untraced. */
+    private final Host checkingCopies;
     /** It lives for one check, so that a confirmation does not cost the warm process. */
     private final Host confirming;
 
@@ -40,9 +42,8 @@ final class LibraryWorker implements Worker<Promises> {
         coverage = library.setup.coverage();
         recording = new Host(library, "recording-" + number, Optional.of(recorder));
         checking = new Host(library, "checking-" + number, Optional.empty());
+        checkingCopies = new Host(library, "checking-copies-" + number, Optional.empty()).withoutStamps();
         confirming = new Host(library, "confirming-" + number, Optional.empty());
-        recording.showStamps();
-        confirming.showStamps();
     }
 
     @Override
@@ -152,28 +153,31 @@ final class LibraryWorker implements Worker<Promises> {
     }
 
     private ImageCheck checkWarm(List<CrashState<Promises>> states, Depth depth) {
-        if (library.stampUse.isProven()) checking.showStamps();
-        ImageCheck check = checkIn(checking, states, depth);
+        Host host = library.stampSample.includesCheck(checking.stampCalls()) ? checking : checkingCopies;
+        ImageCheck check = checkIn(host, states, depth);
         Set<String> pidFiles = PidFiles.in(states.getFirst().image(), recording.pids());
         if (check.passed()) library.pidFiles.wereIgnored(pidFiles);
         else if (library.pidFiles.mayLock(pidFiles)) {
             recording.close();
-            check = checkIn(checking, states, depth);
+            check = checkIn(host, states, depth);
         }
-        boolean mayNeedStamps = !check.passed() && !checking.showsStamps();
-        if (mayNeedStamps && library.stampUse.isProvenBy(() -> failsOnlyOnCopy(states, depth)))
-            return checkWarm(states, depth);
-        if (!check.passed() || !library.coldStarts.repeatsPass()) return check;
+        if (!check.passed()) {
+            library.stampSample.noteFailure();
+            return host == checking ? check : repeatWithStamps(check, states, depth);
+        }
+        if (!library.coldStarts.repeatsPass()) return check;
         ImageCheck cold = checkIn(confirming, states, depth);
         if (!cold.passed()) library.coldStarts.require();
         return cold;
     }
 
-    /** Compares two fresh processes, of which one sees the recorded stamps. */
-    private boolean failsOnlyOnCopy(List<CrashState<Promises>> states, Depth depth) {
-        if (!checkIn(confirming, states, depth).passed()) return false;
-        checking.close();
-        return !checkIn(checking, states, depth).passed();
+    /** The copy is to blame for a failure only if that recurs there in a fresh process, and not with the stamps. */
+    private ImageCheck repeatWithStamps(ImageCheck failed, List<CrashState<Promises>> states, Depth depth) {
+        checkingCopies.close();
+        ImageCheck stamped = checkWarm(states, depth);
+        try (checkingCopies) {
+            return stamped.passed() && checkIn(checkingCopies, states, depth).passed() ? failed : stamped;
+        }
     }
 
     private ImageCheck checkIn(Host host, List<CrashState<Promises>> states, Depth depth) {
@@ -209,7 +213,8 @@ final class LibraryWorker implements Worker<Promises> {
     @Override
     public void close() {
         try (recorder;
-                recording) {
+                recording;
+                checkingCopies) {
             checking.close();
         }
     }

@@ -124,6 +124,7 @@ class StateHuntTest {
         "recovery-fails-assertion, crash-state kill, server.assertions-hold",
         "recovery-logs-panic, crash-state kill, server.reports-no-bug",
         "expects-its-boot, crash-state power-loss, recovery.opens",
+        "trusts-a-time, crash-state kill, recovery.opens",
         "recovers-read-only, crash-state kill, recovery.opens",
         "close-drops-buffer, write unsynced 3=1; crash-state kill, reopen.keeps-writes",
         "recovery-is-not-atomic, crash-state kill write: @4; round; crash-state kill, recovery.keeps-synced-writes"
@@ -157,6 +158,12 @@ class StateHuntTest {
     void aStoreThatIsTiedToItsPathOrFilesOrProcessPasses(String trait, String furtherKeys) throws IOException {
         writeDriver(trait, furtherKeys);
         replay(WRITES + "crash-state kill close: @7; round; write synced 3=1; crash-state power-loss", Verdict.PASS);
+    }
+
+    @Test
+    void aFailureThatOnlyACopyCausesIsNone() throws IOException {
+        writeDriver("knows-its-inode-and-stats-often", "");
+        replay(WRITES + "crash-state kill", Verdict.PASS);
     }
 
     @Test

@@ -29,8 +29,13 @@ class Engine:
             print(*sorted(os.environ.keys() - {"LSAN_OPTIONS"}), file=open(os.environ["VARIABLES"], "a"), flush=True)
         if self.trait == "expects-its-boot":
             self.require_same_boot()
-        if self.trait == "knows-its-inode":
+        if self.trait == "knows-its-inode-and-stats-often" and not OPENED:
+            for _ in range(20_000):
+                os.stat(self.folder)
+        if self.trait.startswith("knows-its-inode"):
             self.require_same_file()
+        if self.trait == "trusts-a-time" and os.path.exists(self.file) and os.stat(self.file).st_mtime == 0:
+            raise RuntimeError("the file is marked as obsolete")
         if self.crashed:
             self.recover()
         self.entries = self.load() if os.path.exists(self.file) else {}
@@ -105,6 +110,8 @@ class Engine:
             file.write(json.dumps([self.home(), self.entries]))
             file.flush()
             os.fsync(file)
+        if self.trait == "trusts-a-time" and os.path.exists(self.file):
+            os.utime(self.file, (0, 0))
         os.rename(self.file + ".new", self.file)
         if self.trait != "no-folder-sync":
             folder = os.open(self.folder, os.O_RDONLY)
