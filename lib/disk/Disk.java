@@ -111,7 +111,9 @@ public final class Disk {
     public List<Crash> lossesWithNewTimes() {
         var late = new Crash(CrashKind.METADATA, step(), List.of(), List.of());
         var early = new Crash(CrashKind.METADATA, earliestCommit(commitCount() - 1), List.of(), List.of());
-        return after(late).visible().hash() == after(early).visible().hash() ? List.of(late) : List.of();
+        boolean leavesSameBytes = new CrashImage(this, late).build().hash()
+                == new CrashImage(this, early).build().hash();
+        return leavesSameBytes ? List.of(late) : List.of();
     }
 
     /**

@@ -247,7 +247,8 @@ public final class Image {
         Image next = this;
         for (long number : numbers) {
             Optional<Inode.Stamp> stamp = has(number) ? stamps.apply(number) : Optional.empty();
-            if (stamp.isPresent()) next = next.with(number, inode(number).withStamp(stamp.get()));
+            if (stamp.isPresent() && !stamp.equals(stampOf(number)))
+                next = next.with(number, inode(number).withStamp(stamp.get()));
         }
         return next;
     }

@@ -119,9 +119,8 @@ final class Exploration<P> {
             var frontier = new Frontier<>(run, points, rarity, random);
             var listing = new StateListing<>(run, points, subject);
             listing.addPartialLosses(listingBudget(frontier.depth), rarity, random, isOver);
-            List<List<CrashState<P>>> images = listing.images();
-            images.forEach(frontier::addImage);
-            checker.tally().listed(images.size(), listing.extent());
+            listing.addTo(frontier);
+            checker.tally().listed(listing.size(), listing.extent());
             return frontier;
         }
 
@@ -163,8 +162,7 @@ final class Exploration<P> {
             boolean writes = random.nextInt(CHECKS_PER_WRITING_CHECK) == 0;
             if (!checker.passes(image.states(), writes ? Worker.Depth.WRITE : Worker.Depth.READ))
                 image.category().count(FAILURE_PENALTY);
-            else if (batches.get(frontier.depth).recoveries > 0)
-                frontier.addOrigin(image.states().getFirst());
+            else if (batches.get(frontier.depth).recoveries > 0) frontier.addOrigin(image.origin());
         }
 
         private Optional<Frontier.Candidate<P>> next(Frontier<P> frontier) {

@@ -4,6 +4,8 @@ import crash.cause.FilePattern;
 import crash.state.CrashState;
 import crash.state.Run;
 import disk.CrashKind;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -26,8 +28,8 @@ final class Frontier<P> {
     private final CrashPoints points;
     private final Rarity rarity;
 
-    /** The states of one image, the mildest first. */
-    record Candidate<P>(List<CrashState<P>> states, Rarity.Category category) {}
+    /** The states of one image, the mildest first, and the state whose recovery may be recorded if they pass. */
+    record Candidate<P>(List<CrashState<P>> states, CrashState<P> origin, Rarity.Category category) {}
 
     Frontier(Run<P> run, CrashPoints points, Rarity rarity, RandomGenerator random) {
         this.run = run;
@@ -38,18 +40,41 @@ final class Frontier<P> {
         origins = new RarestFirst<>(random.nextLong());
     }
 
+    /**
+     * Adds images that differ only in times and inode numbers. Few programs trust those, so the image under the latest
+     * promises stands for all of them, and the others share one class with those of all other states.
+     */
+    void addImages(List<List<CrashState<P>>> images, CrashState<P> mildest) {
+        List<CrashState<P>> latest = Collections.max(images, Comparator.comparingInt(this::lastEpoch));
+        Rarity.Category others = rarity.category("state with other stamps", "", 1);
+        for (List<CrashState<P>> states : images) {
+            // the latest image is checked soon, so it exchanges its origin with the image of the mildest state
+            CrashState<P> own = states.getFirst();
+            Candidate<P> candidate = own == latest.getFirst()
+                    ? new Candidate<>(states, mildest, categoryOf(mildest, lastPosition(latest)))
+                    : new Candidate<>(states, own == mildest ? latest.getFirst() : own, others);
+            unchecked.add(candidate.category, candidate);
+        }
+    }
+
+    private int lastEpoch(List<CrashState<P>> states) {
+        return points.epoch(lastPosition(states));
+    }
+
+    private int lastPosition(List<CrashState<P>> states) {
+        return states.stream().mapToInt(CrashState::position).max().orElseThrow();
+    }
+
     /** An image that is still possible after an acknowledgement is suspect, so it has a group of its own. */
-    void addImage(List<CrashState<P>> states) {
-        int first = states.getFirst().position();
-        int last = states.stream().mapToInt(CrashState::position).max().orElseThrow();
+    private Rarity.Category categoryOf(CrashState<P> mildest, int last) {
+        int first = mildest.position();
         int outlasted = Math.min(MAX_ACKNOWLEDGEMENTS, points.acknowledgements(last) - points.acknowledgements(first));
-        CrashKind kind = states.getFirst().crash().kind();
+        CrashKind kind = mildest.crash().kind();
         String history = run.origin().filter(Frontier::isKill).isPresent() ? " after a kill " : " ";
-        Rarity.Category category = rarity.category(
+        return rarity.category(
                 "state in " + points.activity(first) + " " + outlasted,
                 kind + history + points.surroundings(first),
                 StateListing.weight(kind));
-        unchecked.add(category, new Candidate<>(states, category));
     }
 
     /** The files that a kill leaves unsynced are part of its class, since a later power loss can still take them. */

@@ -77,7 +77,11 @@ final class RecipeSearch<P> {
                     Disk disk = state.disk();
                     Image left = disk.visible();
                     states.putIfAbsent(
-                            new Identity(left.hash(), left.stampsHash(), disk.durable().hash(), points.epoch(position)),
+                            new Identity(
+                                    left.hash(),
+                                    left.stampsHash(),
+                                    disk.durable().hash(),
+                                    points.epoch(position)),
                             state);
                 }
             }

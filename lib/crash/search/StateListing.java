@@ -60,7 +60,8 @@ final class StateListing<P> {
                         add(position, crash, disk.after(crash).visible());
                 if (!points.allows(kind, position)) continue;
                 if (kind == CrashKind.KILL) add(position, Crash.KILL, disk.visible());
-                else if (kind == CrashKind.POWER_LOSS) add(position, Crash.POWER_LOSS, disk.after(Crash.POWER_LOSS).visible());
+                else if (kind == CrashKind.POWER_LOSS)
+                    add(position, Crash.POWER_LOSS, disk.after(Crash.POWER_LOSS).visible());
                 else if (!points.precedesWrite(position)) sites.add(new Site(position, kind));
                 if (kind == CrashKind.METADATA)
                     for (Crash crash : disk.lossesWithNewTimes())
@@ -109,10 +110,19 @@ final class StateListing<P> {
         return extent;
     }
 
-    /** For each image, its mildest state under each set of promises. */
-    List<List<CrashState<P>>> images() {
-        return byImageAndEpoch.values().stream()
-                .map(states -> states.values().stream().sorted(mildestFirst).toList())
-                .toList();
+    int size() {
+        return byImageAndEpoch.size();
+    }
+
+    /** Each image has its mildest state under each set of promises. Those with equal bytes are added together. */
+    void addTo(Frontier<P> frontier) {
+        Map<Appearance, List<List<CrashState<P>>>> byBytes = new LinkedHashMap<>();
+        byImageAndEpoch.forEach(
+                (appearance, states) -> byBytes.computeIfAbsent(appearance.withoutStamps(), _ -> new ArrayList<>())
+                        .add(states.values().stream().sorted(mildestFirst).toList()));
+        for (List<List<CrashState<P>>> images : byBytes.values())
+            frontier.addImages(
+                    images,
+                    images.stream().map(List::getFirst).min(mildestFirst).orElseThrow());
     }
 }

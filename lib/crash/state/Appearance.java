@@ -12,9 +12,10 @@ import disk.Image;
 public record Appearance(long files, long stamps, int reboots) {
     /** The image is that of the state, which the caller often has already. */
     public static Appearance of(CrashState<?> state, Image image, Subject<?> subject) {
-        return new Appearance(
-                image.hash(),
-                image.stampsHash(),
-                subject.readsBootId() ? state.reboots() : 0);
+        return new Appearance(image.hash(), image.stampsHash(), subject.readsBootId() ? state.reboots() : 0);
+    }
+
+    public Appearance withoutStamps() {
+        return new Appearance(files, 0, reboots);
     }
 }

@@ -29,7 +29,7 @@ final class LibraryWorker implements Worker<Promises> {
     private final Recorder recorder = new Recorder();
     private final Host recording;
     private final Host checking;
-    /** It takes the checks outside the {@link StampSample}, and runs untraced. */
+    /** It takes the checks beyond the {@link StampBudget}, and runs untraced. */
     private final Host checkingCopies;
     /** It lives for one check, so that a confirmation does not cost the warm process. */
     private final Host confirming;
@@ -153,7 +153,7 @@ final class LibraryWorker implements Worker<Promises> {
     }
 
     private ImageCheck checkWarm(List<CrashState<Promises>> states, Depth depth) {
-        Host host = library.stampSample.includesCheck(checking.stampCalls()) ? checking : checkingCopies;
+        Host host = library.stampBudget.allows(checking.stampCalls()) ? checking : checkingCopies;
         ImageCheck check = checkIn(host, states, depth);
         Set<String> pidFiles = PidFiles.in(states.getFirst().image(), recording.pids());
         if (check.passed()) library.pidFiles.wereIgnored(pidFiles);
@@ -162,7 +162,7 @@ final class LibraryWorker implements Worker<Promises> {
             check = checkIn(host, states, depth);
         }
         if (!check.passed()) {
-            library.stampSample.noteFailure();
+            library.stampBudget.noteFailure();
             return host == checking ? check : repeatWithStamps(check, states, depth);
         }
         if (!library.coldStarts.repeatsPass()) return check;

@@ -30,7 +30,7 @@ class Engine:
         if self.trait == "expects-its-boot":
             self.require_same_boot()
         if self.trait == "knows-its-inode-and-stats-often" and not OPENED:
-            for _ in range(20_000):
+            for _ in range(30_000):
                 os.stat(self.folder)
         if self.trait.startswith("knows-its-inode"):
             self.require_same_file()
