@@ -199,4 +199,9 @@ public abstract class TestedSystem {
     public boolean fitsMemoryDisk() {
         return false;
     }
+
+    /** Whether its hunts spend most of their time on crash states, which Casebook itself computes. */
+    public boolean huntsCrashStates() {
+        return false;
+    }
 }

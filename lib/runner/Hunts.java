@@ -6,16 +6,20 @@ import java.util.List;
 import java.util.stream.Stream;
 import kit.HuntOptions;
 import kit.Options;
+import kit.TestedSystem;
 
 /** How the runner treats hunts: they are not divided among jobs and shards, but repeated with other seeds. */
 final class Hunts {
     private static final long SEEDS_PER_SHARD = 1_000_003;
 
     /** The shortest simulated hunt in which the optimizing compiler saves more time than it takes. */
-    private static final Duration LONG_SEARCH = Duration.ofMinutes(1);
+    private static final Duration LONG_SIMULATION = Duration.ofMinutes(1);
 
-    /** The simulator finds the processor's caches cold after each stop, so its code and data must be compact. */
-    private static final List<String> SIMULATOR_OPTIONS = List.of(
+    /** The same for a hunt of crash states. */
+    private static final Duration LONG_CRASH_SEARCH = Duration.ofSeconds(20);
+
+    /** A tracer finds the processor's caches cold after each stop, so its code and data must be compact. */
+    private static final List<String> COMPUTING_OPTIONS = List.of(
             "-XX:+IgnoreUnrecognizedVMOptions",
             "-XX:+UseTransparentHugePages",
             "-Xmn48m",
@@ -28,14 +32,17 @@ final class Hunts {
 
     private Hunts() {}
 
-    /** The JVM options that a long simulated hunt adds to its worker. Other cases have none. */
+    /** The JVM options that a long hunt adds to its worker, if that computes much. Other cases have none. */
     static List<String> workerOptions(CaseFile file, Options options) {
+        boolean isSimulated = options.simulation().isOn();
+        Duration least = isSimulated ? LONG_SIMULATION : LONG_CRASH_SEARCH;
         boolean isLongSearch = isHunt(file)
-                && options.simulation().isOn()
+                && (isSimulated
+                        || file.system().filter(TestedSystem::huntsCrashStates).isPresent())
                 && options.simulation().replayOf().isEmpty()
                 && options.log().schedule().isEmpty()
-                && options.log().searchTime().orElse(LONG_SEARCH).compareTo(LONG_SEARCH) >= 0;
-        return isLongSearch ? SIMULATOR_OPTIONS : List.of();
+                && options.log().searchTime().orElse(least).compareTo(least) >= 0;
+        return isLongSearch ? COMPUTING_OPTIONS : List.of();
     }
 
     static boolean isHunt(CaseFile file) {

@@ -17,9 +17,15 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class HuntsTest {
     @ParameterizedTest
-    @CsvSource({"--simulate,true", "--simulate --minutes 0.5,false", "--minutes 5,false"})
-    void onlyALongSimulatedHuntGetsTheOptimizingCompiler(String flags, boolean expected) {
-        Path file = Repository.find().root().resolve("cases/248_kv_hunt.java");
+    @CsvSource({
+        "248_kv_hunt, --simulate, true",
+        "248_kv_hunt, --simulate --minutes 0.5, false",
+        "248_kv_hunt, --minutes 5, false",
+        "802_engine_hunt, --minutes 0.5, true",
+        "802_engine_hunt, --minutes 0.1, false"
+    })
+    void onlyALongHuntThatComputesMuchGetsTheOptimizingCompiler(String name, String flags, boolean expected) {
+        Path file = Repository.find().root().resolve("cases/" + name + ".java");
         Header header = Header.of(file);
         var hunt = new CaseFile(file, Optional.of(header), Optional.empty());
         List<String> options = Hunts.workerOptions(hunt, Options.parse(header, flags.split(" ")));

@@ -26,6 +26,10 @@ record HostedEngine(OwnServer<EmbeddedServer> driver, Path temporaryFolder, Path
             "-XX:+UseSerialGC",
             "-XX:TieredStopAtLevel=1",
             "-XX:-UsePerfData",
+            // a small young generation in huge pages saves most page faults of a start
+            "-Xmn32m",
+            "-XX:+IgnoreUnrecognizedVMOptions",
+            "-XX:+UseTransparentHugePages",
             "--enable-native-access=ALL-UNNAMED",
             "--sun-misc-unsafe-memory-access=allow");
 

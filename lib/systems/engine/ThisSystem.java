@@ -38,6 +38,11 @@ public final class ThisSystem extends SystemWithDrivers<EmbeddedServer> {
         flags = HuntOptions.flagsAnd(Set.of("--time-scale"));
     }
 
+    @Override
+    public boolean huntsCrashStates() {
+        return true;
+    }
+
     static OwnServer<EmbeddedServer> load(Case c) {
         if (c.options().on().isPresent() || !c.options().at().isEmpty())
             throw new Skipped("a storage library runs in a local process, which the case starts");

@@ -10,8 +10,8 @@ final class StampBudget {
     /** So many stops cost about as much as the start of a second process, and suffice for a replay. */
     private static final long FIRST_CALLS = 20_000;
 
-    /** These take less than a tenth of a worker's time. */
-    private static final long CALLS_PER_SECOND = 1_500;
+    /** These take a few percent of a worker's time. */
+    private static final long CALLS_PER_SECOND = 500;
 
     private final Stopwatch age = Stopwatch.createStarted();
     private volatile boolean hasFailure;
