@@ -20,6 +20,7 @@ import links.Link;
 import links.Links;
 import links.Question;
 import links.wire.Wire;
+import probe.NodeProbe;
 import probe.Probes;
 import search.Choices;
 
@@ -126,9 +127,19 @@ public final class LocalSite implements Site {
         return variables;
     }
 
+    /** The setting is drawn only once a JVM is known to run, so that other servers do not list it. */
+    private static boolean choosesJavaSites(Choices choices, NodeProbe probe) {
+        String name = "simulated-java-sites";
+        List<String> values = List.of("off", "on");
+        return (probe.expectsJvm() ? choices.chooseFrom(name, values) : choices.fixedOrFirst(name, values))
+                .equals("on");
+    }
+
     private static void addProbe(Case c, Probes probes, Node node, Launch launch) {
         Path folder = c.workspace().freshDataFolder(node.id() + "-probe");
-        node.probeBy(probes.forNode(folder));
+        NodeProbe probe = probes.forNode(folder);
+        if (Simulator.isInside() && choosesJavaSites(Choices.of(c), probe)) probe.addJavaSites();
+        node.probeBy(probe);
         node.afterClose(() -> Leftovers.deleteTree(folder));
         if (launch.refusesRoot()) new UnprivilegedUser(folder).own(folder);
     }

@@ -56,13 +56,18 @@ final class Agents implements Backend {
         return c.workspace().file("instrumented-classes").toAbsolutePath();
     }
 
-    void addTo(ProcessBuilder builder) {
+    void addTo(ProcessBuilder builder, boolean withSites) {
         // a JVM with an agent rejects the kit's class cache, and would then do without the JDK's, too
         builder.command(builder.command().stream()
                 .filter(word -> !word.startsWith("-XX:SharedArchiveFile=" + cache))
                 .toList());
         String option = "\"-javaagent:" + folder.resolve("agent.jar") + "=" + folder + "\"";
         builder.environment().merge(OPTIONS, option, (given, agent) -> given + " " + agent);
+        if (withSites)
+            builder.environment()
+                    .put(
+                            Simulator.JAVA_AGENT_VARIABLE,
+                            folder.resolve("agent.jar").toString());
     }
 
     /** For a node whose JVMs have ended. */

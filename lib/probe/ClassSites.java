@@ -18,8 +18,8 @@ import org.objectweb.asm.Opcodes;
 public record ClassSites(byte[] classFile, List<Site> sites) {
     private static final Pattern SYNCHRONIZERS =
             Pattern.compile("java/(util/concurrent/.*|lang/(Thread|invoke/VarHandle))");
-    private static final Pattern VALUES =
-            Pattern.compile("java/lang/(String(Builder)?|Math|Boolean|Byte|Character|Short|Integer|Long|Float|Double)");
+    private static final Pattern WITHOUT_SHARED_STATE = Pattern.compile(
+            "probe/agent/Hook|java/lang/(String(Builder)?|Math|Boolean|Byte|Character|Short|Integer|Long|Float|Double)");
 
     public enum Kind {
         /** A monitor, or a call into the JDK's synchronizers. */
@@ -33,17 +33,23 @@ public record ClassSites(byte[] classFile, List<Site> sites) {
     /**
      * One instruction.
      *
-     * @param place its name, which holds for one build
+     * @param number counts the sites of its class
      * @param subject the field that it accesses, or else its method
      */
-    public record Site(String place, String subject, String line, Kind kind) {}
+    public record Site(String function, int number, String subject, String line, Kind kind) {
+        /** Its name, which holds for one build. */
+        public String place() {
+            return function + "+" + number;
+        }
+    }
 
-    /** The sites get consecutive ids. Empty for a tool's class, and one that ASM cannot read or that grows too large. */
-    public static Optional<ClassSites> of(byte[] original, int firstId) {
+    /** The sites get consecutive ids. Empty for a skipped class, and one that ASM cannot read or that grows too large. */
+    public static Optional<ClassSites> of(byte[] original, int firstId, boolean coversLibraries) {
         try {
             var reader = new ClassReader(original);
             String owner = reader.getClassName();
-            if (OwnCode.JVM_TOOLS.matcher(owner.replace('/', '.')).lookingAt()) return Optional.empty();
+            Pattern skipped = coversLibraries ? OwnCode.JVM_TOOLS : OwnCode.JVM_LIBRARIES;
+            if (skipped.matcher(owner.replace('/', '.')).lookingAt()) return Optional.empty();
             var writer = new ClassWriter(reader, 0);
             var members = new Members(writer, owner, firstId);
             reader.accept(members, 0);
@@ -144,7 +150,8 @@ public record ClassSites(byte[] classFile, List<Site> sites) {
             /** Any method may be synchronized, or use a collection that is not. */
             @Override
             public void visitMethodInsn(int opcode, String holder, String name, String type, boolean isInterface) {
-                if (!name.equals("<init>") && !VALUES.matcher(holder).matches())
+                if (!name.equals("<init>")
+                        && !WITHOUT_SHARED_STATE.matcher(holder).matches())
                     addSite(SYNCHRONIZERS.matcher(holder).matches() ? Kind.SYNCHRONIZATION : Kind.CALL, function);
                 super.visitMethodInsn(opcode, holder, name, type, isInterface);
             }
@@ -153,7 +160,7 @@ public record ClassSites(byte[] classFile, List<Site> sites) {
                 super.visitLdcInsn(firstId + sites.size());
                 String hook = kind == Kind.STORE ? "visitStore" : "visit";
                 super.visitMethodInsn(Opcodes.INVOKESTATIC, "probe/agent/SiteHook", hook, "(I)V", false);
-                sites.add(new Site(function + "+" + sites.size(), subject, line, kind));
+                sites.add(new Site(function, sites.size(), subject, line, kind));
             }
 
             @Override

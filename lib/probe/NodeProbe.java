@@ -33,6 +33,7 @@ public final class NodeProbe {
     private Optional<FunctionDraw> draw = Optional.empty();
     private boolean hasFunctions;
     private boolean usesAgent = true;
+    private boolean hasJavaSites;
 
     NodeProbe(Case c, Catalog catalog, FunctionStatistics statistics, ProbeFailures failures, Path folder)
             throws IOException {
@@ -53,13 +54,23 @@ public final class NodeProbe {
         usesAgent = wanted;
     }
 
+    /** Whether any node of the case has run a JVM of its own. */
+    public boolean expectsJvm() {
+        return catalog.tables.contains(catalog.classes);
+    }
+
+    /** Lets the simulator hold the JVMs of its further starts inside their methods. That slows them down. */
+    public synchronized void addJavaSites() {
+        hasJavaSites = true;
+    }
+
     /**
      * Starts the node's process, with further listeners on the same tracer. A breakpoint that is set holds from its
      * first instruction on.
      */
     public synchronized Process start(ProcessBuilder builder, List<TraceListener> others) throws IOException {
         agents.endSessions();
-        if (usesAgent) agents.addTo(builder);
+        if (usesAgent) agents.addTo(builder, hasJavaSites);
         NativeBackend backend = backendForStart();
         nativeProbe = Optional.of(backend);
         breakpoint.ifPresent(it -> it.functions.forEach(function -> backend.arm(it, function)));
@@ -125,7 +136,7 @@ public final class NodeProbe {
 
     /** The node's JVMs tell the simulator when they enter these functions, and no longer the earlier ones. */
     public synchronized void reportJvmEntries(List<String> functions) {
-        if (nativeProbe.isPresent() && catalog.tables.contains(catalog.classes)) agents.reportEntries(functions);
+        if (nativeProbe.isPresent() && expectsJvm()) agents.reportEntries(functions);
     }
 
     /** The number of its {@link HostedProbe}, for a simulated node that has started. */

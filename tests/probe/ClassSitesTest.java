@@ -36,7 +36,7 @@ class ClassSitesTest {
 
     @Test
     void finalFieldsAndTheHandlerOfAMonitorHaveNoSites() throws IOException {
-        List<Kind> kinds = ClassSites.of(bytesOf(Sample.class), 0).orElseThrow().sites().stream()
+        List<Kind> kinds = ClassSites.of(bytesOf(Sample.class), 0, true).orElseThrow().sites().stream()
                 .filter(site -> site.place().contains(".add+"))
                 .map(Site::kind)
                 .toList();
@@ -46,10 +46,10 @@ class ClassSitesTest {
 
     @Test
     void aTestFrameworkAndAFutureClassFileAreLeftAlone() throws IOException {
-        assertThat(ClassSites.of(bytesOf(Assertions.class), 0), is(Optional.empty()));
+        assertThat(ClassSites.of(bytesOf(Assertions.class), 0, true), is(Optional.empty()));
         byte[] future = ByteBuffer.wrap(bytesOf(Sample.class))
                 .putShort(MAJOR_VERSION, Short.MAX_VALUE)
                 .array();
-        assertThat(ClassSites.of(future, 0), is(Optional.empty()));
+        assertThat(ClassSites.of(future, 0, true), is(Optional.empty()));
     }
 }

@@ -22,13 +22,23 @@ class SimulatedFailpointTest {
     }
 
     @Test
+    void preemptionSplitsAnIncrementInAJvm() throws Exception {
+        Programs.assumeSupported();
+        assertPasses(BankScenario.class.getName() + ".runInsideMethods(c);", "simulated-java-sites=on");
+    }
+
+    @Test
     void aNativeServerLosesPowerAtAFailpoint() throws Exception {
         assertPasses(LedgerScenario.class.getName() + ".run(c, \"" + Programs.compile("ledger") + "\");");
     }
 
     private static void assertPasses(String body) throws Exception {
+        assertPasses(body, "simulated-cpus=2");
+    }
+
+    private static void assertPasses(String body, String setting) throws Exception {
         try (var repository = new SyntheticRepository().with(NAME, "", body)) {
-            var ended = repository.run("--simulate", "--seed", "7", "--choose", "simulated-cpus=2");
+            var ended = repository.run("--simulate", "--seed", "7", "--choose", setting);
             assertThat(ended.output(), ended.verdicts(), is(Map.of(NAME, "PASS")));
         }
     }

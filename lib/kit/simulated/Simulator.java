@@ -22,6 +22,9 @@ public final class Simulator {
     /** A program that starts with this variable gives its node so many CPUs. */
     public static final String CPUS_VARIABLE = "CASEBOOK_SIMULATED_CPUS";
 
+    /** A JVM that starts with this variable can be held inside its methods. The value is the path of the agent. */
+    public static final String JAVA_AGENT_VARIABLE = "CASEBOOK_SIMULATED_JAVA_AGENT";
+
     /** The virtual microseconds that each system call of a node takes. */
     public static final String CALL_MICROS_VARIABLE = "CASEBOOK_SIMULATED_CALL_US";
     /**

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.random.RandomGenerator;
 import kit.Unchecked;
 import kit.verdict.ClientLibrary;
+import probe.ClassSites;
 import probe.CodeSites.Site;
 import probe.EntryListener;
 import probe.HostedProbe;
@@ -20,8 +21,8 @@ import simulation.kernel.SimThread;
 import trace.Tracee;
 
 /**
- * Holds threads at the entries of some functions, or at drawn sites inside them. A function rests after each preemption, without a trap. So a rare
- * function is preempted as soon as it runs, and a frequent one costs little.
+ * Holds threads at the entries of some functions, or at drawn sites inside them. A function rests after each
+ * preemption, without a trap. So a rare function is preempted as soon as it runs, and a frequent one costs little.
  */
 final class EntryPreemptions implements Interference, EntryListener {
     /** A function's rest grows by this factor with each preemption, which bounds the cost of a long wait. */
@@ -112,7 +113,25 @@ final class EntryPreemptions implements Interference, EntryListener {
     /** The agent of a JVM has reported the entry by a system call. */
     void enteredInJvm(SimThread thread, String function) {
         if (!awaited.containsKey(function) || !isDue(function)) return;
-        var _ = hold(thread, function, drawAndRest(function));
+        long nanos = drawAndRest(function);
+        RandomGenerator random = randomOf(function);
+        Optional<JvmSites> jvm =
+                JvmTraps.sitesOf(thread).filter(it -> !it.idsIn(function).isEmpty() && random.nextBoolean());
+        if (jvm.isEmpty()) {
+            var _ = hold(thread, function, nanos);
+            return;
+        }
+        List<Integer> ids = jvm.get().idsIn(function);
+        random.ints(SITES_PER_CALL, 0, ids.size())
+                .map(ids::get)
+                .forEach(id -> jvm.get()
+                        .arm(id, (byte) 1, next -> holdAt(next, jvm.get().get(id), nanos)));
+    }
+
+    private boolean holdAt(SimThread thread, ClassSites.Site site, long nanos) {
+        Optional<Holds.Hold> hold = hasEnded ? Optional.empty() : hold(thread, site.function(), nanos);
+        hold.ifPresent(it -> it.locateBy(() -> Optional.of(site.line())));
+        return hold.isPresent();
     }
 
     private boolean isDue(String function) {

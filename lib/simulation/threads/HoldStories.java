@@ -43,9 +43,8 @@ public final class HoldStories {
     public HoldStories(Kernel kernel, SiteTraps traps) {
         traps.reportTo((_, site, code) -> reached(new Position(
                 site.place(), site.function(), () -> code.source().apply(site).orElse(site.function()))));
-        kernel.find(JvmTraps.class)
-                .ifPresent(
-                        jvms -> jvms.reportTo(site -> reached(new Position(site.place(), site.subject(), site::line))));
+        JvmTraps jvms = kernel.get(JvmTraps.class);
+        jvms.reportTo(site -> reached(new Position(site.place(), site.subject(), site::line)));
         kernel.get(Holds.class).onBegin((thread, hold) -> {
             if (stories.size() == MAX_HOLDS) return;
             Optional<Position> position =
@@ -53,7 +52,7 @@ public final class HoldStories {
             stories.add(new Story(hold, position, new NativeStacks().callers(thread.tracee(), 1), new ArrayList<>()));
             waiting.add(stories.getLast());
             traps.observeAllSites();
-            kernel.find(JvmTraps.class).ifPresent(JvmTraps::observeAllSites);
+            jvms.observeAllSites();
         });
         kernel.onSwitch(new SwitchListener() {
             @Override

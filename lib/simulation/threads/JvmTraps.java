@@ -7,49 +7,57 @@ import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import kit.simulated.Simulator;
 import probe.AgentJar;
 import probe.ClassSites.Site;
 import probe.agent.SiteMemory;
 import simulation.kernel.Kernel;
 import simulation.kernel.Key;
 import simulation.kernel.Lifecycle;
+import simulation.kernel.SimProcess;
 import simulation.kernel.SimThread;
 import simulation.kernel.SwitchListener;
 import simulation.machine.Sandbox;
 
-/** Gives each JVM the agent, and holds its threads at a drawn share of its sites, as {@link SiteTraps} does. */
+/**
+ * Gives JVMs the agent that stops threads inside methods, as {@link SiteTraps} does for native code. Under a plan, each
+ * JVM gets it, and is held at a drawn share of its sites. Otherwise a JVM asks for it by {@link
+ * Simulator#JAVA_AGENT_VARIABLE}, and its sites are armed on request.
+ */
 public final class JvmTraps implements Lifecycle, SwitchListener {
     private static final Key<JvmSites> JVM = new Key<>();
     private static final Path JAR = Path.of("/run/casebook-java/agent.jar");
 
     private final Kernel kernel;
-    private final SiteHolds holds;
-    private final AgentJar agent;
-    private final int sparseness;
-    private final Optional<Set<String>> places;
+    private final Set<JvmSites> open = new HashSet<>();
     private final Set<Site> observed = new HashSet<>();
 
+    private Optional<Draw> draw = Optional.empty();
     private Optional<Consumer<Site>> observer = Optional.empty();
-    private int jvmCount;
 
-    private JvmTraps(Kernel kernel, ThreadPlan plan, AgentJar agent) {
+    /** What a plan draws from. */
+    private record Draw(SiteHolds holds, AgentJar agent, int sparseness, Optional<Set<String>> places) {}
+
+    JvmTraps(Kernel kernel) {
         this.kernel = kernel;
-        holds = new SiteHolds(kernel, plan);
-        this.agent = agent;
-        sparseness = SiteHolds.drawSparseness(kernel.random("Java sites"));
-        places = Optional.ofNullable(plan.places()).map(Set::copyOf);
+        kernel.add(this);
+        kernel.onSwitch(this);
+        kernel.onClose(() -> open.forEach(JvmSites::close));
     }
 
     /** Busy threads yield under each policy, but only {@link ThreadPlan.Policy#SITES} holds any. */
-    public static void install(Kernel kernel, ThreadPlan plan, AgentJar agent) {
-        var traps = new JvmTraps(kernel, plan, agent);
-        kernel.add(traps);
-        kernel.onSwitch(traps);
-        kernel.provide(JvmTraps.class, traps);
+    public void follow(ThreadPlan plan, AgentJar agent) {
+        draw = Optional.of(new Draw(
+                new SiteHolds(kernel, plan),
+                agent,
+                SiteHolds.drawSparseness(kernel.random("Java sites")),
+                Optional.ofNullable(plan.places()).map(Set::copyOf)));
     }
 
-    static boolean covers(SimThread thread) {
-        return thread.process().get(JVM) != null;
+    /** Empty unless its process is a JVM with the agent. */
+    static Optional<JvmSites> sitesOf(SimThread thread) {
+        return Optional.ofNullable(thread.process().get(JVM));
     }
 
     void reportTo(Consumer<Site> given) {
@@ -63,23 +71,37 @@ public final class JvmTraps implements Lifecycle, SwitchListener {
 
     @Override
     public void programLoaded(SimThread thread) throws IOException {
-        thread.process().set(JVM, null);
+        release(thread.process());
+        Optional<Path> ofNode =
+                thread.process().variable(Simulator.JAVA_AGENT_VARIABLE).map(Path::of);
+        if (draw.isEmpty() && ofNode.isEmpty()) return;
         Sandbox sandbox = kernel.get(Sandbox.class);
         if (!JvmLaunch.takesAgent(thread, sandbox)) return;
-        if (jvmCount++ == 0) {
-            Files.createDirectory(sandbox.outerPath(JAR.getParent()));
-            Files.copy(Path.of(agent.prepare().getFirst()), sandbox.outerPath(JAR));
-        }
-        Path file = JAR.resolveSibling(jvmCount + SiteMemory.SUFFIX);
-        var jvm = new JvmSites(sandbox.outerPath(file));
-        kernel.onClose(jvm);
+        Files.createDirectories(sandbox.outerPath(JAR.getParent()));
+        if (draw.isPresent() && Files.notExists(sandbox.outerPath(JAR)))
+            Files.copy(Path.of(draw.get().agent.prepare().getFirst()), sandbox.outerPath(JAR));
+        Path file = JAR.resolveSibling(kernel.now() + SiteMemory.SUFFIX); // no two programs start at the same time
+        var jvm = new JvmSites(sandbox.outerPath(file), draw.isPresent());
+        open.add(jvm);
         thread.process().set(JVM, jvm);
-        JvmLaunch.addAgent(thread, JAR, file);
+        JvmLaunch.addAgent(thread, draw.isPresent() ? JAR : ofNode.get(), file);
+    }
+
+    @Override
+    public void processEnded(SimProcess process) {
+        release(process);
+    }
+
+    private void release(SimProcess process) {
+        if (!open.remove(process.get(JVM))) return;
+        process.get(JVM).close();
+        process.set(JVM, null);
     }
 
     @Override
     public void resuming(SimThread thread) {
-        if (covers(thread)) thread.process().get(JVM).beginTurn(BusyJavaThread.allowedVisits(thread));
+        JvmSites jvm = thread.process().get(JVM);
+        if (jvm != null) jvm.beginTurn(BusyJavaThread.allowedVisits(thread));
     }
 
     @Override
@@ -91,29 +113,34 @@ public final class JvmTraps implements Lifecycle, SwitchListener {
         switch (jvm.request()) {
             case SiteMemory.NO_REQUEST -> {}
             case SiteMemory.YIELD -> BusyJavaThread.suspend(thread, jvm, kernel.clock());
-            case SiteMemory.INSTRUMENT ->
-                jvm.instrumentClass().filter(id -> isDrawn(jvm, id)).forEach(id -> arm(jvm, id));
-            default -> preempt(thread, jvm, jvm.request());
+            case SiteMemory.INSTRUMENT -> {
+                IntStream added = jvm.instrumentClass();
+                draw.ifPresent(it -> added.filter(id -> isDrawn(it, jvm, id)).forEach(id -> arm(it.holds, jvm, id)));
+            }
+            default -> {
+                observer.ifPresent(it -> it.accept(jvm.get(jvm.request())));
+                // a dropped hold must not let another thread run
+                if (!jvm.takeAction(jvm.request()).test(thread)) kernel.runNext(thread);
+            }
         }
     }
 
     /** The size of the program is that of the classes that it has loaded so far. */
-    private boolean isDrawn(JvmSites jvm, int id) {
-        if (holds.plan.policy() != ThreadPlan.Policy.SITES) return false;
-        if (places.isPresent()) return places.get().contains(jvm.get(id).place());
-        return kernel.random("Java sites").nextInt(SiteHolds.sitesPerTrap(jvm.count(), sparseness)) == 0;
+    private boolean isDrawn(Draw from, JvmSites jvm, int id) {
+        if (from.holds.plan.policy() != ThreadPlan.Policy.SITES) return false;
+        if (from.places.isPresent())
+            return from.places.get().contains(jvm.get(id).place());
+        return kernel.random("Java sites").nextInt(SiteHolds.sitesPerTrap(jvm.count(), from.sparseness)) == 0;
     }
 
     /** Each pass is held with a chance of one half, since the first of a burst must not be the only one. */
-    private void arm(JvmSites jvm, int id) {
-        long coins = holds.gathers ? 1 : holds.randomOf(jvm.get(id).place()).nextLong();
-        jvm.arm(id, (byte) (1 + Long.numberOfTrailingZeros(coins)));
-    }
-
-    private void preempt(SimThread thread, JvmSites jvm, int id) {
-        Site site = jvm.get(id);
-        observer.ifPresent(it -> it.accept(site));
-        if (holds.reached(thread, site.place(), () -> arm(jvm, id)).isEmpty())
-            kernel.runNext(thread); // a dropped hold must not let another thread run
+    private static void arm(SiteHolds holds, JvmSites jvm, int id) {
+        String place = jvm.get(id).place();
+        long coins = holds.gathers ? 1 : holds.randomOf(place).nextLong();
+        jvm.arm(
+                id,
+                (byte) (1 + Long.numberOfTrailingZeros(coins)),
+                thread ->
+                        holds.reached(thread, place, () -> arm(holds, jvm, id)).isPresent());
     }
 }

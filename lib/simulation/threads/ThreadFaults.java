@@ -50,6 +50,7 @@ public final class ThreadFaults {
         kernel.listen(sweeper);
         kernel.provide(ThreadFaults.class, service);
         kernel.provide(Holds.class, new Holds(kernel));
+        kernel.provide(JvmTraps.class, new JvmTraps(kernel));
         kernel.provide(ThreadLog.class, log);
         kernel.onSwitch(log);
         CallCost.install(kernel);

@@ -111,7 +111,11 @@ public record ThreadPlan(
             case CALLS -> choices.add(new CallHolds(kernel, this, calls, _ -> true));
             case SITES ->
                 choices.add(new CallHolds(
-                        kernel, this, calls, thread -> !traps.hasSites(thread) && !JvmTraps.covers(thread)));
+                        kernel,
+                        this,
+                        calls,
+                        thread -> !traps.hasSites(thread)
+                                && JvmTraps.sitesOf(thread).isEmpty()));
         }
         return traps;
     }

@@ -3,6 +3,7 @@ package hunt.simulated.command;
 import hunt.simulated.site.SavedRun;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import simulation.Outcome;
 import simulation.kernel.Ending;
 import simulation.threads.Preemption;
@@ -11,7 +12,7 @@ import simulation.threads.ThreadPlan;
 /**
  * One simulated run of a program.
  *
- * @param outside the first thing beyond the sandbox that it tried to reach
+ * @param outsideCall the first address or daemon beyond the sandbox that it tried to reach
  * @param details present on request, since they are costly
  */
 record SeedRun(
@@ -20,20 +21,39 @@ record SeedRun(
         Outcome outcome,
         TestOutput output,
         List<Preemption> holds,
-        Optional<String> outside,
+        Optional<String> outsideCall,
         Optional<Details> details) {
     private static final int KILLED_BY_SIGNAL = 128;
 
     /** The stories have a line for each of the first holds. */
     record Details(SavedRun saved, List<String> stories) {}
 
-    /** The names of its failed tests, or else the way in which it failed. Empty if it passed or is undecided. */
+    /**
+     * The names of its failed tests, and the way in which it failed unless they explain that. Empty if it passed or is
+     * undecided.
+     */
     List<String> failures() {
-        return wayOfFailure()
-                .map(way -> Optional.of(output.failedTests())
-                        .filter(tests -> !tests.isEmpty() && outcome.ending() == Ending.EXITED)
-                        .orElse(List.of(way)))
-                .orElse(List.of());
+        Optional<String> way = wayOfFailure();
+        if (way.isEmpty()) return List.of();
+        List<String> tests = output.failedTests();
+        if (!tests.isEmpty() && outcome.ending() == Ending.EXITED) return tests;
+        return Stream.concat(tests.stream(), way.stream()).toList();
+    }
+
+    /** The first thing beyond the sandbox that it tried to reach or change. */
+    Optional<String> outside() {
+        return outsideCall.or(
+                () -> output.refusedWrite().map(line -> "write access outside the project (" + line + ")"));
+    }
+
+    /** A pass under the plan of a run that has failed is no evidence either way. */
+    SeedRun asRepetitionOf(SeedRun failed) {
+        if (!hasPassed()) return this;
+        String reason = "it failed with " + String.join(", ", failed.failures())
+                + " beside a busy thread, but passed when that run was repeated";
+        var undecided =
+                new Outcome(Ending.CANCELLED, -1, reason, outcome.hash(), outcome.virtualTime(), outcome.calls());
+        return new SeedRun(program, plan, undecided, output, holds, outsideCall, details);
     }
 
     private Optional<String> wayOfFailure() {

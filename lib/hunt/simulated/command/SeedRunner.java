@@ -97,14 +97,16 @@ final class SeedRunner implements AutoCloseable {
     }
 
     /**
-     * The pauses of a busy thread depend on real time, so a failure with new ones counts only as it is repeated with them.
-     * Throws a {@link CancellationException} after Ctrl-C.
+     * Real time decides where a busy thread is first paused. So a run that failed with new pauses is repeated with
+     * exactly those, and is undecided if it then passes. Throws a {@link CancellationException} after Ctrl-C.
      */
     SeedRun run(Job job, boolean withDetails) {
         SeedRun first = runOnce(job, withDetails);
         if (job.plan.pauses() != null || first.plan().pauses().isEmpty()) return first;
         busyPrograms.add(job.program);
-        return first.failures().isEmpty() ? first : runOnce(new Job(job.program, first.plan()), withDetails);
+        return first.failures().isEmpty()
+                ? first
+                : runOnce(new Job(job.program, first.plan()), withDetails).asRepetitionOf(first);
     }
 
     private SeedRun runOnce(Job job, boolean withDetails) {
@@ -131,7 +133,7 @@ final class SeedRunner implements AutoCloseable {
                         if (job.plan.pauses() == null)
                             it.get(BusyThreads.class)
                                     .pauseAfter(busyPrograms.contains(job.program) ? Duration.ZERO : PATIENCE);
-                        JvmTraps.install(it, job.plan, agent);
+                        it.get(JvmTraps.class).follow(job.plan, agent);
                         SiteTraps traps = job.plan.install(it);
                         if (withDetails) stories.set(new HoldStories(it, traps));
                     });
@@ -152,9 +154,7 @@ final class SeedRunner implements AutoCloseable {
                     outcome,
                     printed,
                     kernel.get().get(Holds.class).list(),
-                    outside.first()
-                            .or(() -> printed.refusedWrite()
-                                    .map(line -> "write access outside the project (" + line + ")")),
+                    outside.first(),
                     details);
         } catch (SandboxUnavailable e) {
             throw new SetupError("this machine cannot simulate: " + e.getMessage());
