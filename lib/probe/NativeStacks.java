@@ -1,6 +1,8 @@
 package probe;
 
+import java.io.File;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -8,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.WeakHashMap;
+import java.util.function.Supplier;
 import kit.Unchecked;
 import org.apache.commons.lang3.StringUtils;
 import trace.MemoryMapping;
@@ -29,7 +32,12 @@ public final class NativeStacks {
     private final Map<Program, List<MemoryMapping>> regions = new WeakHashMap<>();
     private final Map<Program, Map<Long, Optional<Caller>>> callersByAddress = new WeakHashMap<>();
 
-    private record Caller(Optional<ElfImage.Entry> entry, boolean isOwn, FrameRule rule) {}
+    private record Caller(
+            Optional<ElfImage.Entry> entry, boolean isOwn, FrameRule rule, Supplier<Optional<String>> sourceLine) {
+        String function() {
+            return entry.orElseThrow().function();
+        }
+    }
 
     public NativeStacks() {
         this(new Catalog());
@@ -46,33 +54,52 @@ public final class NativeStacks {
 
     /** The innermost first, without those of common libraries. None if no frame has a symbol. */
     public synchronized List<String> callers(Tracee thread, int limit) {
-        List<ElfImage.Entry> found = new ArrayList<>();
-        Unchecked.quietly(() -> unwind(thread, new HashMap<>(), found, limit, false));
-        return found.stream().anyMatch(ElfImage.Entry::hasSymbol)
-                ? found.stream().map(ElfImage.Entry::function).toList()
-                : List.of();
+        return ownCallers(thread, limit).stream().map(Caller::function).toList();
+    }
+
+    /** As {@link #callers}, each with its file and line where those are known. That may start a process for each. */
+    public synchronized List<String> withSourceLines(Tracee thread, int limit) {
+        return ownCallers(thread, limit).stream()
+                .map(it -> it.function()
+                        + it.sourceLine
+                                .get()
+                                .map(line -> " (" + new File(line).getName() + ")")
+                                .orElse(""))
+                .toList();
+    }
+
+    private List<Caller> ownCallers(Tracee thread, int limit) {
+        List<Caller> found = unwind(thread, new HashMap<>(), limit, false);
+        return found.stream().anyMatch(it -> it.entry.orElseThrow().hasSymbol()) ? found : List.of();
     }
 
     /** As {@link #callers}, but also the functions of linked-in libraries, and offsets for those without a symbol. */
     public synchronized List<String> allCallers(Tracee thread) {
-        List<ElfImage.Entry> found = new ArrayList<>();
-        Unchecked.quietly(() -> unwind(thread, new HashMap<>(), found, MAX_DEPTH, true));
-        return found.stream().map(ElfImage.Entry::function).toList();
+        return unwind(thread, new HashMap<>(), MAX_DEPTH, true).stream()
+                .map(Caller::function)
+                .toList();
     }
 
     /** As {@link #callers}, also without symbols. It is fast, but does not notice code that has been replaced. */
     public synchronized List<String> cachedCallers(Tracee thread) {
         Map<Long, Optional<Caller>> known = callersByAddress.computeIfAbsent(thread.program(), _ -> new HashMap<>());
-        List<ElfImage.Entry> found = new ArrayList<>();
-        Unchecked.quietly(() -> unwind(thread, known, found, MAX_DEPTH, false));
-        return found.stream().map(ElfImage.Entry::function).toList();
+        return unwind(thread, known, MAX_DEPTH, false).stream()
+                .map(Caller::function)
+                .toList();
     }
 
-    private void unwind(
-            Tracee thread, Map<Long, Optional<Caller>> known, List<ElfImage.Entry> found, int limit, boolean keepsAll)
+    private List<Caller> unwind(Tracee thread, Map<Long, Optional<Caller>> known, int limit, boolean keepsAll) {
+        List<Caller> found = new ArrayList<>();
+        Unchecked.quietly(() -> unwindInto(found, thread, known, limit, keepsAll));
+        return found;
+    }
+
+    private void unwindInto(
+            List<Caller> found, Tracee thread, Map<Long, Optional<Caller>> known, int limit, boolean keepsAll)
             throws IOException {
         var memory = new PageReader(thread.program().memory());
-        long next = thread.get(Register.RIP);
+        // outside a system call, the thread is at an instruction that it has yet to run, such as one that has faulted
+        long next = thread.get(Register.RIP) + (thread.get(Register.ORIG_RAX) < 0 ? 1 : 0);
         long stack = thread.get(Register.RSP);
         long base = thread.get(Register.RBP);
         for (int depth = 0; depth < MAX_DEPTH && found.size() < limit; depth++) {
@@ -80,7 +107,7 @@ public final class NativeStacks {
             if (!known.containsKey(address)) known.put(address, callerAt(thread, address));
             Optional<Caller> caller = known.get(address);
             if (caller.isEmpty()) return;
-            if (keepsAll || caller.get().isOwn()) caller.get().entry().ifPresent(found::add);
+            if (caller.get().entry().isPresent() && (keepsAll || caller.get().isOwn())) found.add(caller.get());
             FrameRule rule = caller.get().rule();
             stack = (rule.usesRbp() ? base : stack) + rule.offset();
             next = memory.readLong(stack - Long.BYTES);
@@ -103,7 +130,9 @@ public final class NativeStacks {
                 && !entry.get().matches(memory.readLong(bias + entry.get().offset()))) return Optional.empty();
         boolean isOwn = entry.isPresent()
                 && image.get().ownFunctions().containsKey(entry.get().function());
-        return Optional.of(new Caller(entry, isOwn, frame.get().rule()));
+        Supplier<Optional<String>> sourceLine =
+                () -> image.get().sourceAt((int) (address - bias), Path.of(fileOf(thread, region.get())));
+        return Optional.of(new Caller(entry, isOwn, frame.get().rule(), sourceLine));
     }
 
     /** The libraries of the JDK lead only to Java frames, which have no table. */
@@ -129,10 +158,12 @@ public final class NativeStacks {
     }
 
     private Optional<ElfImage> image(Tracee thread, MemoryMapping region) {
-        return images.computeIfAbsent(
-                region.fileKey() + region.name(),
-                _ -> catalog.image(thread.files()
-                        .locate(ThreadFiles.WORKING_DIRECTORY, region.name(), true)
-                        .path()));
+        return images.computeIfAbsent(region.fileKey() + region.name(), _ -> catalog.image(fileOf(thread, region)));
+    }
+
+    private static String fileOf(Tracee thread, MemoryMapping region) {
+        return thread.files()
+                .locate(ThreadFiles.WORKING_DIRECTORY, region.name(), true)
+                .path();
     }
 }

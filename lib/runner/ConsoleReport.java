@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -21,6 +22,7 @@ import kit.cli.CommandText;
 import kit.cli.FailureText;
 import kit.cli.Ink;
 import kit.cli.StatusLine;
+import runner.report.FirstScreen;
 
 /** The run as a person reads it: a line as a case begins and ends, a failure in full as soon as it is known, then what failures share, and the counts. */
 record ConsoleReport(PrintStream out, Ink ink, StatusLine status, Repository repository, Options options)
@@ -74,7 +76,7 @@ record ConsoleReport(PrintStream out, Ink ink, StatusLine status, Repository rep
         if (result.notRun().isEmpty() && result.count(Verdict.ERROR) == 0)
             options.unusedFlagsWarning(result.usedOptions()).map(ink::yellow).ifPresent(lines::add);
         for (CaseOutcome o : result.bad())
-            if (hasFinding(o)) lines.add(reportLabel(o) + CommandText.path(o.folder().resolve("finding.md")));
+            if (hasFinding(o)) lines.addAll(firstFinding(o));
         if (!result.bad().stream().allMatch(ConsoleReport::hasFinding)) lines.add("Clauses, logs, next steps: " + CommandText.command("why"));
         lines.add(counts(result));
         lines.addAll(closing(result));
@@ -89,10 +91,20 @@ record ConsoleReport(PrintStream out, Ink ink, StatusLine status, Repository rep
         return !o.good() && o.verdict() != Verdict.ERROR && Files.exists(SavedFinding.fileIn(o.folder(), 1));
     }
 
-    private static String reportLabel(CaseOutcome o) {
-        boolean unconfirmed = Unchecked.orElse(false,
-            () -> SavedFinding.read(SavedFinding.fileIn(o.folder(), 1)).sighting().withoutProbes().isUnconfirmed());
-        return unconfirmed ? "Unconfirmed finding, try --no-probes: " : "Bug report to paste: ";
+    /** The case has printed its steps, its cause and its command. Only the runner knows the contracts. */
+    private static List<String> firstFinding(CaseOutcome o) {
+        Optional<SavedFinding> finding =
+                Unchecked.orElse(Optional.empty(), () -> Optional.of(SavedFinding.read(SavedFinding.fileIn(o.folder(), 1))));
+        Path report = CommandText.path(o.folder().resolve("finding.md"));
+        if (finding.filter(it -> it.sighting().withoutProbes().isUnconfirmed()).isPresent())
+            return List.of("Unconfirmed finding, try --no-probes: " + report);
+        List<String> lines = new ArrayList<>();
+        finding.map(it -> new FirstScreen(o, it)).ifPresent(screen -> {
+            lines.add("Found: " + screen.title());
+            screen.guarantees().forEach(clause -> lines.add("    " + clause));
+        });
+        lines.add("Bug report to paste: " + report);
+        return lines;
     }
 
     private void print(Stream<String> lines) { status.above(() -> lines.forEach(out::println)); }

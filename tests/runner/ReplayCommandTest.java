@@ -34,7 +34,7 @@ class ReplayCommandTest {
                         "",
                         "",
                         new SavedFinding.Origin(hunt, "etcd", "", List.of(flags), "found_x.java"),
-                        new SavedFinding.Recipe(3, List.of(), List.of(), new Rate(8, 10), ""),
+                        new SavedFinding.Recipe(3, List.of(), List.of(), List.of(), new Rate(8, 10), ""),
                         new SavedFinding.Sighting(
                                 "c1",
                                 "",

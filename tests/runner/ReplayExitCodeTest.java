@@ -39,7 +39,7 @@ class ReplayExitCodeTest {
                             "",
                             "",
                             new SavedFinding.Origin("001", "reference", "", List.of(), foundCase),
-                            new SavedFinding.Recipe(1, List.of(), List.of(), Rate.UNKNOWN, ""),
+                            new SavedFinding.Recipe(1, List.of(), List.of(), List.of(), Rate.UNKNOWN, ""),
                             new SavedFinding.Sighting(
                                     "c1",
                                     "001/it.holds",

@@ -14,6 +14,7 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.regex.Pattern;
+import kit.ChildProcess;
 import kit.Repository;
 import kit.text.ResultFile;
 
@@ -102,6 +103,14 @@ public final class SyntheticRepository implements AutoCloseable {
         ProcessBuilder builder = jvm(options, main, arguments).redirectErrorStream(true).redirectOutput(root.resolve(RunAllAgain.OUTPUT).toFile());
         builder.environment().putAll(environment);
         return builder.start();
+    }
+
+    /** Runs a command of Casebook in a user's folder, with the real collection. */
+    public static ChildProcess.Said runIn(Path project, String... words) throws IOException {
+        var builder = new ProcessBuilder(line(List.of(), "runner.RunAllProcess", words));
+        builder.environment().put("CASEBOOK_HOME", Repository.find().root().toString());
+        builder.environment().put("CASEBOOK_FOLDER", project.toString());
+        return ChildProcess.run(builder.directory(project.toFile()));
     }
 
     /** A JVM that lives for seconds, with the class path of the tests. */

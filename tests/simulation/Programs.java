@@ -55,7 +55,7 @@ public final class Programs {
             assumeTrue(succeeds("gcc", "--version"), "needs gcc");
             Path source = Repository.find().root().resolve("tests/simulation/programs/" + name + ".c");
             Path program = Lifeline.get().newFolder("casebook-program-").resolve(name);
-            output(ChildProcess.of("gcc", "-pthread", "-o", program.toString(), source.toString()));
+            output(ChildProcess.of("gcc", "-g", "-pthread", "-o", program.toString(), source.toString()));
             return program;
         });
     }

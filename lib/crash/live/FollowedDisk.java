@@ -35,6 +35,7 @@ public final class FollowedDisk implements FolderModel {
     private final FolderMedium medium;
     private final UnnamedFiles unnamed;
     private final Consumer<String> log;
+    private DiskObserver observer = DiskObserver.NONE;
     private Optional<DiskCall> current = Optional.empty();
     /** Counts the changes that take pages from a file. */
     private long shrinks;
@@ -52,6 +53,20 @@ public final class FollowedDisk implements FolderModel {
         live.limitDirtyBytes(MAX_DIRTY_BYTES);
         unnamed = new UnnamedFiles(medium);
         medium.follow();
+    }
+
+    public void observeBy(DiskObserver given) {
+        observer = given;
+    }
+
+    /** After a cut at a crash point, it stays as it was then. */
+    public LiveDisk model() {
+        return medium.model();
+    }
+
+    /** Syncs a file or folder that still exists, as no program has asked. That is no crash point, and cannot fail. */
+    public void syncUnnoticed(long inode) throws IOException {
+        if (!live.faults().isDark() && visible().has(inode)) live.syncUnnoticed(inode);
     }
 
     public FollowedFolder followed() {
@@ -90,6 +105,7 @@ public final class FollowedDisk implements FolderModel {
     public String command(String verb, String argument) throws IOException {
         if (QUERIES.contains(verb)) return live.command(verb, 0);
         medium.followed().refresh();
+        if (verb.equals("lose")) observer.beforePowerLoss(this);
         String answer = "done";
         if (verb.equals("cut")) live.faults().moments().want(argument);
         else answer = live.command(verb, argument.isEmpty() ? 0 : Long.parseLong(argument));
@@ -122,6 +138,7 @@ public final class FollowedDisk implements FolderModel {
         boolean isLate = name.equals(Event.STORE) || op instanceof FileOp.Close;
         if (!isLate && current.isEmpty()) current = Optional.of(new DiskCall(this));
         if (!(op instanceof FileOp.Close)) live.runTimers();
+        if (!live.faults().isDark()) observer.beforeOperation(this, name, path, op);
         if (op instanceof FileOp.Sync || op instanceof FileOp.SyncAll) beginSync("/" + path, op);
         else if (live.faults().isDark()) medium.shown().apply(op);
         else changeUntilCut("/" + path, op);

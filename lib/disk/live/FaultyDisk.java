@@ -213,6 +213,12 @@ public final class FaultyDisk {
         faults.at("fsync", path, sync, () -> {});
     }
 
+    /** Syncs one inode without counting that, and without any fault. */
+    public void syncUnnoticed(long inode) throws IOException {
+        medium.apply(new FileOp.Sync(inode, false));
+        flusher.synced(inode);
+    }
+
     /** Completes a program's sync of the whole disk. */
     public void finishSyncOfAll() throws IOException {
         finishSync("/", contents::syncAll);

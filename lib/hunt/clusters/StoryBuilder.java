@@ -82,6 +82,7 @@ final class StoryBuilder {
         List<StoryEvent> all = new ArrayList<>(events.until(endMs));
         related.forEach(op -> all.add(event(op)));
         all.addAll(diskLosses());
+        if (finding.failure().kind() == FailureKind.LIVENESS) all.addAll(events.statusesAt(endMs));
         newLines.forEach(
                 line -> all.add(StoryEvent.at(line.atMs(), line.nodes(), StoryEvent.Kind.NEW_LOG, line.text())));
         all.add(StoryEvent.at(endMs, List.of(), StoryEvent.Kind.FINDING, "found: " + Signature.title(finding)));

@@ -105,6 +105,7 @@ final class Leadership implements AutoCloseable {
             long asked = System.nanoTime();
             Told told = target.status(id);
             update(id, told);
+            events.answered(id, told);
             answeredNanos.put(id, asked);
             if (onRequest) told.leader().stream().filter(named -> named != id).forEach(this::confirm);
         } catch (Exception e) {

@@ -1,5 +1,7 @@
 package hunt.finding;
 
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -10,22 +12,26 @@ import java.util.stream.Stream;
  * @param skippedSteps are counted from 0, through all rounds
  * @param stepLimit the number of the step from which all are skipped
  * @param recorded the periods whose messages and threads are recorded, which does not change the run
+ * @param addedSyncs the kinds of change that are synced, although the program does not do so. Older files
+ *     lack this field and the next
+ * @param observedUntilMs if not 0, the activities of the nodes are noted, and their threads at this time. That does
+ *     not change the run either
  */
 public record Edits(
         List<Branch> branches,
         List<Integer> skippedSteps,
         int stepLimit,
         List<String> droppedPreemptions,
-        List<Period> recorded) {
-    public static final Edits NONE = new Edits(List.of(), List.of(), Integer.MAX_VALUE, List.of(), List.of());
+        List<Period> recorded,
+        @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> addedSyncs,
+        long observedUntilMs) {
+    public static final Edits NONE =
+            new Edits(List.of(), List.of(), Integer.MAX_VALUE, List.of(), List.of(), List.of(), 0);
 
     /** The simulator draws from another seed after this time. */
     public record Branch(long atMs, long seed) {}
 
     public record Period(long fromMs, long toMs) {
-        /** Its messages and threads would be too many, so only the kinds of the nodes' activities are recorded. */
-        public static final Period WHOLE_RUN = new Period(0, Long.MAX_VALUE);
-
         public boolean overlaps(Period other) {
             return fromMs <= other.toMs && other.fromMs <= toMs;
         }
@@ -35,23 +41,59 @@ public record Edits(
     public Edits branching(long atMs, long seed) {
         List<Branch> earlier = branches.stream().filter(it -> it.atMs < atMs).toList();
         return new Edits(
-                both(earlier, List.of(new Branch(atMs, seed))), skippedSteps, stepLimit, droppedPreemptions, recorded);
+                both(earlier, List.of(new Branch(atMs, seed))),
+                skippedSteps,
+                stepLimit,
+                droppedPreemptions,
+                recorded,
+                addedSyncs,
+                observedUntilMs);
     }
 
     public Edits skipping(List<Integer> steps) {
-        return new Edits(branches, both(skippedSteps, steps), stepLimit, droppedPreemptions, recorded);
+        return new Edits(
+                branches,
+                both(skippedSteps, steps),
+                stepLimit,
+                droppedPreemptions,
+                recorded,
+                addedSyncs,
+                observedUntilMs);
     }
 
     public Edits skippingFrom(int step) {
-        return new Edits(branches, skippedSteps, Math.min(stepLimit, step), droppedPreemptions, recorded);
+        return new Edits(
+                branches,
+                skippedSteps,
+                Math.min(stepLimit, step),
+                droppedPreemptions,
+                recorded,
+                addedSyncs,
+                observedUntilMs);
     }
 
     public Edits dropping(List<String> preemptions) {
-        return new Edits(branches, skippedSteps, stepLimit, both(droppedPreemptions, preemptions), recorded);
+        return new Edits(
+                branches,
+                skippedSteps,
+                stepLimit,
+                both(droppedPreemptions, preemptions),
+                recorded,
+                addedSyncs,
+                observedUntilMs);
     }
 
     public Edits recording(Period period) {
-        return new Edits(branches, skippedSteps, stepLimit, droppedPreemptions, List.of(period));
+        return new Edits(
+                branches, skippedSteps, stepLimit, droppedPreemptions, List.of(period), addedSyncs, observedUntilMs);
+    }
+
+    public Edits syncing(List<String> kinds) {
+        return new Edits(branches, skippedSteps, stepLimit, droppedPreemptions, recorded, kinds, observedUntilMs);
+    }
+
+    public Edits observingUntil(long atMs) {
+        return new Edits(branches, skippedSteps, stepLimit, droppedPreemptions, recorded, addedSyncs, atMs);
     }
 
     public boolean skips(int step) {

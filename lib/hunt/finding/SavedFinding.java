@@ -1,5 +1,7 @@
 package hunt.finding;
 
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -59,8 +61,15 @@ public record SavedFinding(
      *
      * @param steps the whole schedule
      * @param summary the lines for a reader
+     * @param cause further lines, which older files lack
      */
-    public record Recipe(int nodes, List<String> steps, List<String> summary, Rate rate, String diskModel) {}
+    public record Recipe(
+            int nodes,
+            List<String> steps,
+            List<String> summary,
+            @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> cause,
+            Rate rate,
+            String diskModel) {}
 
     /**
      * One occurrence.

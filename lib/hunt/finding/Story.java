@@ -7,6 +7,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
@@ -24,7 +25,11 @@ public record Story(List<Integer> nodes, String zone, long roundMs, List<StoryEv
     private static final DateTimeFormatter CLOCK = DateTimeFormatter.ofPattern("HH:mm:ss.SSS");
     private static final int MAX_CONTEXT_LINES = 24;
     private static final Set<StoryEvent.Kind> ALWAYS_SHOWN = Set.of(
-            StoryEvent.Kind.OPERATION, StoryEvent.Kind.NEW_LOG, StoryEvent.Kind.FINDING, StoryEvent.Kind.DECISIVE);
+            StoryEvent.Kind.OPERATION,
+            StoryEvent.Kind.NEW_LOG,
+            StoryEvent.Kind.STATUS,
+            StoryEvent.Kind.FINDING,
+            StoryEvent.Kind.DECISIVE);
     private static final Set<StoryEvent.Kind> ONLY_IN_TIMELINE =
             Set.of(StoryEvent.Kind.LOG, StoryEvent.Kind.MESSAGE, StoryEvent.Kind.THREAD);
 
@@ -65,6 +70,20 @@ public record Story(List<Integer> nodes, String zone, long roundMs, List<StoryEv
                 .reduce(roundMs, Math::min);
     }
 
+    /** The decisive moment, or else the earlier of the first operation and the last power loss or other fault. */
+    public long focusMs() {
+        long startMs = startMs();
+        Optional<StoryEvent> lastFault = Stream.of(StoryEvent.Kind.DISK, StoryEvent.Kind.FAULT)
+                .flatMap(kind -> of(kind).reversed().stream())
+                .filter(event -> event.untilMs() >= startMs)
+                .findFirst();
+        List<StoryEvent> decisive = of(StoryEvent.Kind.DECISIVE);
+        Stream<StoryEvent> candidates = decisive.isEmpty()
+                ? Stream.concat(lastFault.stream(), of(StoryEvent.Kind.OPERATION).stream())
+                : decisive.stream();
+        return candidates.mapToLong(StoryEvent::atMs).min().orElse(startMs);
+    }
+
     /** The time between an event and the nearest operation, new log line or finding. */
     public ToLongFunction<StoryEvent> distance() {
         List<StoryEvent> anchors = events.stream()
@@ -92,6 +111,7 @@ public record Story(List<Integer> nodes, String zone, long roundMs, List<StoryEv
         List<StoryEvent> context = events.stream()
                 .filter(event -> !ONLY_IN_TIMELINE.contains(event.kind())
                         && !ALWAYS_SHOWN.contains(event.kind())
+                        && !event.kind().isOfPassingRun()
                         && event.untilMs() >= startMs)
                 .sorted(Comparator.comparing((StoryEvent event) -> event.kind() == StoryEvent.Kind.BACKGROUND_FAULT)
                         .thenComparingLong(distance()))

@@ -27,15 +27,25 @@ public record StoryEvent(long atMs, long untilMs, List<Integer> nodes, Kind kind
         /** A log line of a kind that healthy rounds did not have. */
         NEW_LOG,
         LOG,
+        /** What a node last said of its term and position, at a stall. */
+        STATUS,
         FINDING,
         /** The moment after which the branches of a simulated run fail. */
         DECISIVE,
-        /** A packet with data, as it arrives. */
+        /** A packet with data, as it arrives. Between two nodes, it has the sender and then the receiver. */
         MESSAGE,
         /** A period in which one thread ran. */
         THREAD,
         /** A period in which the scheduler kept a thread from running. */
-        HELD
+        HELD,
+        /** A message of the nearest passing run. */
+        PASSING_MESSAGE,
+        /** Any other event of that run. */
+        PASSING_NOTE;
+
+        public boolean isOfPassingRun() {
+            return this == PASSING_MESSAGE || this == PASSING_NOTE;
+        }
     }
 
     public static StoryEvent at(long atMs, List<Integer> nodes, Kind kind, String text) {
@@ -44,6 +54,10 @@ public record StoryEvent(long atMs, long untilMs, List<Integer> nodes, Kind kind
 
     public StoryEvent until(long endMs) {
         return new StoryEvent(atMs, endMs, nodes, kind, text);
+    }
+
+    public StoryEvent as(Kind other) {
+        return new StoryEvent(atMs, untilMs, nodes, other, text);
     }
 
     /** Its nodes for a reader, such as {@code n1,n3}. */

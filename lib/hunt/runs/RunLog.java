@@ -10,17 +10,42 @@ import org.apache.commons.lang3.StringUtils;
  *
  * @param steps those that were taken
  * @param details the messages and threads of {@link Edits#recorded}
- * @param activities those of a run that is recorded as a {@linkplain Edits.Period#WHOLE_RUN whole}
+ * @param observed empty without {@link Edits#observedUntilMs}
  * @param endedWithSlowedLink whether a link was slowed for its many round trips since the last step or heal began
  */
 public record RunLog(
         List<Step> steps,
         List<Hold> holds,
         List<StoryEvent> details,
-        List<Activity> activities,
+        Observations observed,
         boolean endedWithSlowedLink) {
     /** A step by its number in {@link Edits}. */
     public record Step(int number, long atMs, String text) {}
+
+    /**
+     * What the nodes did.
+     *
+     * @param crash the lines about the last process that a signal of its own has ended
+     * @param waits the lines about what the threads waited for at the end
+     */
+    public record Observations(
+            List<Activity> activities, List<LostChange> lostChanges, List<String> crash, List<String> waits) {}
+
+    /**
+     * The last change of a file's data, or of a name, that a power loss has undone.
+     *
+     * @param kind such as "data of wal-#", which is the same in each run
+     * @param callers the innermost first
+     */
+    public record LostChange(
+            long atMs,
+            long lostMs,
+            String node,
+            String kind,
+            String call,
+            String path,
+            boolean isData,
+            List<String> callers) {}
 
     /** The first log line or file operation of its kind. The kind is a text without its numbers. */
     public record Activity(long atMs, String node, String kind, String text) {}

@@ -3,7 +3,7 @@ package hunt.shrinking;
 import hunt.clusters.LogLevels;
 import hunt.finding.Edits;
 import hunt.finding.Story;
-import hunt.runs.Order;
+import hunt.finding.StoryEvent;
 import hunt.runs.Run;
 import hunt.runs.RunLog;
 import hunt.steps.StepSyntax;
@@ -16,39 +16,53 @@ import java.util.stream.Stream;
 import search.ScheduleStep;
 
 /** Finds the nearest passing run, which lacks one fault or preemption, and says what only the failing run has. */
-record Contrast(FailedRun failed, SeededTrials trials) {
+record Contrast(FailedRun failed, SeededTrials trials, RunLog.Observations ofFailure) {
     private static final int MAX_OMISSIONS = 4;
     private static final int MAX_DIFFERENCES = 5;
 
     /** The run is unchanged until this time. */
     private record Omission(String what, long atMs, Edits edits) {}
 
-    /** The lines for a reader. There are none if each omission up to the decisive moment still fails. */
-    List<String> cause(long decisiveMs) {
-        if (!failed.isEditable()) return List.of();
+    /** The lines for a reader, and the events of the passing run around the story's focus. */
+    record Result(List<String> cause, List<StoryEvent> ofPassingRun) {
+        static final Result NONE = new Result(List.of(), List.of());
+    }
+
+    /** There is none if each omission up to the decisive moment still fails. */
+    Result find(long decisiveMs, long focusMs) {
+        if (!failed.isEditable()) return Result.NONE;
         List<Omission> omissions = Stream.concat(ofFaults(), ofHolds(decisiveMs))
                 .filter(omission -> omission.atMs <= decisiveMs)
                 .sorted(Comparator.comparingLong(Omission::atMs).reversed())
                 .limit(MAX_OMISSIONS)
                 .toList();
-        List<Run> ended = trials.untilPass(
-                omissions.stream().map(it -> observed(it.edits)).toList());
-        if (ended.isEmpty() || !ended.getLast().hasPassed()) return List.of();
+        List<Run> ended = trials.untilPass(omissions.stream()
+                .map(it -> failed.observed(SeededTrials.recordingAround(it.edits, focusMs)))
+                .toList());
+        if (ended.isEmpty() || !ended.getLast().hasPassed()) return Result.NONE;
         Omission decisive = omissions.get(ended.size() - 1);
         List<String> lines = new ArrayList<>();
         lines.add("cause: without %s at %s, the run passes; the two runs are identical until then"
                 .formatted(decisive.what, story().clock(decisive.atMs)));
-        trials.repeat(failed, observed(failed.edits()))
-                .ifPresent(again -> lines.addAll(differences(again, ended.getLast(), decisive.atMs)));
-        return lines;
+        lines.addAll(differences(ended.getLast(), decisive.atMs));
+        return new Result(lines, eventsOf(ended.getLast(), focusMs));
+    }
+
+    private static List<StoryEvent> eventsOf(Run passing, long focusMs) {
+        Stream<StoryEvent> steps = passing.log().steps().stream()
+                .filter(step -> isFault(ScheduleStep.parse(step.text())))
+                .map(step -> StoryEvent.at(step.atMs(), List.of(), StoryEvent.Kind.PASSING_NOTE, step.text()));
+        Stream<StoryEvent> details = SeededTrials.detailsOf(passing, focusMs).stream()
+                .filter(event -> event.kind() != StoryEvent.Kind.THREAD)
+                .map(event -> event.as(
+                        event.kind() == StoryEvent.Kind.MESSAGE
+                                ? StoryEvent.Kind.PASSING_MESSAGE
+                                : StoryEvent.Kind.PASSING_NOTE));
+        return Stream.concat(steps, details).toList();
     }
 
     private Story story() {
         return failed.occurrence().story();
-    }
-
-    private Order observed(Edits edits) {
-        return failed.edited(edits.recording(Edits.Period.WHOLE_RUN));
     }
 
     private Stream<Omission> ofFaults() {
@@ -73,10 +87,11 @@ record Contrast(FailedRun failed, SeededTrials trials) {
     }
 
     /** Warnings go first, and then what comes soonest after the two runs part. */
-    private List<String> differences(Run failing, Run passing, long partedMs) {
-        Set<String> usual =
-                passing.log().activities().stream().map(RunLog.Activity::kind).collect(Collectors.toSet());
-        List<String> lines = failing.log().activities().stream()
+    private List<String> differences(Run passing, long partedMs) {
+        Set<String> usual = passing.log().observed().activities().stream()
+                .map(RunLog.Activity::kind)
+                .collect(Collectors.toSet());
+        List<String> lines = ofFailure.activities().stream()
                 .filter(it -> it.atMs() >= partedMs && it.atMs() <= story().endMs() && !usual.contains(it.kind()))
                 .sorted(Comparator.comparing(it -> !LogLevels.isWarning(it.text())))
                 .limit(MAX_DIFFERENCES)

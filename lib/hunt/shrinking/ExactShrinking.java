@@ -168,20 +168,23 @@ final class ExactShrinking implements Shrinker.Subject {
                 + result.run().log().holds().size());
         if (ranOutOfTime) remarks.add("it may shrink further; --shrink-minutes gives more time");
         Occurrence occurrence = result.occurrence();
+        List<String> cause = List.of();
         if (result.run().order().kind() != Order.Kind.WARM_UP) {
             enter(Phase.BRANCHING);
             Explanation explanation = Explanation.of(result, trials, () -> enter(Phase.RECORDING));
-            remarks.addAll(0, explanation.cause());
+            cause = explanation.cause();
             remarks.addAll(explanation.remarks());
             occurrence = occurrence.with(explanation.story());
         }
         trials.host()
-                .save(result.run(), new Reproduction(occurrence, result.script(), Rate.UNKNOWN, List.copyOf(remarks)));
+                .save(
+                        result.run(),
+                        new Reproduction(occurrence, result.script(), Rate.UNKNOWN, List.copyOf(remarks), cause));
         enter(Phase.MEASURING);
         Rate rate = trials.measure(result.script(), FAILURES_TO_MEASURE);
         if (rate.failures() < rate.attempts())
             remarks.add("the rate is that of the steps under other seeds; a replay of the saved run needs no luck");
-        return new Reproduction(occurrence, result.script(), rate, remarks);
+        return new Reproduction(occurrence, result.script(), rate, remarks, cause);
     }
 
     private List<Script> suspects() {

@@ -3,11 +3,16 @@ package hunt.shrinking;
 import hunt.finding.Rate;
 import hunt.finding.Story;
 import hunt.finding.StoryEvent;
+import hunt.runs.RunLog;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import kit.FailureKind;
+import kit.Finding;
+import kit.text.Secrets;
+import kit.verdict.Blame;
 
 /** Says when and by what a simulated failure was decided, and adds the messages and threads of that moment to its story. */
 record Explanation(Story story, List<String> cause, List<String> remarks) {
@@ -30,16 +35,32 @@ record Explanation(Story story, List<String> cause, List<String> remarks) {
                 Stream.concat(likely.stream(), inevitable.stream()).distinct().toList();
         Optional<Branches.Moment> decisive = moments.stream().max(Comparator.comparingDouble(Branches.Moment::rise));
         beforeRecording.run();
-        Story detailed =
-                story.with(decisive.map(it -> eventsAt(it, failed, trials)).orElse(List.of()));
-        List<String> cause = new Contrast(failed, trials)
-                .cause(decisive.filter(it -> !it.isAtStart())
-                        .map(it -> it.period().toMs())
-                        .orElse(story.endMs()));
+        Optional<Branches.Moment> sudden = decisive.filter(it -> !it.isAtStart());
+        Story marked = story.with(sudden.stream().map(it -> markOf(it, story)).toList());
+        long decisiveMs = sudden.map(it -> it.period().toMs()).orElse(story.endMs());
+        long focusMs = marked.focusMs();
+        Contrast.Result contrast = trials.repeat(failed, failed.observed(failed.edits()))
+                .map(again -> causeOf(failed, trials, again.log().observed(), decisiveMs, focusMs))
+                .orElse(Contrast.Result.NONE);
+        Story detailed = marked.with(trials.detailsAround(failed, focusMs)).with(contrast.ofPassingRun());
         List<String> remarks = new ArrayList<>();
         moments.forEach(moment -> remarks.add(describe(moment, story)));
         remarks.add(moments.isEmpty() ? "no decisive moment was found; --shrink-minutes gives more time" : DEFINITION);
-        return new Explanation(detailed, cause, remarks);
+        return new Explanation(detailed, contrast.cause(), remarks);
+    }
+
+    /** A missing sync says more than the fault that has exposed it. */
+    private static Contrast.Result causeOf(
+            FailedRun failed, SeededTrials trials, RunLog.Observations observed, long decisiveMs, long focusMs) {
+        List<String> lines = new ArrayList<>(new MissingSyncs(failed, trials, observed.lostChanges()).causeAndFix());
+        Contrast.Result contrast = lines.isEmpty()
+                ? new Contrast(failed, trials, observed).find(decisiveMs, focusMs)
+                : Contrast.Result.NONE;
+        lines.addAll(contrast.cause());
+        Finding finding = failed.occurrence().finding();
+        if (finding.check().endsWith("/" + Blame.CRASHED)) lines.addAll(observed.crash());
+        else if (finding.failure().kind() == FailureKind.LIVENESS) lines.addAll(observed.waits());
+        return new Contrast.Result(lines.stream().map(Secrets::mask).toList(), contrast.ofPassingRun());
     }
 
     private static boolean isClear(Branches.Moment moment) {
@@ -47,21 +68,8 @@ record Explanation(Story story, List<String> cause, List<String> remarks) {
                 && Math.min(moment.before().attempts(), moment.after().attempts()) >= LEAST_BRANCHES;
     }
 
-    /** If timing does not matter, the last fault is the best place to look. */
-    private static List<StoryEvent> eventsAt(Branches.Moment moment, FailedRun failed, SeededTrials trials) {
-        Story story = failed.occurrence().story();
-        if (moment.isAtStart()) {
-            long atMs = story.of(StoryEvent.Kind.FAULT).stream()
-                    .mapToLong(StoryEvent::atMs)
-                    .max()
-                    .orElse(story.endMs());
-            return trials.detailsAround(failed, atMs);
-        }
-        long atMs = moment.period().toMs();
-        List<StoryEvent> events = new ArrayList<>();
-        events.add(StoryEvent.at(atMs, List.of(), StoryEvent.Kind.DECISIVE, describe(moment, story)));
-        events.addAll(trials.detailsAround(failed, atMs));
-        return events;
+    private static StoryEvent markOf(Branches.Moment moment, Story story) {
+        return StoryEvent.at(moment.period().toMs(), List.of(), StoryEvent.Kind.DECISIVE, describe(moment, story));
     }
 
     private static String describe(Branches.Moment moment, Story story) {

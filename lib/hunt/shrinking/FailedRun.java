@@ -23,6 +23,11 @@ public record FailedRun(Run run, Occurrence occurrence) {
         return run.order().with(others);
     }
 
+    /** The threads are looked at just before the finding, since the hunt then makes the nodes print their stacks. */
+    Order observed(Edits others) {
+        return edited(others.observingUntil(occurrence.story().endMs() - 1));
+    }
+
     /** The warm-up comes before the checkpoint, and a script lists repeated steps only once. */
     boolean isEditable() {
         return run.order().kind() != Order.Kind.WARM_UP && script().repetition().rounds() == 1;

@@ -21,6 +21,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import kit.Case;
 import kit.DriverFiles;
 import kit.Header;
@@ -78,6 +79,7 @@ record FoundCase(
                 nodes,
                 script.steps().stream().map(ScheduleStep::toString).toList(),
                 reproduction.summary(stepsAtFirst()),
+                reproduction.diagnosis(),
                 reproduction.rate(),
                 DiskSetting.model(script));
         new SavedFinding(
@@ -190,9 +192,11 @@ record FoundCase(
                 CommandText.script("run_all.java") + " " + CommandText.quoted(file.toString()), 0, flags());
     }
 
-    /** The steps, and the command that replays them. */
+    /** The steps, the cause, and the command that replays them. */
     String announcement(Reproduction reproduction) {
-        return String.join("\n    ", reproduction.shortSummary(stepsAtFirst())) + "\n    " + instructions();
+        return Stream.of(reproduction.shortSummary(stepsAtFirst()), reproduction.diagnosis(), List.of(instructions()))
+                .flatMap(List::stream)
+                .collect(Collectors.joining("\n    "));
     }
 
     /** A user's case may name files beside itself, so its copy has to go there. */

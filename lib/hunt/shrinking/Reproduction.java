@@ -14,15 +14,21 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import search.ScheduleStep;
 
 /**
  * The best known way to a finding.
  *
  * @param remarks the ingredients that were needed, and the like
+ * @param cause the lines that experiments on an exact run have given
  */
-public record Reproduction(Occurrence occurrence, Script script, Rate rate, List<String> remarks) {
+public record Reproduction(Occurrence occurrence, Script script, Rate rate, List<String> remarks, List<String> cause) {
     private static final int MAX_STEPS_SHOWN = 12;
+
+    public Reproduction(Occurrence occurrence, Script script, Rate rate, List<String> remarks) {
+        this(occurrence, script, rate, remarks, List.of());
+    }
 
     public static Reproduction of(Occurrence occurrence) {
         return new Reproduction(occurrence, occurrence.script(), Rate.UNKNOWN, List.of());
@@ -63,6 +69,13 @@ public record Reproduction(Occurrence occurrence, Script script, Rate rate, List
                 .forEach(lines::add);
         lines.addAll(remarks);
         return lines;
+    }
+
+    /** The cause, and at a stall the last status of each node. */
+    List<String> diagnosis() {
+        Stream<String> statuses = occurrence.story().of(StoryEvent.Kind.STATUS).stream()
+                .map(status -> status.source() + ": " + status.text());
+        return Stream.concat(cause.stream(), statuses).toList();
     }
 
     /** The summary with only the last steps, for the console. */

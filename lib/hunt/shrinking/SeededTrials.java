@@ -143,14 +143,16 @@ public final class SeededTrials implements Trials {
     }
 
     /** Every branch that ends counts, since any other end shows that this failure was avoidable. */
+    Rate branch(Order order, long atMs, int count) {
+        List<Run> ended = simulate(branched(order, atMs, count), _ -> false);
+        return new Rate((int) ended.stream().filter(this::shows).count(), ended.size());
+    }
+
     Branches branchesOf(FailedRun failed) {
         List<Long> stepTimesMs =
                 failed.run().log().steps().stream().map(RunLog.Step::atMs).toList();
         Story story = failed.occurrence().story();
-        Branches.Sampler sampler = (atMs, count) -> {
-            List<Run> ended = simulate(branched(failed.run().order(), atMs, count), _ -> false);
-            return new Rate((int) ended.stream().filter(this::shows).count(), ended.size());
-        };
+        Branches.Sampler sampler = (atMs, count) -> branch(failed.run().order(), atMs, count);
         long firstMs = stepTimesMs.stream().reduce(story.roundMs(), Math::min);
         return new Branches(sampler, new Edits.Period(firstMs, story.endMs()), stepTimesMs);
     }
@@ -168,10 +170,18 @@ public final class SeededTrials implements Trials {
     }
 
     List<StoryEvent> detailsAround(FailedRun failed, long atMs) {
-        var period = new Edits.Period(atMs - DETAILS_BEFORE_MS, atMs + DETAILS_AFTER_MS);
-        List<StoryEvent> all = repeat(failed, failed.edited(failed.edits().recording(period))).stream()
-                .flatMap(run -> run.log().details().stream())
-                .toList();
+        return repeat(failed, failed.edited(recordingAround(failed.edits(), atMs)))
+                .map(run -> detailsOf(run, atMs))
+                .orElse(List.of());
+    }
+
+    static Edits recordingAround(Edits edits, long atMs) {
+        return edits.recording(new Edits.Period(atMs - DETAILS_BEFORE_MS, atMs + DETAILS_AFTER_MS));
+    }
+
+    /** Those of each kind that are nearest to this time. */
+    static List<StoryEvent> detailsOf(Run run, long atMs) {
+        List<StoryEvent> all = run.log().details();
         Set<StoryEvent> nearest = new HashSet<>();
         for (StoryEvent.Kind kind : StoryEvent.Kind.values())
             all.stream()

@@ -11,19 +11,14 @@ import hunt.simulated.site.SavedRun;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import kit.Repository;
 import kit.cli.FailureText;
 import org.apache.commons.lang3.StringUtils;
 import runner.CaseOutcome;
-import runner.Contract;
 
 /** The Markdown of a finding, for the tracker of the server's maintainers. */
 record FindingReport(CaseOutcome outcome, SavedFinding finding, String buildVersion) {
     private static final int MAX_RELEASE_CHARS = 60;
-    private static final int MAX_TITLE_CHARS = 120;
-    private static final Pattern MASKS = Pattern.compile("#([^\\p{L}()]*#)*");
     private static final String LIVE_STEPS =
             "\nClients run during these steps. Each round ends by undoing its faults and checking the data. ";
     private static final String RECORDED_STEPS = "\nEach round opens the store, and one caller takes its steps. The"
@@ -33,16 +28,20 @@ record FindingReport(CaseOutcome outcome, SavedFinding finding, String buildVers
         SavedFinding.Sighting sighting = finding.sighting();
         String release = StringUtils.defaultIfEmpty(finding.origin().release(), "not known");
         boolean unconfirmed = sighting.withoutProbes().isUnconfirmed();
+        var screen = new FirstScreen(outcome, finding);
+        List<String> cause = finding.recipe().cause();
         return (unconfirmed ? "# Unconfirmed: " : "# ")
-                + inline(subject() + ": " + title())
+                + inline(subject() + ": " + screen.title())
                 + "\n\nRelease: " + inline(release) + ". Nodes: "
-                + finding.recipe().nodes() + ". Found by " + inline(SummaryMarkdown.platform(buildVersion)) + ".\n"
+                + finding.recipe().nodes() + ". Check: " + inline(screen.check()) + ". Found by "
+                + inline(SummaryMarkdown.platform(buildVersion)) + ".\n"
                 + paragraph(sighting.withoutProbes().explanation())
-                + (unconfirmed ? "\n## Observed under probes\n\n" : "\n## Broken guarantee\n\n") + guarantee()
+                + (unconfirmed ? "\n## Observed under probes\n\n" : "\n## Broken guarantee\n\n") + guarantee(screen)
                 + fenced(sighting.counterexample())
                 + "\n## To reproduce\n"
                 + fenced(String.join("\n", finding.recipe().summary()))
-                + "\nRun `casebook replay " + finding.name() + ".zip`.\n"
+                + "\nRun `" + screen.replayCommand() + "`.\n"
+                + (cause.isEmpty() ? "" : "\n## Cause\n" + fenced(String.join("\n", cause)))
                 + (isCrashState() ? "" : timeline())
                 + "\n## Details\n"
                 + (isCrashState() ? RECORDED_STEPS : LIVE_STEPS)
@@ -54,20 +53,13 @@ record FindingReport(CaseOutcome outcome, SavedFinding finding, String buildVers
                 + files();
     }
 
-    /** The stored title has masks in place of the numbers and paths that vary. */
-    private String title() {
-        String plain =
-                MASKS.matcher(StringUtils.substringAfter(finding.title(), "/")).replaceAll("…");
-        return StringUtils.abbreviate(plain, "…", MAX_TITLE_CHARS);
-    }
-
     private boolean isCrashState() {
         return finding.sighting().story().equals(Story.OF_CRASH_STATE);
     }
 
     private String timeline() {
         Story story = finding.sighting().story();
-        return "\n## What happened\n\nTimes are those of the logs ("
+        return "\n## What happened\n\n" + new SequenceDiagram(story).asMermaid() + "\nTimes are those of the logs ("
                 + inline(story.zone())
                 + "). Log lines are shown if healthy rounds lacked them, or if they tell of a snapshot.\n"
                 + fenced(String.join("\n", story.lines()));
@@ -109,15 +101,10 @@ record FindingReport(CaseOutcome outcome, SavedFinding finding, String buildVers
         return text.isEmpty() ? "" : "\n" + text + "\n";
     }
 
-    private String guarantee() {
-        return "Expected: " + inline(finding.sighting().expected()) + ".\n"
-                + Contract.clausesOf(
-                                Contract.all(Repository.find()),
-                                outcome.file(),
-                                finding.sighting().check())
-                        .stream()
-                        .map(clause -> "\n> " + clause.promise() + " (Clause " + clause.name()
-                                + " of Casebook's contract; source: " + clause.source() + ")\n")
+    private static String guarantee(FirstScreen screen) {
+        return inline(screen.expectation()) + "\n"
+                + screen.guarantees().stream()
+                        .map(clause -> "\n> " + clause + "\n")
                         .collect(Collectors.joining());
     }
 

@@ -9,7 +9,6 @@ import hunt.finding.Story;
 import hunt.finding.StoryEvent;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.commons.lang3.StringUtils;
@@ -38,17 +37,24 @@ final class FindingSection {
         lanes = new Lanes(startMs - midnightMs, story.endMs() - midnightMs);
     }
 
-    static String of(SavedFinding finding, String links) {
+    static String of(FirstScreen screen, String links) {
+        SavedFinding finding = screen.finding();
         Story story = finding.sighting().story();
-        return "<h3>%s<small>%s</small></h3><pre class=\"recipe\">%s</pre>%s<pre class=\"reason FAIL\">%s</pre>%s%s"
-                .formatted(
-                        html(finding.title()),
-                        links,
-                        html(String.join("\n", finding.recipe().summary())),
-                        forms(finding.recipe().summary()),
-                        html(finding.sighting().counterexample()),
-                        remarks(finding.sighting()),
-                        story.equals(Story.OF_CRASH_STATE) ? "" : new FindingSection(story).draw());
+        String guarantee = Stream.concat(Stream.of(screen.expectation()), screen.guarantees().stream())
+                .collect(Collectors.joining(" "));
+        List<String> cause = finding.recipe().cause();
+        return "<h3 class=\"finding\">%s<small>%s · %s</small></h3><p>%s</p>"
+                        .formatted(html(screen.title()), html(screen.check()), links, html(guarantee))
+                + "<pre class=\"recipe\">"
+                + html(String.join("\n", finding.recipe().summary())) + "</pre>"
+                + forms(finding.recipe().summary())
+                + (cause.isEmpty() ? "" : "<pre class=\"recipe cause\">" + html(String.join("\n", cause)) + "</pre>")
+                + "<pre class=\"reason FAIL\">" + html(finding.sighting().counterexample()) + "</pre>"
+                + "<p>To replay it from its archive: <code>" + html(screen.replayCommand()) + "</code></p>"
+                + remarks(finding.sighting())
+                + (story.equals(Story.OF_CRASH_STATE)
+                        ? ""
+                        : new SequenceDiagram(story).asHtml() + new FindingSection(story).draw());
     }
 
     /** Names the arguments of the faults among these steps, such as {@code latency NODE MS}. */
@@ -75,19 +81,6 @@ final class FindingSection {
                 .collect(Collectors.joining());
     }
 
-    /** The decisive moment, or else the earlier of the first operation and the last power loss or other fault. */
-    private long focusMs() {
-        Optional<StoryEvent> lastFault = Stream.of(StoryEvent.Kind.DISK, StoryEvent.Kind.FAULT)
-                .flatMap(kind -> story.of(kind).reversed().stream())
-                .filter(event -> event.untilMs() >= startMs)
-                .findFirst();
-        List<StoryEvent> decisive = story.of(StoryEvent.Kind.DECISIVE);
-        Stream<StoryEvent> candidates = decisive.isEmpty()
-                ? Stream.concat(lastFault.stream(), story.of(StoryEvent.Kind.OPERATION).stream())
-                : decisive.stream();
-        return candidates.mapToLong(StoryEvent::atMs).min().orElse(startMs);
-    }
-
     /** The span around a decisive moment. Without one, it lasts to the finding. */
     private Edits.Period opening(long focusMs) {
         boolean isDecisive = !story.of(StoryEvent.Kind.DECISIVE).isEmpty();
@@ -103,12 +96,13 @@ final class FindingSection {
                             .filter(event -> event.nodes().contains(node) || event.kind() == StoryEvent.Kind.DECISIVE)
                             .sorted(Comparator.comparing(StoryEvent::kind))
                             .forEach(this::draw));
-        long focusMs = focusMs();
+        long focusMs = story.focusMs();
         Edits.Period opening = opening(focusMs);
         String legend = story.of(StoryEvent.Kind.THREAD).isEmpty() ? LEGEND : LEGEND + LEGEND_OF_DETAILS;
         String timeline = lanes.html(ms -> story.clock(midnightMs + ms).replaceFirst("\\.?0{1,3}$", ""), legend);
         String log = story.events().stream()
                 .filter(event -> event.untilMs() >= startMs || event.kind() == StoryEvent.Kind.NEW_LOG)
+                .filter(event -> !event.kind().isOfPassingRun())
                 .map(this::line)
                 .collect(Collectors.joining());
         return """

@@ -105,6 +105,11 @@ public final class SimThread extends Attachments {
         control.setSignalMask(mask);
     }
 
+    /** The signal that it is about to take, or 0. */
+    public int dueSignal() {
+        return signal;
+    }
+
     /** The siginfo of the signal that it is about to take. */
     public byte[] signalInfo() {
         return control.signalInfo();

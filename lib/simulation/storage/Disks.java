@@ -3,6 +3,7 @@ package simulation.storage;
 import com.google.common.collect.HashMultimap;
 import com.google.common.collect.SetMultimap;
 import crash.live.DiskCall;
+import crash.live.DiskObserver;
 import crash.live.FollowedDisk;
 import crash.record.FollowedFolders;
 import java.io.IOException;
@@ -34,7 +35,7 @@ import trace.ThreadFiles;
  * The lossy disks of a simulation, and the control service {@code disk}. The request {@code mount FOLDER} returns a
  * number. That stands for the disk in {@code unmount NUMBER}, and in the commands of {@code cluster.LossyDisk}.
  */
-final class Disks implements ControlService {
+public final class Disks implements ControlService {
     private static final Duration STORE_SCAN_INTERVAL = Duration.ofSeconds(5);
 
     /** Is woken after each command. */
@@ -47,6 +48,8 @@ final class Disks implements ControlService {
     /** The nodes that have changed each disk, and whose {@code sync} therefore covers it. */
     private final SetMultimap<FollowedDisk, SimNode> users = HashMultimap.create();
 
+    private DiskObserver observer = DiskObserver.NONE;
+    private Optional<SimThread> caller = Optional.empty();
     private long mounts;
     private boolean isScanPlanned;
 
@@ -57,6 +60,16 @@ final class Disks implements ControlService {
         kernel.beforeCheckpoint(() -> {
             if (!mounted.isEmpty()) throw new NotRestorable("a lossy disk is mounted");
         });
+    }
+
+    /** The observer gets the disks that are mounted from now on. */
+    public void observeBy(DiskObserver given) {
+        observer = given;
+    }
+
+    /** The thread whose call is being passed to the disks just now. */
+    public Optional<SimThread> caller() {
+        return caller;
     }
 
     private Collection<ThreadFiles> filesOfProcesses() {
@@ -102,6 +115,7 @@ final class Disks implements ControlService {
                 throw new IllegalArgumentException(folder + " overlaps the disk " + other.folder);
         String number = String.valueOf(++mounts);
         mounted.put(number, new FollowedDisk(folder, sandbox.outerPath(folder), folders, kernel::now, log::note));
+        mounted.get(number).observeBy(observer);
         return number;
     }
 
@@ -115,7 +129,12 @@ final class Disks implements ControlService {
 
     /** Runs the call if it concerns a disk, and returns its parts. */
     List<DiskCall> follow(Call call) throws IOException {
-        if (!mounted.isEmpty()) folders.follow(call.syscall(), call.process()::borrow);
+        caller = Optional.of(call.thread());
+        try {
+            if (!mounted.isEmpty()) folders.follow(call.syscall(), call.process()::borrow);
+        } finally {
+            caller = Optional.empty();
+        }
         return takeParts(call);
     }
 

@@ -39,6 +39,7 @@ public final class StorageCalls {
         }
         kernel.handleFirst(Sys.STATFS, new FreeSpace(disks));
         kernel.handleFirst(Sys.FSTATFS, new FreeSpace(disks));
+        kernel.provide(Disks.class, disks);
         kernel.provide(FileLog.class, log);
         kernel.serve("disk", disks);
     }

@@ -73,7 +73,7 @@ class ExactShrinkingTest {
     void theCauseIsTheFaultWithoutWhichTheRunPassesAndWhatFollowsFromIt() {
         shrink(new RacyRuns(3), AMPLE_RUNS);
         assertThat(
-                result.remarks().subList(0, 3),
+                result.cause(),
                 contains(
                         startsWith("cause: without `pause 2` at 00:00:00.200, the run passes"),
                         is("only in the failing run:"),

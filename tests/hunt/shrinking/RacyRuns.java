@@ -1,5 +1,6 @@
 package hunt.shrinking;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import hunt.clusters.Occurrence;
 import hunt.finding.Edits;
 import hunt.finding.Story;
@@ -24,6 +25,7 @@ import kit.CaseTally;
 import kit.Finding;
 import kit.Result;
 import kit.Symptom;
+import kit.text.Json;
 import search.ScheduleStep;
 
 /** A model of simulated runs: a pause right after a cut loses data under some seeds. A run takes one millisecond. */
@@ -37,6 +39,7 @@ final class RacyRuns implements Runs, SeededTrials.Host {
 
     final Set<String> kept = new HashSet<>();
     int interruptedAt = Integer.MAX_VALUE;
+    Predicate<List<String>> syncsSuffice = _ -> false;
     Run saved;
 
     private final int seedsPerFailure;
@@ -60,6 +63,7 @@ final class RacyRuns implements Runs, SeededTrials.Host {
             List<ScheduleStep> latest = taken.subList(Math.max(0, taken.size() - RACE.size()), taken.size());
             hasLost |= latest.equals(RACE) && random.nextInt(seedsPerFailure) == 0;
         }
+        hasLost &= !syncsSuffice.test(order.edits().addedSyncs());
         List<Occurrence> found = hasLost ? List.of(occurrence(order.script().withOnly(taken))) : List.of();
         List<StoryEvent> details = order.edits().recorded().stream()
                 .map(period -> StoryEvent.at(period.fromMs(), List.of(1), StoryEvent.Kind.MESSAGE, "vote"))
@@ -74,7 +78,12 @@ final class RacyRuns implements Runs, SeededTrials.Host {
                 0,
                 0,
                 report(found),
-                new RunLog(log, List.of(), details, activities, false),
+                new RunLog(
+                        log,
+                        List.of(),
+                        details,
+                        new RunLog.Observations(activities, List.of(), List.of(), List.of()),
+                        false),
                 List.of());
     }
 
@@ -94,8 +103,11 @@ final class RacyRuns implements Runs, SeededTrials.Host {
 
     private static RunReport report(List<Occurrence> found) {
         RunReport empty = RunReport.of(CaseTally.EMPTY, Optional.empty());
+        ObjectNode tally = Json.MAPPER.valueToTree(empty.tally());
+        if (!found.isEmpty())
+            tally.withArray("failures").addObject().put("claim", "MUST").putPOJO("finding", LOSS);
         return new RunReport(
-                empty.tally(),
+                Json.MAPPER.convertValue(tally, CaseTally.class),
                 empty.coverage(),
                 empty.learnt(),
                 empty.functions(),

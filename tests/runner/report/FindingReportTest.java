@@ -6,8 +6,11 @@ import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.endsWith;
 import static org.hamcrest.Matchers.not;
 import static org.hamcrest.Matchers.startsWith;
+import static org.hamcrest.Matchers.stringContainsInOrder;
 
 import hunt.finding.SavedFinding;
+import hunt.finding.Story;
+import hunt.finding.StoryEvent;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -57,6 +60,28 @@ class FindingReportTest {
         Files.writeString(file, Files.readString(file).replaceFirst("001/it.runs", title));
         String first = markdown(SavedFinding.read(file)).lines().findFirst().orElseThrow();
         assertThat(first, allOf(containsString("panic: … index"), endsWith("…")));
+    }
+
+    @Test
+    void itsTitleSaysWhatHappenedAndItsCauseFollowsTheSteps() throws IOException {
+        save("");
+        Path file = folder.resolve("finding.json");
+        String withCause = "\"cause\": [\"fix: an fsync\"], \"summary\"";
+        Files.writeString(file, Files.readString(file).replace("\"summary\"", withCause));
+        assertThat(
+                markdown(SavedFinding.read(file)),
+                stringContainsInOrder(
+                        "# mine (v2): it exited\n", "To reproduce", "## Cause", "fix: an fsync", "mermaid"));
+        assertThat(HtmlReport.of(run), stringContainsInOrder(">it exited<", "Expected: it runs.", "fix: an fsync"));
+    }
+
+    @Test
+    void aServersTextStaysTextInTheDiagram() {
+        var event = StoryEvent.at(1, List.of(2, 1), StoryEvent.Kind.MESSAGE, "a;\n```<b>");
+        var end = StoryEvent.at(2, List.of(), StoryEvent.Kind.FINDING, "found");
+        String diagram =
+                new SequenceDiagram(new Story(List.of(1, 2), "UTC", 0, List.of(event, event, end))).asMermaid();
+        assertThat(diagram, containsString("n2->>n1: 00:00:00.001 first of 2#58; a#59;#10;#96;#96;#96;#60;b#62;\n"));
     }
 
     @Test

@@ -305,6 +305,26 @@ class ReportScriptTest {
         return run;
     }
 
+    @Test
+    void theSequenceDiagramHasArrowsBetweenItsNodesAndThePassingRunOnRequest() throws IOException {
+        var run = new SampleRun(temp).add("001_x", Verdict.FAIL, "x");
+        List<StoryEvent> events = new ArrayList<>(stall());
+        events.add(StoryEvent.at(HOUR_MS + 2001, List.of(3, 1), StoryEvent.Kind.MESSAGE, "<img> vote"));
+        events.add(StoryEvent.at(HOUR_MS + 2002, List.of(1), StoryEvent.Kind.MESSAGE, "a poll by Casebook"));
+        events.add(StoryEvent.at(HOUR_MS + 2003, List.of(1, 2), StoryEvent.Kind.PASSING_MESSAGE, "append"));
+        finding(events, List.of(), "", false).write(temp.resolve("001_x"));
+        String script = """
+            const middle = node => Math.round((b => b.left + b.right)(all('.sequence b')[node - 1].getBoundingClientRect()) / 2);
+            const arrows = () => visible('.sequence .arrow').map(arrow => arrow.textContent).join('|');
+            const before = arrows(), arrow = box('.leftward');
+            const onLines = Math.abs(arrow.left - middle(1)) < 2 && Math.abs(arrow.right - middle(3)) < 2;
+            one('.sequences summary').click();
+            const root = document.documentElement;
+            return `${onLines} ${before.length} ${visible('.arrow').length} ${all('img').length} ${root.scrollWidth - root.clientWidth}`;
+            """;
+        for (int width : List.of(1200, 400)) assertThat(evaluate(run, width, script), is("true 10 2 0 0"));
+    }
+
     /** A power loss damages a file of n2. Then n1 logs without pause, and the status of n2 is polled. */
     private static List<StoryEvent> stall() {
         List<StoryEvent> events = new ArrayList<>();
@@ -335,7 +355,7 @@ class ReportScriptTest {
                 "<img>",
                 "",
                 new SavedFinding.Origin("001", "", "3.5.2 <img>", List.of(), ""),
-                new SavedFinding.Recipe(3, List.of(), steps, Rate.UNKNOWN, ""),
+                new SavedFinding.Recipe(3, List.of(), steps, List.of(), Rate.UNKNOWN, ""),
                 new SavedFinding.Sighting(
                         "c1",
                         "",

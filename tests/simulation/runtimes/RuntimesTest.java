@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import kit.ChildProcess;
-import kit.Repository;
 import kit.text.Json;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -93,10 +92,6 @@ class RuntimesTest {
     }
 
     private ChildProcess.Said casebook(List<String> words) throws IOException {
-        var builder = new ProcessBuilder(
-                SyntheticRepository.line(List.of(), "runner.RunAllProcess", words.toArray(String[]::new)));
-        builder.environment().put("CASEBOOK_HOME", Repository.find().root().toString());
-        builder.environment().put("CASEBOOK_FOLDER", project.toString());
-        return ChildProcess.run(builder.directory(project.toFile()));
+        return SyntheticRepository.runIn(project, words.toArray(String[]::new));
     }
 }

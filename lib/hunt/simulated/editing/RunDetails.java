@@ -30,7 +30,7 @@ final class RunDetails {
 
     private record Arrival(long atNanos, Packet packet) {}
 
-    private record Detail(long atNanos, long untilNanos, String node, StoryEvent.Kind kind, String text) {}
+    private record Detail(long atNanos, long untilNanos, List<String> nodes, StoryEvent.Kind kind, String text) {}
 
     RunDetails(Kernel kernel) {
         this.kernel = kernel;
@@ -58,7 +58,8 @@ final class RunDetails {
         for (Preemption hold : kernel.get(Holds.class).list())
             if (StoryTime.periodOf(hold).overlaps(period)) all.add(hold(hold));
         return all.stream()
-                .filter(detail -> numbersOfNodes.containsKey(detail.node))
+                .filter(detail ->
+                        !detail.nodes.isEmpty() && numbersOfNodes.keySet().containsAll(detail.nodes))
                 .sorted(Comparator.comparingLong(Detail::atNanos))
                 .map(this::event);
     }
@@ -71,16 +72,19 @@ final class RunDetails {
                 .toList();
     }
 
-    /** It belongs to its receiver, if that is a node. The port of the side that opened it tells connections apart. */
+    /** It belongs to those of its ends that are nodes. The port of the side that opened it tells connections apart. */
     private Detail message(Arrival arrival, String preview) {
         Route route = arrival.packet.route();
         String from = route.sender().node();
         String to = route.receiver().node();
         int port = (route.isReply() ? route.flow().destination() : route.flow().source()).port();
-        String text = "%s → %s, connection %d, %d bytes: %s"
-                .formatted(name(from), name(to), port, arrival.packet.data().length, preview);
-        String node = numbersOfNodes.containsKey(to) ? to : from;
-        return new Detail(arrival.atNanos, arrival.atNanos, node, StoryEvent.Kind.MESSAGE, text);
+        String text = "%s → %s, %d bytes: %s (connection %d)"
+                .formatted(name(from), name(to), arrival.packet.data().length, preview, port);
+        List<String> nodes = Stream.of(from, to)
+                .filter(numbersOfNodes::containsKey)
+                .distinct()
+                .toList();
+        return new Detail(arrival.atNanos, arrival.atNanos, nodes, StoryEvent.Kind.MESSAGE, text);
     }
 
     /** Casebook has the clients and the proxies. */
@@ -93,7 +97,7 @@ final class RunDetails {
         String calls =
                 turn.calls() == 0 ? "" : ": " + Coverage.counted(turn.calls(), "call") + ", last " + turn.lastCall();
         String text = "thread " + turn.thread() + " (" + turn.threadName() + ") runs" + calls;
-        return new Detail(turn.fromNanos(), turn.toNanos(), turn.node(), StoryEvent.Kind.THREAD, text);
+        return new Detail(turn.fromNanos(), turn.toNanos(), List.of(turn.node()), StoryEvent.Kind.THREAD, text);
     }
 
     private Detail hold(Preemption hold) {
@@ -104,7 +108,7 @@ final class RunDetails {
         return new Detail(
                 hold.atNanos(),
                 hold.atNanos() + hold.nanos(),
-                hold.node(),
+                List.of(hold.node()),
                 StoryEvent.Kind.HELD,
                 hold + line + " is held");
     }
@@ -113,7 +117,7 @@ final class RunDetails {
         return new StoryEvent(
                 StoryTime.millis(detail.atNanos),
                 StoryTime.millis(detail.untilNanos),
-                List.of(numbersOfNodes.get(detail.node)),
+                detail.nodes.stream().map(numbersOfNodes::get).toList(),
                 detail.kind,
                 "+%03d µs %s".formatted(StoryTime.microsWithinMilli(detail.atNanos), Secrets.mask(detail.text)));
     }

@@ -8,7 +8,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
-import java.util.stream.Stream;
 import org.apache.commons.lang3.StringUtils;
 import simulation.kernel.Kernel;
 import simulation.kernel.SimThread;
@@ -24,6 +23,8 @@ public final class RunEditor {
     private final Kernel kernel;
     private final RunDetails details;
     private final NodeActivity activity;
+    private final UnsyncedChanges unsynced;
+    private final NodeStacks stacks;
     private final MessageLoops loops;
     private final List<RunLog.Step> steps = new ArrayList<>();
     private Edits edits = Edits.NONE;
@@ -36,6 +37,8 @@ public final class RunEditor {
         this.kernel = kernel;
         details = new RunDetails(kernel);
         activity = new NodeActivity(kernel, details::name);
+        unsynced = new UnsyncedChanges(kernel, details::name);
+        stacks = new NodeStacks(kernel, details::name);
         loops = new MessageLoops(kernel.get(Network.class), kernel.clock());
 
         kernel.serve(StepGate.SERVICE, (_, verb, arguments) -> answer(verb, arguments));
@@ -51,12 +54,12 @@ public final class RunEditor {
         for (Edits.Branch branch : edits.branches())
             kernel.clock().atInBackground(StoryTime.nanos(branch.atMs()), () -> kernel.reseed(branch.seed()));
         kernel.get(Holds.class).drop(Set.copyOf(edits.droppedPreemptions())::contains);
-        if (edits.recorded().contains(Edits.Period.WHOLE_RUN)) kernel.onSwitch(activity);
-        detailedPeriods().forEach(details::record);
-    }
-
-    private Stream<Edits.Period> detailedPeriods() {
-        return edits.recorded().stream().filter(period -> !period.equals(Edits.Period.WHOLE_RUN));
+        edits.recorded().forEach(details::record);
+        boolean observes = edits.observedUntilMs() != 0;
+        if (observes || !edits.addedSyncs().isEmpty()) unsynced.begin(edits.addedSyncs());
+        if (!observes) return;
+        kernel.onSwitch(activity);
+        stacks.begin(StoryTime.nanos(edits.observedUntilMs()));
     }
 
     /** A drawn run ends its steps soon after the condition holds. That becomes one of its {@link #edits}. */
@@ -142,7 +145,9 @@ public final class RunEditor {
                 .filter(it -> it.atNanos() >= beganNanos)
                 .map(it -> new RunLog.Hold(it.id(), StoryTime.periodOf(it), it.place()))
                 .toList();
-        List<StoryEvent> events = detailedPeriods().flatMap(details::events).toList();
-        return new RunLog(List.copyOf(steps), holds, events, activity.list(), loops.hasSlowed());
+        List<StoryEvent> events =
+                edits.recorded().stream().flatMap(details::events).toList();
+        var observed = new RunLog.Observations(activity.list(), unsynced.lost(), stacks.crash(), stacks.waits());
+        return new RunLog(List.copyOf(steps), holds, events, observed, loops.hasSlowed());
     }
 }

@@ -72,7 +72,8 @@ class RunEditorTest {
         String plain = run(Edits.NONE).outcome().hash();
         var period = new Edits.Period(AFTER_SECOND_STEP_MS, AFTER_SECOND_STEP_MS + 1000);
         assertThat(run(Edits.NONE.recording(period)).outcome().hash(), is(plain));
-        assertThat(texts(StoryEvent.Kind.MESSAGE), contains(containsString("n1 → n1, connection 7000, 4 bytes: vote")));
+        assertThat(
+                texts(StoryEvent.Kind.MESSAGE), contains(containsString("n1 → n1, 4 bytes: vote (connection 7000)")));
         assertThat(texts(StoryEvent.Kind.THREAD), hasItem(containsString("(edits) runs")));
     }
 

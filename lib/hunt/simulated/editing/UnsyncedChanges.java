@@ -1,0 +1,187 @@
+package hunt.simulated.editing;
+
+import crash.cause.FilePattern;
+import crash.live.DiskObserver;
+import crash.live.FollowedDisk;
+import disk.FileOp;
+import disk.Image;
+import hunt.runs.RunLog.LostChange;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import probe.NativeStacks;
+import simulation.kernel.Call;
+import simulation.kernel.Kernel;
+import simulation.kernel.SimNode;
+import simulation.kernel.SimThread;
+import simulation.kernel.Sys;
+import simulation.socket.SocketCalls;
+import simulation.storage.Disks;
+
+/**
+ * Lists the changes of files that power losses undo, and adds the syncs that a program may lack. An added sync takes
+ * no time, so the run is unchanged up to the next power loss. It comes as late as a real one could: just before the
+ * node sends a message or changes another file. A power loss before that still undoes the change.
+ */
+final class UnsyncedChanges implements DiskObserver {
+    private static final int MAX_CALLERS = 3;
+
+    private final Kernel kernel;
+    private final Function<String, String> nameOfNode;
+    private final NativeStacks stacks = NativeStacks.ofSimulation();
+    /** The latest change of each file's data and of each name, by a text that identifies those. */
+    private final Map<FollowedDisk, Map<String, Change>> latest = new LinkedHashMap<>();
+
+    private final List<Change> awaitingSync = new ArrayList<>();
+    private final List<LostChange> lost = new ArrayList<>();
+    private Set<String> syncedKinds = Set.of();
+
+    /**
+     * One operation.
+     *
+     * @param file the inode whose data it changes, or that it gives a name
+     * @param toSync the inode whose sync makes it durable: the file for data, and the folder for a name
+     */
+    private record Change(
+            FollowedDisk disk,
+            SimNode node,
+            long atNanos,
+            String call,
+            String path,
+            Optional<Long> file,
+            long toSync,
+            List<String> callers) {
+        boolean isData() {
+            return file.equals(Optional.of(toSync));
+        }
+
+        String kind() {
+            return (isData() ? "data of " : "name ") + FilePattern.of(path);
+        }
+
+        boolean isDurable() {
+            Image seen = disk.model().visible();
+            Image kept = disk.model().durable();
+            if (!isData()) return seen.inodeAt(path).equals(kept.inodeAt(path));
+            return seen.pathOf(toSync).isEmpty()
+                    || (kept.has(toSync)
+                            && kept.content(toSync).hash()
+                                    == seen.content(toSync).hash());
+        }
+    }
+
+    UnsyncedChanges(Kernel kernel, Function<String, String> nameOfNode) {
+        this.kernel = kernel;
+        this.nameOfNode = nameOfNode;
+        for (Sys call : List.of(Sys.WRITE, Sys.WRITEV, Sys.SENDTO, Sys.SENDMSG, Sys.SENDMMSG, Sys.SENDFILE))
+            kernel.handleFirst(call, this::syncBeforeMessage);
+    }
+
+    /** From now on, it follows all disks, and syncs the changes of these {@linkplain LostChange#kind kinds}. */
+    void begin(List<String> kinds) {
+        syncedKinds = Set.copyOf(kinds);
+        kernel.get(Disks.class).observeBy(this);
+    }
+
+    List<LostChange> lost() {
+        return List.copyOf(lost);
+    }
+
+    private void syncBeforeMessage(Call call) throws IOException {
+        if (awaitingSync.isEmpty() || SocketCalls.socketOf(call) == null) return;
+        for (Change change : List.copyOf(awaitingSync)) if (change.node == call.node()) sync(change);
+    }
+
+    private void sync(Change change) throws IOException {
+        awaitingSync.remove(change);
+        change.disk.syncUnnoticed(change.toSync);
+    }
+
+    @Override
+    public void beforeOperation(FollowedDisk disk, String call, String path, FileOp op) throws IOException {
+        if (op instanceof FileOp.Close) return;
+        // the program's own sync is under way, and a power loss may still interrupt it
+        awaitingSync.removeIf(it -> it.disk == disk && covers(op, it.toSync));
+        for (Change earlier : List.copyOf(awaitingSync))
+            if (earlier.disk == disk && !continues(op, earlier)) sync(earlier);
+        if (op instanceof FileOp.Rename rename) changesOf(disk).remove(ofName(rename.from()));
+        Optional<SimThread> caller =
+                kernel.get(Disks.class).caller().filter(thread -> thread.node() != kernel.defaultNode());
+        caller.flatMap(thread -> changeBy(thread, disk, call, path, op)).ifPresent(this::add);
+    }
+
+    private static boolean covers(FileOp op, long inode) {
+        return op instanceof FileOp.SyncAll || (op instanceof FileOp.Sync sync && sync.inode() == inode);
+    }
+
+    private static boolean continues(FileOp op, Change earlier) {
+        return op instanceof FileOp.OnInode it
+                && !(op instanceof FileOp.Link)
+                && earlier.file.equals(Optional.of(it.inode()));
+    }
+
+    private Optional<Change> changeBy(SimThread thread, FollowedDisk disk, String call, String path, FileOp op) {
+        Optional<Long> file = op instanceof FileOp.OnInode it ? Optional.of(it.inode()) : Optional.empty();
+        Optional<Long> toSync = switch (op) {
+            case FileOp.Write _, FileOp.Truncate _, FileOp.Allocate _, FileOp.PunchHole _, FileOp.ZeroRange _ -> file;
+            case FileOp.Create _,
+                    FileOp.Symlink _,
+                    FileOp.Link _,
+                    FileOp.Unlink _,
+                    FileOp.Rename _,
+                    FileOp.Exchange _ -> Optional.of(disk.visible().nameOf(path).folder());
+            default -> Optional.empty();
+        };
+        // only the list needs callers, and it comes from a run without added syncs
+        return toSync.map(inode -> new Change(
+                disk,
+                thread.node(),
+                kernel.now(),
+                call,
+                path,
+                file,
+                inode,
+                syncedKinds.isEmpty() ? callersOf(thread) : List.of()));
+    }
+
+    private List<String> callersOf(SimThread thread) {
+        return stacks.cachedCallers(thread.tracee()).stream().limit(MAX_CALLERS).toList();
+    }
+
+    private Map<String, Change> changesOf(FollowedDisk disk) {
+        return latest.computeIfAbsent(disk, _ -> new LinkedHashMap<>());
+    }
+
+    private static String ofName(String path) {
+        return "name " + path;
+    }
+
+    private void add(Change change) {
+        changesOf(change.disk).put(change.isData() ? "inode " + change.toSync : ofName(change.path), change);
+        if (!syncedKinds.contains(change.kind())) return;
+        awaitingSync.removeIf(it -> it.disk == change.disk && it.toSync == change.toSync);
+        awaitingSync.add(change);
+    }
+
+    @Override
+    public void beforePowerLoss(FollowedDisk disk) {
+        awaitingSync.removeIf(it -> it.disk == disk);
+        for (Change change : changesOf(disk).values())
+            if (!change.isDurable())
+                lost.add(new LostChange(
+                        StoryTime.millis(change.atNanos),
+                        StoryTime.millis(kernel.now()),
+                        nameOfNode.apply(change.node.name()),
+                        change.kind(),
+                        change.call,
+                        change.path,
+                        change.isData(),
+                        change.callers));
+        latest.remove(disk);
+    }
+}

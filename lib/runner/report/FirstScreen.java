@@ -1,0 +1,49 @@
+package runner.report;
+
+import hunt.finding.SavedFinding;
+import java.util.List;
+import java.util.regex.Pattern;
+import kit.Repository;
+import org.apache.commons.lang3.StringUtils;
+import runner.CaseOutcome;
+import runner.Contract;
+
+/** The words with which the console and both reports begin a finding. */
+public record FirstScreen(CaseOutcome outcome, SavedFinding finding) {
+    private static final int MAX_TITLE_CHARS = 120;
+    private static final Pattern MASKS = Pattern.compile("#([^\\p{L}()]*#)*");
+
+    /** What went wrong, without the id of the check. A stored title has masks for the numbers and paths that vary. */
+    public String title() {
+        String detail = StringUtils.substringAfter(finding.title(), " (");
+        String plain = detail.isEmpty()
+                ? finding.sighting().counterexample().split("[\\n;]", 2)[0]
+                : MASKS.matcher(StringUtils.chop(detail)).replaceAll("…");
+        return StringUtils.abbreviate(StringUtils.defaultIfBlank(plain, check()), "…", MAX_TITLE_CHARS);
+    }
+
+    String check() {
+        return StringUtils.substringAfter(finding.sighting().check(), "/");
+    }
+
+    String expectation() {
+        return "Expected: " + finding.sighting().expected() + ".";
+    }
+
+    /** The clauses that the check judges, each with its source. */
+    public List<String> guarantees() {
+        return Contract.clausesOf(
+                        Contract.all(Repository.find()),
+                        outcome.file(),
+                        finding.sighting().check())
+                .stream()
+                .map(clause -> "%s (Clause %s of Casebook's contract; source: %s)"
+                        .formatted(clause.promise(), clause.name(), clause.source()))
+                .toList();
+    }
+
+    /** It works wherever the archive is. */
+    String replayCommand() {
+        return "casebook replay " + finding.name() + ".zip";
+    }
+}
