@@ -26,6 +26,8 @@ import java.util.Set;
 import java.util.function.Predicate;
 import kit.Case;
 import kit.Finding;
+import org.apache.commons.lang3.StringUtils;
+import simulation.machine.RunInputs;
 
 /** Passes the findings of simulated runs on to the hunt, keeps the best run of each, and confirms that it is exact. */
 final class SavedRuns {
@@ -148,8 +150,19 @@ final class SavedRuns {
                 .problem()
                 .map(problem -> "not known to be exact: " + problem.reason())
                 .orElseGet(() -> "not exact: a second run had trace " + second.trace()
+                        + changedInputs(SavedRun.fileIn(folder, first.name()))
                         + Replays.difference(
                                 HuntedCase.callLog(folder, first.name()), HuntedCase.callLog(folder, second.name())));
+    }
+
+    /** An installation or a build beside the hunt is the usual reason. */
+    private static String changedInputs(Path savedRun) {
+        if (Files.notExists(savedRun)) return "";
+        RunInputs inputs = SavedRun.read(savedRun).inputs();
+        List<String> changes = inputs.current().differences(inputs);
+        return changes.isEmpty()
+                ? ""
+                : "; since the first run, " + StringUtils.abbreviate(String.join(", ", changes), 400);
     }
 
     void announceReplays() {
