@@ -42,6 +42,9 @@ public final class Disk {
     /** Gives the inodes that the latest operation has changed the stamps of their real files. */
     public Disk stamped(LongFunction<Optional<Inode.Stamp>> stamps) {
         List<Long> changed = visible().changedInodes(at(step() - 1).visible());
+        // these change the times even if they leave the size and the bytes
+        if (changed.isEmpty() && (now.op() instanceof FileOp.Truncate || now.op() instanceof FileOp.Allocate))
+            changed = List.of(((FileOp.OnInode) now.op()).inode());
         if (changed.isEmpty()) return this;
         return new Disk(
                 rules,

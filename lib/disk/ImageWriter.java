@@ -149,6 +149,7 @@ final class ImageWriter {
         // Java may open a file to set its time, which blocks on a FIFO
         if (inode.isFile() || inode.isFolder()) Files.setLastModifiedTime(path, modified(inode));
         if (inode.type() != Inode.Type.SYMLINK) Files.setAttribute(path, MODE, inode.permissions());
+        else Files.setAttribute(path, Inode.MODIFIED, modified(inode), LinkOption.NOFOLLOW_LINKS);
     }
 
     private FileTime modified(Inode inode) {

@@ -30,12 +30,15 @@ record AttributeCalls(Session session, FileCall call) {
     }
 
     void record() throws IOException {
-        Optional<FileStatus> file = call.status(call.target());
+        Optional<FileStatus> file = changesSymlink(call)
+                ? NativeFiles.linkStatus(call.locate(call.target()).path())
+                : call.status(call.target());
         if (file.isEmpty()) session.runWithoutEffect(call);
         Optional<Long> inode = file.flatMap(session.folder::inodeOf);
-        if (inode.isEmpty() || changesSymlink(call) || session.run(call).orElse(0) < 0) return;
+        if (inode.isEmpty() || session.run(call).orElse(0) < 0) return;
         if (SET_TIMES.contains(call.type())) recordTime(inode.get());
         else recordMode(inode.get());
+        session.recordTimes(inode.get());
     }
 
     void recordMode(long inode) {

@@ -52,6 +52,10 @@ final class MappedFiles {
         writable.remove(inode);
     }
 
+    boolean isWritable(long inode) {
+        return writable.contains(inode);
+    }
+
     boolean hasWritable() {
         return !writable.isEmpty();
     }

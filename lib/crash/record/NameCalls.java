@@ -66,7 +66,7 @@ record NameCalls(Session session, FileCall call) {
     /** Runs a call that creates an empty entry, or removes one. */
     private void recordEntry(Location entry) throws IOException {
         Optional<String> inside = session.folder.pathOf(entry);
-        if (inside.isEmpty() || fails()) return;
+        if (inside.isEmpty() || session.failsToUnlink(call, entry)) return;
         String path = inside.get();
         Optional<FileStatus> real = session.folder.status(path);
         Optional<Inode> known = session.log.names().find(path);
@@ -99,7 +99,8 @@ record NameCalls(Session session, FileCall call) {
     private void rename(Location entry) throws IOException {
         Optional<String> from = session.folder.pathOf(call.locate(call.source()));
         Optional<String> to = session.folder.pathOf(entry);
-        if ((from.isEmpty() && to.isEmpty()) || fails()) return;
+        if (from.isEmpty() && to.isEmpty()) return;
+        if (to.isPresent() ? session.failsToUnlink(call, entry) : fails()) return;
         if (from.isPresent() && to.isPresent()) renameInside(from.get(), to.get());
         else crossBorder("rename", to.orElseGet(from::get));
     }

@@ -27,6 +27,7 @@ final class NewEntries {
     /** Records an entry without content. */
     void create(String path, FileStatus file) {
         long inode = register(file);
+        session.created(file);
         if (file.isSymlink()) {
             session.log.add("symlink", path, new FileOp.Symlink(path, inode, targetOf(path)));
             return;

@@ -91,6 +91,7 @@ record OpenCalls(Session session, FileCall call) {
         NativeFiles.status(openedPath()).ifPresent(file -> {
             long inode = session.log.names().nextInode();
             session.folder.register(file, inode);
+            session.created(file);
             session.log.add("create", new FileOp.CreateUnnamed(inode, file.permissions()));
         });
     }

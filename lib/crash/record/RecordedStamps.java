@@ -7,12 +7,13 @@ import java.nio.ByteOrder;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
-import java.util.HashSet;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
@@ -46,13 +47,17 @@ public final class RecordedStamps implements TraceListener {
     private static final long DISTANCE = 1L << 30;
 
     private final AtomicLong calls = new AtomicLong();
-    private volatile Copy copy = new Copy(-1, Map.of(), Set.of());
+    private volatile Copy copy = Copy.emptyOn(-1);
 
     /** The offsets of an inode number and of times. */
     private record Layout(int inode, int accessed, int changed, Optional<Integer> born) {}
 
     /** The files by their real inode numbers, and the set of the numbers that are shown for them. */
-    private record Copy(long device, Map<Long, CopiedFile> files, Set<Long> taken) {}
+    private record Copy(long device, Map<Long, CopiedFile> files, Set<Long> taken) {
+        static Copy emptyOn(long device) {
+            return new Copy(device, Collections.synchronizedMap(new LinkedHashMap<>()), ConcurrentHashMap.newKeySet());
+        }
+    }
 
     /** A recorded time is shown until a program changes the real one. */
     private record CopiedFile(long number, Inode.Times real, Inode.Times recorded) {
@@ -67,7 +72,7 @@ public final class RecordedStamps implements TraceListener {
     /** Shows the stamps of this image from now on. The folder must hold it. */
     public void show(Image image, Path folder) {
         long device = NativeFiles.status(folder.toString()).orElseThrow().id().device();
-        var next = new Copy(device, new LinkedHashMap<>(), new HashSet<>());
+        Copy next = Copy.emptyOn(device);
         Map<String, Long> paths = image.paths();
         paths.put("", Image.ROOT);
         paths.forEach((path, number) -> {
@@ -80,6 +85,16 @@ public final class RecordedStamps implements TraceListener {
                                 file -> next.files.put(file.id().inode(), new CopiedFile(shown, timesOf(file), times)));
         });
         copy = next;
+    }
+
+    /** A new file is shown with this number, or else with its own. It may have the real number of a deleted one. */
+    void number(FileStatus file, Optional<Long> reused) {
+        if (copy.device != file.id().device()) copy = Copy.emptyOn(file.id().device());
+        copy.files.remove(file.id().inode());
+        reused.ifPresent(number -> {
+            copy.taken.add(number);
+            copy.files.put(file.id().inode(), new CopiedFile(number, timesOf(file), timesOf(file)));
+        });
     }
 
     /** The calls whose answers it has looked at. */

@@ -9,17 +9,21 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import trace.FileStatus;
+import trace.NativeFiles;
 import trace.Syscall;
+import trace.ThreadFiles;
 
 /** One running recording. Its calls run under the recorder's lock, while other threads go on. */
 final class RecordingSession extends Session {
     final EventLog events;
     private final Recorder recorder;
+    private final FreedNumbers freed;
 
     RecordingSession(Recorder recorder, Path root, EventLog events, OutsideFiles outside) {
         super(root, events, outside, new Watches(), recorder.processes::files);
         this.recorder = recorder;
         this.events = events;
+        freed = new FreedNumbers(recorder.processes::files);
         events.stampBy(this::stampOf);
     }
 
@@ -27,10 +31,46 @@ final class RecordingSession extends Session {
         return log.names().pathOf(inode).flatMap(folder::status).map(recorder.stamps::of);
     }
 
+    /** A read may change the time of access, which the model does not follow. */
+    @Override
+    void recordTimes(long inode) {
+        Optional<Inode.Stamp> recorded = log.names().stampOf(inode);
+        if (recorded.isEmpty() || log.isMergingZeros()) return;
+        stampOf(inode)
+                .map(Inode.Stamp::times)
+                .filter(real -> !real.changed().equals(recorded.get().times().changed()))
+                .ifPresent(real -> log.add("setattr", new FileOp.SetAttribute(inode, Inode.TIMES, real)));
+    }
+
+    @Override
+    boolean failsToUnlink(FileCall call, ThreadFiles.Location entry) throws IOException {
+        Optional<FileStatus> lastName =
+                NativeFiles.linkStatus(entry.path()).filter(file -> file.isRegular() && file.links() == 1);
+        if (super.failsToUnlink(call, entry)) return true;
+        lastName.filter(file -> !NameCalls.exchanges(call) && !isAt(file, entry))
+                .ifPresent(file -> freed.add(recorder.stamps.of(file).number(), file));
+        return false;
+    }
+
+    private static boolean isAt(FileStatus file, ThreadFiles.Location entry) {
+        return NativeFiles.linkStatus(entry.path())
+                .filter(now -> now.id().equals(file.id()))
+                .isPresent();
+    }
+
+    @Override
+    void created(FileStatus file) {
+        boolean mayBeMapped = mapped.hasWritable() || mapped.hasReadOnly();
+        recorder.stamps.number(file, file.isRegular() ? freed.take(mayBeMapped) : Optional.empty());
+    }
+
     /** Other threads go on, as they do during a real sync. */
     @Override
     void sync(FileCall call, String name, List<FileOp> ops) throws IOException {
         catchUp();
+        // a store to a mapped file changes its times even if it changes no byte
+        for (FileOp op : ops)
+            if (op instanceof FileOp.Sync it && mapped.isWritable(it.inode())) recordTimes(it.inode());
         int thread = call.thread().id();
         events.beginSync(thread, new EventLog.RunningSync(name, ops, callersOf(call)));
         long dueNanos = System.nanoTime() + recorder.syncTime().toNanos();

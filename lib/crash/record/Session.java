@@ -92,6 +92,17 @@ abstract class Session {
     /** Follows a call that may block. */
     abstract void onReturn(FileCall call, Syscall.Return action) throws IOException;
 
+    /** Records a change of an inode's times that no operation has accounted for. */
+    void recordTimes(long inode) {}
+
+    /** Runs a call that may take the last name from the file at this entry. Returns whether it has failed. */
+    boolean failsToUnlink(FileCall call, ThreadFiles.Location entry) throws IOException {
+        return run(call).orElse(0) < 0;
+    }
+
+    /** Precedes the operation that creates this file. */
+    void created(FileStatus file) {}
+
     List<String> callersOf(FileCall call) {
         return List.of();
     }

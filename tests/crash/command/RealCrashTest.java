@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import simulation.Programs;
 
 /** A program sees in a crash state what it would see after a real crash, also beside the bytes of its files. */
@@ -43,6 +44,35 @@ class RealCrashTest {
                 fault,
                 "echo new >g; sync g; stat -c " + times + " g >draft; sleep 0.02; sync draft; mv draft time; sync .",
                 "test ! -e time || test \"$(stat -c " + times + " g)\" = \"$(cat time)\"");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "echo new >g; sleep 0.02; chmod $(stat -c %a g) g",
+                "echo new >g; sleep 0.02; chown $(id -u) g",
+                "echo new >g; sleep 0.02; truncate -s 4 g",
+                "echo new >g; sleep 0.02; fallocate -l 1 g",
+                "ln -s f g",
+                "ln -s f g; touch -h -d 2000-01-01 g"
+            })
+    void aChangeOfOnlyTheTimesSurvivesAKill(String script) {
+        expect(
+                PASS,
+                "kill",
+                script + "; stat -c %y%z g >draft; sleep 0.02; mv draft time",
+                "test ! -e time || test \"$(stat -c %y%z g)\" = \"$(cat time)\"");
+    }
+
+    /** The check takes a file with the noted number for the noted file. An open file keeps its number. */
+    @ParameterizedTest
+    @CsvSource({"true, FAIL", "exec 3<a, PASS"})
+    void aNewFileGetsTheNumberOfADeletedOneAsOnExt4(String use, Verdict verdict) {
+        expect(
+                verdict,
+                "kill",
+                "echo old >a; stat -c %i a >draft; mv draft number; " + use + "; rm a; echo new >b; mv b a; rm number",
+                "test ! -e number || test ! -e a || test $(stat -c %i a) != $(cat number) || grep -q old a");
     }
 
     @Test
