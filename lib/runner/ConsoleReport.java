@@ -22,7 +22,6 @@ import kit.cli.CommandText;
 import kit.cli.FailureText;
 import kit.cli.Ink;
 import kit.cli.StatusLine;
-import runner.report.FirstScreen;
 
 /** The run as a person reads it: a line as a case begins and ends, a failure in full as soon as it is known, then what failures share, and the counts. */
 record ConsoleReport(PrintStream out, Ink ink, StatusLine status, Repository repository, Options options)

@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import trace.FileStatus;
+import trace.NativeFile;
 import trace.NativeFiles;
 import trace.ThreadFiles;
 
@@ -15,17 +16,31 @@ import trace.ThreadFiles;
  * The inode numbers of deleted files. On ext4, a new file gets the lowest of these that no process still uses. A tmpfs
  * never reuses one, and the recorder's own descriptors would keep ext4 from it.
  */
-final class FreedNumbers {
-    private final Supplier<Collection<ThreadFiles>> processes;
-    /** The real numbers, by those that programs have seen. */
-    private final Map<Long, Long> deleted = new TreeMap<>();
+final class FreedNumbers implements AutoCloseable {
+    private static final int MAX_FILES = 64;
 
-    FreedNumbers(Supplier<Collection<ThreadFiles>> processes) {
+    private final RecordedStamps stamps;
+    private final Supplier<Collection<ThreadFiles>> processes;
+    /** By the numbers that programs have seen. */
+    private final Map<Long, Deleted> deleted = new TreeMap<>();
+
+    /** It stays open, or a file outside the folder could get its real number, and be shown with the same one. */
+    private record Deleted(FileStatus status, NativeFile file) {}
+
+    FreedNumbers(RecordedStamps stamps, Supplier<Collection<ThreadFiles>> processes) {
+        this.stamps = stamps;
         this.processes = processes;
     }
 
-    void add(long shown, FileStatus file) {
-        deleted.put(shown, file.id().inode());
+    boolean hasRoom() {
+        return deleted.size() < MAX_FILES;
+    }
+
+    /** Takes over a file that was opened before a call. It is kept if that has taken its last name. */
+    void offer(NativeFile file) {
+        Optional<FileStatus> status = file.status().filter(it -> it.links() == 0);
+        if (status.isEmpty()) file.close();
+        else deleted.put(stamps.of(status.get()).number(), new Deleted(status.get(), file));
     }
 
     /** Returns the number for a new file, if any is free. */
@@ -33,10 +48,13 @@ final class FreedNumbers {
         if (deleted.isEmpty()) return Optional.empty();
         Set<Long> inUse = realNumbersInUse(mayBeMapped);
         Optional<Long> lowest = deleted.entrySet().stream()
-                .filter(it -> !inUse.contains(it.getValue()))
+                .filter(it -> !inUse.contains(it.getValue().status.id().inode()))
                 .map(Map.Entry::getKey)
                 .findFirst();
-        lowest.ifPresent(deleted::remove);
+        lowest.map(deleted::remove).ifPresent(former -> {
+            stamps.number(former.status, Optional.empty());
+            former.file.close();
+        });
         return lowest;
     }
 
@@ -50,5 +68,11 @@ final class FreedNumbers {
             if (mayBeMapped) process.sharedMappings().forEach(mapping -> numbers.add(mapping.inode()));
         }
         return numbers;
+    }
+
+    @Override
+    public void close() {
+        deleted.values().forEach(it -> it.file.close());
+        deleted.clear();
     }
 }

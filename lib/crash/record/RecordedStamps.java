@@ -87,7 +87,7 @@ public final class RecordedStamps implements TraceListener {
         copy = next;
     }
 
-    /** A new file is shown with this number, or else with its own. It may have the real number of a deleted one. */
+    /** The file is shown with this number from now on. Without one, its real number is no longer translated. */
     void number(FileStatus file, Optional<Long> reused) {
         if (copy.device != file.id().device()) copy = Copy.emptyOn(file.id().device());
         copy.files.remove(file.id().inode());

@@ -156,7 +156,7 @@ public final class Recorder implements AutoCloseable {
     /** Drops the current recording, if there is one. */
     public void discard() {
         locked(() -> {
-            session.ifPresent(current -> current.folder.close());
+            session.ifPresent(RecordingSession::close);
             session = Optional.empty();
             stopPoint.clear();
         });

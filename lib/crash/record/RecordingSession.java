@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import trace.FileStatus;
+import trace.NativeFile;
 import trace.NativeFiles;
 import trace.Syscall;
 import trace.ThreadFiles;
@@ -23,7 +24,7 @@ final class RecordingSession extends Session {
         super(root, events, outside, new Watches(), recorder.processes::files);
         this.recorder = recorder;
         this.events = events;
-        freed = new FreedNumbers(recorder.processes::files);
+        freed = new FreedNumbers(recorder.stamps, recorder.processes::files);
         events.stampBy(this::stampOf);
     }
 
@@ -31,7 +32,7 @@ final class RecordingSession extends Session {
         return log.names().pathOf(inode).flatMap(folder::status).map(recorder.stamps::of);
     }
 
-    /** A read may change the time of access, which the model does not follow. */
+    /** Only the time of change is compared, since a mere read may change that of access. */
     @Override
     void recordTimes(long inode) {
         Optional<Inode.Stamp> recorded = log.names().stampOf(inode);
@@ -42,20 +43,17 @@ final class RecordingSession extends Session {
                 .ifPresent(real -> log.add("setattr", new FileOp.SetAttribute(inode, Inode.TIMES, real)));
     }
 
+    /** A watch would see the opening, and get its event of the deletion late. */
     @Override
     boolean failsToUnlink(FileCall call, ThreadFiles.Location entry) throws IOException {
-        Optional<FileStatus> lastName =
-                NativeFiles.linkStatus(entry.path()).filter(file -> file.isRegular() && file.links() == 1);
-        if (super.failsToUnlink(call, entry)) return true;
-        lastName.filter(file -> !NameCalls.exchanges(call) && !isAt(file, entry))
-                .ifPresent(file -> freed.add(recorder.stamps.of(file).number(), file));
-        return false;
-    }
-
-    private static boolean isAt(FileStatus file, ThreadFiles.Location entry) {
-        return NativeFiles.linkStatus(entry.path())
-                .filter(now -> now.id().equals(file.id()))
-                .isPresent();
+        Optional<NativeFile> former = NativeFiles.linkStatus(entry.path())
+                .filter(file -> file.isRegular() && freed.hasRoom() && folder.watches.isEmpty())
+                .flatMap(_ -> NativeFiles.open(entry.path()));
+        try {
+            return super.failsToUnlink(call, entry);
+        } finally {
+            former.ifPresent(freed::offer);
+        }
     }
 
     @Override
@@ -110,6 +108,11 @@ final class RecordingSession extends Session {
     @Override
     boolean isOutput(FileStatus file) {
         return recorder.isOutput(file.id());
+    }
+
+    void close() {
+        freed.close();
+        folder.close();
     }
 
     Recording finish() throws IOException {

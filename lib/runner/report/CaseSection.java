@@ -22,6 +22,7 @@ import kit.cli.CommandText;
 import kit.cli.FailureText;
 import runner.CaseOutcome;
 import runner.Contract;
+import runner.FirstScreen;
 
 /** One case in the HTML report: a line of the table, and below it what failed, the timeline, faults, steps, checks and logs. */
 final class CaseSection {

@@ -15,6 +15,7 @@ import java.util.stream.Collectors;
 import kit.cli.FailureText;
 import org.apache.commons.lang3.StringUtils;
 import runner.CaseOutcome;
+import runner.FirstScreen;
 
 /** The Markdown of a finding, for the tracker of the server's maintainers. */
 record FindingReport(CaseOutcome outcome, SavedFinding finding, String buildVersion) {

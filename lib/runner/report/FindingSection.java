@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.commons.lang3.StringUtils;
+import runner.FirstScreen;
 
 /** A finding of a hunt in the HTML report: its steps, a lane for each node, and the logs, on the time of day. */
 final class FindingSection {

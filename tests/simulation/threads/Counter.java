@@ -21,6 +21,7 @@ public final class Counter extends Thread {
         System.out.println("open");
     }
 
+    @SuppressWarnings("StaticGuardedByInstance") // that is the planted race
     private void increment() {
         synchronized (lock) {
             count++;

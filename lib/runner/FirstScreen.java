@@ -1,12 +1,10 @@
-package runner.report;
+package runner;
 
 import hunt.finding.SavedFinding;
 import java.util.List;
 import java.util.regex.Pattern;
 import kit.Repository;
 import org.apache.commons.lang3.StringUtils;
-import runner.CaseOutcome;
-import runner.Contract;
 
 /** The words with which the console and both reports begin a finding. */
 public record FirstScreen(CaseOutcome outcome, SavedFinding finding) {
@@ -22,11 +20,11 @@ public record FirstScreen(CaseOutcome outcome, SavedFinding finding) {
         return StringUtils.abbreviate(StringUtils.defaultIfBlank(plain, check()), "…", MAX_TITLE_CHARS);
     }
 
-    String check() {
+    public String check() {
         return StringUtils.substringAfter(finding.sighting().check(), "/");
     }
 
-    String expectation() {
+    public String expectation() {
         return "Expected: " + finding.sighting().expected() + ".";
     }
 
@@ -43,7 +41,7 @@ public record FirstScreen(CaseOutcome outcome, SavedFinding finding) {
     }
 
     /** It works wherever the archive is. */
-    String replayCommand() {
+    public String replayCommand() {
         return "casebook replay " + finding.name() + ".zip";
     }
 }
