@@ -36,7 +36,7 @@ public record Contract(Path file, String system, Map<Integer, Clause> clauses) {
                             .orElse("");
             return new Clause(
                     row.group(1) + row.group(2),
-                    LINK.matcher(row.group(3)).replaceAll("$1"),
+                    withoutLinks(row.group(3)),
                     row.group(4),
                     last[0],
                     last.length > 1 ? last[1] : "",
@@ -50,6 +50,10 @@ public record Contract(Path file, String system, Map<Integer, Clause> clauses) {
     private static final Pattern CLAUSE =
             Pattern.compile("(?m)^\\| ([A-Z]?)(\\d+) \\| (.+) \\| (must|should|draft|optional) \\| (.+) \\|$");
     private static final Pattern LINK = Pattern.compile("\\[([^\\]]+)]\\([^)]+\\)");
+
+    static String withoutLinks(String markdown) {
+        return LINK.matcher(markdown).replaceAll("$1");
+    }
 
     /** Those that have cases; none where the checkout has no such folder. */
     public static List<Contract> all(Repository repository) {

@@ -36,8 +36,13 @@ public record FirstScreen(CaseOutcome outcome, SavedFinding finding) {
                         finding.sighting().check())
                 .stream()
                 .map(clause -> "%s (Clause %s of Casebook's contract; source: %s)"
-                        .formatted(clause.promise(), clause.name(), clause.source()))
+                        .formatted(clause.promise(), clause.name(), withoutLocalLinks(clause.source())))
                 .toList();
+    }
+
+    /** A link into the manual would lead nowhere from a report. */
+    private static String withoutLocalLinks(String source) {
+        return source.contains("](http") ? source : Contract.withoutLinks(source);
     }
 
     /** It works wherever the archive is. */

@@ -8,10 +8,11 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The rows of a sequence diagram: the messages between nodes, and their events, nearest to a story's focus. */
+/** The rows of a sequence diagram: the messages between nodes, and their events, near a story's turning point. */
 public record Sequence(List<Integer> nodes, List<Row> rows) {
     private static final int MAX_MESSAGES = 16;
-    private static final int MAX_NOTES = 10;
+    private static final int MAX_NOTES = 8;
+    private static final int MAX_HOLDS = 2;
     /** Requests of Casebook's clients appear only as the operations on the affected key. */
     private static final Set<Kind> NOTES = Set.of(
             Kind.LEADER,
@@ -55,13 +56,20 @@ public record Sequence(List<Integer> nodes, List<Row> rows) {
     }
 
     private static List<Row> nearest(Story story, List<Row> all) {
-        long focusMs = story.focusMs();
+        long focusMs = story.turningPointMs();
         List<Row> byDistance = all.stream()
                 .sorted(Comparator.comparingLong(row -> Math.abs(row.event.atMs() - focusMs)))
                 .toList();
         Set<Row> shown = new HashSet<>();
         byDistance.stream().filter(Row::isMessage).limit(MAX_MESSAGES).forEach(shown::add);
-        byDistance.stream().filter(row -> !row.isMessage).limit(MAX_NOTES).forEach(shown::add);
+        byDistance.stream()
+                .filter(row -> row.event.kind() == Kind.HELD)
+                .limit(MAX_HOLDS)
+                .forEach(shown::add);
+        byDistance.stream()
+                .filter(row -> !row.isMessage && row.event.kind() != Kind.HELD)
+                .limit(MAX_NOTES)
+                .forEach(shown::add);
         return new ArrayList<>(all.stream().filter(shown::contains).toList());
     }
 }

@@ -7,7 +7,6 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
@@ -70,18 +69,15 @@ public record Story(List<Integer> nodes, String zone, long roundMs, List<StoryEv
                 .reduce(roundMs, Math::min);
     }
 
-    /** The decisive moment, or else the earlier of the first operation and the last power loss or other fault. */
-    public long focusMs() {
+    /** The decisive moment, or else the last power loss or other fault, or else the end. */
+    public long turningPointMs() {
         long startMs = startMs();
-        Optional<StoryEvent> lastFault = Stream.of(StoryEvent.Kind.DISK, StoryEvent.Kind.FAULT)
+        return Stream.of(StoryEvent.Kind.DECISIVE, StoryEvent.Kind.DISK, StoryEvent.Kind.FAULT)
                 .flatMap(kind -> of(kind).reversed().stream())
                 .filter(event -> event.untilMs() >= startMs)
-                .findFirst();
-        List<StoryEvent> decisive = of(StoryEvent.Kind.DECISIVE);
-        Stream<StoryEvent> candidates = decisive.isEmpty()
-                ? Stream.concat(lastFault.stream(), of(StoryEvent.Kind.OPERATION).stream())
-                : decisive.stream();
-        return candidates.mapToLong(StoryEvent::atMs).min().orElse(startMs);
+                .findFirst()
+                .map(StoryEvent::atMs)
+                .orElseGet(this::endMs);
     }
 
     /** The time between an event and the nearest operation, new log line or finding. */
@@ -100,6 +96,8 @@ public record Story(List<Integer> nodes, String zone, long roundMs, List<StoryEv
         return switch (event.kind()) {
             case FAULT, BACKGROUND_FAULT, ACTION, OPERATION, HELD ->
                 event.text() + (event.untilMs() > event.atMs() ? ", until " + clock(event.untilMs()) : "");
+            case MESSAGE ->
+                event.nodes().size() == 2 ? event.source().replace(",", " → ") + ", " + event.text() : event.text();
             case NEW_LOG, SNAPSHOT -> "logs: " + event.text();
             default -> event.text();
         };

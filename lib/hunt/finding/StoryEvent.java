@@ -40,7 +40,7 @@ public record StoryEvent(long atMs, long untilMs, List<Integer> nodes, Kind kind
         HELD,
         /** A message of the nearest passing run. */
         PASSING_MESSAGE,
-        /** Any other event of that run. */
+        /** A fault of that run. */
         PASSING_NOTE;
 
         public boolean isOfPassingRun() {

@@ -23,7 +23,7 @@ record Contrast(FailedRun failed, SeededTrials trials, RunLog.Observations ofFai
     /** The run is unchanged until this time. */
     private record Omission(String what, long atMs, Edits edits) {}
 
-    /** The lines for a reader, and the events of the passing run around the story's focus. */
+    /** The lines for a reader, and the events of the passing run around the story's turning point. */
     record Result(List<String> cause, List<StoryEvent> ofPassingRun) {
         static final Result NONE = new Result(List.of(), List.of());
     }
@@ -51,13 +51,12 @@ record Contrast(FailedRun failed, SeededTrials trials, RunLog.Observations ofFai
     private static List<StoryEvent> eventsOf(Run passing, long focusMs) {
         Stream<StoryEvent> steps = passing.log().steps().stream()
                 .filter(step -> isFault(ScheduleStep.parse(step.text())))
-                .map(step -> StoryEvent.at(step.atMs(), List.of(), StoryEvent.Kind.PASSING_NOTE, step.text()));
+                .map(step -> StoryEvent.at(
+                        step.atMs(), List.of(), StoryEvent.Kind.PASSING_NOTE, Reproduction.shown(step.text())));
         Stream<StoryEvent> details = SeededTrials.detailsOf(passing, focusMs).stream()
-                .filter(event -> event.kind() != StoryEvent.Kind.THREAD)
-                .map(event -> event.as(
-                        event.kind() == StoryEvent.Kind.MESSAGE
-                                ? StoryEvent.Kind.PASSING_MESSAGE
-                                : StoryEvent.Kind.PASSING_NOTE));
+                .filter(event ->
+                        event.kind() == StoryEvent.Kind.MESSAGE && event.nodes().size() == 2)
+                .map(event -> event.as(StoryEvent.Kind.PASSING_MESSAGE));
         return Stream.concat(steps, details).toList();
     }
 
@@ -69,7 +68,9 @@ record Contrast(FailedRun failed, SeededTrials trials, RunLog.Observations ofFai
         return failed.run().log().steps().stream()
                 .filter(step -> isFault(ScheduleStep.parse(step.text())))
                 .map(step -> new Omission(
-                        "`" + step.text() + "`", step.atMs(), failed.edits().skipping(List.of(step.number()))));
+                        "`" + Reproduction.shown(step.text()) + "`",
+                        step.atMs(),
+                        failed.edits().skipping(List.of(step.number()))));
     }
 
     private static boolean isFault(ScheduleStep step) {

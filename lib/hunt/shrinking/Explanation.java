@@ -38,7 +38,7 @@ record Explanation(Story story, List<String> cause, List<String> remarks) {
         Optional<Branches.Moment> sudden = decisive.filter(it -> !it.isAtStart());
         Story marked = story.with(sudden.stream().map(it -> markOf(it, story)).toList());
         long decisiveMs = sudden.map(it -> it.period().toMs()).orElse(story.endMs());
-        long focusMs = marked.focusMs();
+        long focusMs = marked.turningPointMs();
         Contrast.Result contrast = trials.repeat(failed, failed.observed(failed.edits()))
                 .map(again -> causeOf(failed, trials, again.log().observed(), decisiveMs, focusMs))
                 .orElse(Contrast.Result.NONE);

@@ -15,6 +15,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.commons.lang3.StringUtils;
 import search.ScheduleStep;
 
 /**
@@ -25,6 +26,7 @@ import search.ScheduleStep;
  */
 public record Reproduction(Occurrence occurrence, Script script, Rate rate, List<String> remarks, List<String> cause) {
     private static final int MAX_STEPS_SHOWN = 12;
+    private static final int MAX_STEP_CHARS = 200;
 
     public Reproduction(Occurrence occurrence, Script script, Rate rate, List<String> remarks) {
         this(occurrence, script, rate, remarks, List.of());
@@ -56,7 +58,7 @@ public record Reproduction(Occurrence occurrence, Script script, Rate rate, List
         if (allLines - 1 > maxSteps) steps.removeIf(StepSyntax::isInBackground);
         int hidden = steps.size() - 1 > maxSteps ? steps.size() - maxSteps : 0;
         if (hidden > 0) lines.add(omission(steps.subList(0, hidden)));
-        steps.stream().skip(hidden).forEach(step -> lines.add("  " + step));
+        steps.stream().skip(hidden).forEach(step -> lines.add("  " + shown(step.toString())));
         if (allLines > steps.size())
             lines.add("  (faults in the background, also in the case: " + (allLines - steps.size()) + ")");
         script.repetition().step().ifPresent(step -> lines.add("  " + step));
@@ -81,6 +83,11 @@ public record Reproduction(Occurrence occurrence, Script script, Rate rate, List
     /** The summary with only the last steps, for the console. */
     List<String> shortSummary(int stepsBefore) {
         return summary(stepsBefore, MAX_STEPS_SHOWN);
+    }
+
+    /** A preemption may list a hundred functions. The finding's case has the whole step. */
+    static String shown(String step) {
+        return StringUtils.abbreviateMiddle(step, " … ", MAX_STEP_CHARS);
     }
 
     private static String omission(List<ScheduleStep> hidden) {

@@ -82,6 +82,15 @@ final class FindingSection {
                 .collect(Collectors.joining());
     }
 
+    /** Without a decisive moment, an earlier operation on the key goes before the last fault. */
+    private long focusMs() {
+        if (!story.of(StoryEvent.Kind.DECISIVE).isEmpty()) return story.turningPointMs();
+        long earliestMs = story.of(StoryEvent.Kind.OPERATION).stream()
+                .mapToLong(StoryEvent::atMs)
+                .reduce(story.turningPointMs(), Math::min);
+        return earliestMs == story.endMs() ? startMs : earliestMs;
+    }
+
     /** The span around a decisive moment. Without one, it lasts to the finding. */
     private Edits.Period opening(long focusMs) {
         boolean isDecisive = !story.of(StoryEvent.Kind.DECISIVE).isEmpty();
@@ -97,7 +106,7 @@ final class FindingSection {
                             .filter(event -> event.nodes().contains(node) || event.kind() == StoryEvent.Kind.DECISIVE)
                             .sorted(Comparator.comparing(StoryEvent::kind))
                             .forEach(this::draw));
-        long focusMs = story.focusMs();
+        long focusMs = focusMs();
         Edits.Period opening = opening(focusMs);
         String legend = story.of(StoryEvent.Kind.THREAD).isEmpty() ? LEGEND : LEGEND + LEGEND_OF_DETAILS;
         String timeline = lanes.html(ms -> story.clock(midnightMs + ms).replaceFirst("\\.?0{1,3}$", ""), legend);

@@ -77,7 +77,9 @@ record SequenceDiagram(Story story) {
     }
 
     private String label(Sequence.Row row) {
-        return (row.further() == 0 ? "" : "first of " + (row.further() + 1) + ": ") + story.describe(row.event());
+        if (!row.isMessage()) return story.describe(row.event());
+        return (row.further() == 0 ? "" : (row.further() + 1) + "× ")
+                + row.event().text();
     }
 
     /** GitHub and GitLab draw it. */

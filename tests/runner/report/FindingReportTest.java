@@ -81,7 +81,7 @@ class FindingReportTest {
         var end = StoryEvent.at(2, List.of(), StoryEvent.Kind.FINDING, "found");
         String diagram =
                 new SequenceDiagram(new Story(List.of(1, 2), "UTC", 0, List.of(event, event, end))).asMermaid();
-        assertThat(diagram, containsString("n2->>n1: 00:00:00.001 first of 2#58; a#59;#10;#96;#96;#96;#60;b#62;\n"));
+        assertThat(diagram, containsString("n2->>n1: 00:00:00.001 2#215; a#59;#10;#96;#96;#96;#60;b#62;\n"));
     }
 
     @Test

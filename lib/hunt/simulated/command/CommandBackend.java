@@ -16,6 +16,7 @@ import hunt.steps.Script;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -197,5 +198,18 @@ final class CommandBackend implements Backend {
         figures.putObject("simulation").put("runs", runs.get()).put("holds", holds.get());
         ObjectNode summary = figures.putObject("summary").put("covered", headline());
         findings.explanations().forEach(summary::put);
+        if (!hunt.hasFailed() && replayed == null) detectableRate().ifPresent(line -> summary.put("confidence", line));
+    }
+
+    /** A few slow runs prove little, which a PASS alone would not say. */
+    private Optional<String> detectableRate() {
+        return tallies.stream()
+                .filter(tally -> tally.decided > 0 && !tally.hasNoTests)
+                .map(tally -> tally.decided)
+                .min(Integer::compare)
+                .map(fewest -> String.format(
+                        Locale.ROOT,
+                        "95 %% that no test fails in over %.2g %% of runs; --runs or --minutes finds rarer failures",
+                        100 * (1 - Math.pow(0.05, 1.0 / fewest))));
     }
 }

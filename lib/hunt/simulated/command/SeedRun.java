@@ -63,6 +63,7 @@ record SeedRun(
         if (output.hasRaceReport()) return Optional.of("race report");
         int code = outcome.exitCode();
         if (code == 0) return Optional.empty();
+        if (output.hasTimedOut()) return Optional.of("time limit");
         boolean isSignal = code > KILLED_BY_SIGNAL && code < KILLED_BY_SIGNAL + Integer.SIZE;
         return Optional.of(isSignal ? "crash by signal " + (code - KILLED_BY_SIGNAL) : "exit code " + code);
     }

@@ -34,6 +34,7 @@ record TestOutput(String text) {
             .toList();
 
     private static final Pattern RACE = Pattern.compile("^WARNING: (DATA RACE|ThreadSanitizer)", Pattern.MULTILINE);
+    private static final String GO_TIMEOUT = "panic: test timed out after ";
     private static final Pattern NONE_PASSED = Pattern.compile(
             "testing: warning: no tests to run|^test result: ok\\. 0 passed|^[#\u2139] pass 0$"
                     + "|^\\[ +0 tests successful|^=* ?\\d+ (skipped|deselected).* in [\\d.]+s",
@@ -66,6 +67,11 @@ record TestOutput(String text) {
         return RACE.matcher(text).find();
     }
 
+    /** Go names no example that has hung, and no test before release 1.20. */
+    boolean hasTimedOut() {
+        return text.contains(GO_TIMEOUT);
+    }
+
     /** The first line with the message of {@code EROFS}. */
     Optional<String> refusedWrite() {
         return READ_ONLY
@@ -89,6 +95,7 @@ record TestOutput(String text) {
         String word = test.replaceFirst(".*(::|\\.(?=\\w+$))", "");
         int from = IntStream.range(0, lines.size())
                 .filter(i -> RACE.matcher(lines.get(i)).find()
+                        || lines.get(i).startsWith(GO_TIMEOUT)
                         || (lines.get(i).contains(word) && lines.get(i).matches("\\s*(---|___|not ok|MethodSource).*")))
                 .findFirst()
                 .orElse(Math.max(0, lines.size() - SHOWN_LINES));

@@ -78,12 +78,12 @@ final class RunDetails {
         String from = route.sender().node();
         String to = route.receiver().node();
         int port = (route.isReply() ? route.flow().destination() : route.flow().source()).port();
-        String text = "%s → %s, %d bytes: %s (connection %d)"
-                .formatted(name(from), name(to), arrival.packet.data().length, preview, port);
         List<String> nodes = Stream.of(from, to)
                 .filter(numbersOfNodes::containsKey)
                 .distinct()
                 .toList();
+        String text = (nodes.size() == 2 ? "" : name(from) + " → " + name(to) + ", ")
+                + "%d bytes: %s (connection %d)".formatted(arrival.packet.data().length, preview, port);
         return new Detail(arrival.atNanos, arrival.atNanos, nodes, StoryEvent.Kind.MESSAGE, text);
     }
 
@@ -119,6 +119,6 @@ final class RunDetails {
                 StoryTime.millis(detail.untilNanos),
                 detail.nodes.stream().map(numbersOfNodes::get).toList(),
                 detail.kind,
-                "+%03d µs %s".formatted(StoryTime.microsWithinMilli(detail.atNanos), Secrets.mask(detail.text)));
+                "%s, +%03d µs".formatted(Secrets.mask(detail.text), StoryTime.microsWithinMilli(detail.atNanos)));
     }
 }

@@ -35,6 +35,13 @@ class SeedRunTest {
     }
 
     @Test
+    void aHangThatGoEndsIsAMissedTimeLimit() {
+        SeedRun run = run(Ending.EXITED, 2, "panic: test timed out after 10m0s\n" + "goroutine\n".repeat(40));
+        assertThat(run.failures(), contains("time limit"));
+        assertThat(run.describe("time limit"), containsString("timed out after 10m0s"));
+    }
+
+    @Test
     void aFailureThatItsRepetitionLacksIsUndecided() {
         SeedRun failed = run(Ending.EXITED, 1, FAILED_TEST);
         SeedRun repeated = run(Ending.EXITED, 0, "").asRepetitionOf(failed);
