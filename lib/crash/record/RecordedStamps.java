@@ -47,6 +47,7 @@ public final class RecordedStamps implements TraceListener {
     private static final long DISTANCE = 1L << 30;
 
     private final AtomicLong calls = new AtomicLong();
+    private final Set<Long> retired = ConcurrentHashMap.newKeySet();
     private volatile Copy copy = Copy.emptyOn(-1);
 
     /** The offsets of an inode number and of times. */
@@ -73,6 +74,7 @@ public final class RecordedStamps implements TraceListener {
     public void show(Image image, Path folder) {
         long device = NativeFiles.status(folder.toString()).orElseThrow().id().device();
         Copy next = Copy.emptyOn(device);
+        next.taken.addAll(retired);
         Map<String, Long> paths = image.paths();
         paths.put("", Image.ROOT);
         paths.forEach((path, number) -> {
@@ -85,6 +87,16 @@ public final class RecordedStamps implements TraceListener {
                                 file -> next.files.put(file.id().inode(), new CopiedFile(shown, timesOf(file), times)));
         });
         copy = next;
+    }
+
+    /** A process keeps this file open. It would take a further copy with the same number for it, as for a lock. */
+    public void retire(FileStatus file) {
+        if (file.id().device() == copy.device) retired.add(shownNumber(file.id().inode()));
+    }
+
+    /** For new processes, which have no file open. */
+    public void forgetRetired() {
+        retired.clear();
     }
 
     /** The file is shown with this number from now on. Without one, its real number is no longer translated. */

@@ -17,14 +17,18 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import kit.Counterexample;
+import kit.Leftovers;
 import kit.SetupError;
 import kit.Unchecked;
 import kit.os.CpuTime;
+import kit.os.OperatingSystem;
 import kit.os.ProcessTable;
 import systems.engine.Connection;
 import systems.engine.EngineDriver;
 import systems.engine.EngineProcess;
 import systems.engine.ReplyWait;
+import trace.FileStatus;
+import trace.NativeFiles;
 import trace.TraceListener;
 
 /** A warm process that opens one store after another. It starts when it is needed. */
@@ -145,6 +149,7 @@ final class Host implements AutoCloseable {
         launch = store.launch;
         stores = 0;
         failures = 0;
+        stamps.forgetRetired();
         signals = new ServerSignals();
         node.startsAfter(reboots);
         node.traceBy(this::newListeners);
@@ -194,6 +199,13 @@ final class Host implements AutoCloseable {
         } catch (IOException | HangDetector.Hang e) {
             close();
         }
+        if (showsStamps) pids().forEach(this::retireOpenFiles);
+    }
+
+    private void retireOpenFiles(String pid) {
+        Path descriptors = OperatingSystem.here().folder(Long.parseLong(pid)).resolve("fd");
+        for (Path link : Leftovers.entries(descriptors))
+            NativeFiles.status(link.toString()).filter(FileStatus::isRegular).ifPresent(stamps::retire);
     }
 
     @Override

@@ -167,6 +167,13 @@ class StateHuntTest {
     }
 
     @Test
+    void aLockThatAFailedOpeningLeaksFailsNoOtherState() throws IOException {
+        writeDriver("recovery-throws-and-leaks-a-lock", "");
+        replay(WRITES + "crash-state kill", Verdict.FAIL);
+        assertThat(summary().at("/findings/0/title").asText(), containsString("before rename data"));
+    }
+
+    @Test
     void aWarmProcessHidesNoFailure() throws IOException {
         writeDriver("recovers-only-when-warm", "");
         replay("write synced 1=10; crash-state kill write: mark, create data.new, append data.new @2", Verdict.FAIL);

@@ -7,6 +7,7 @@ import host
 
 OPENING = set()
 OPENED = set()
+LEAKED = {}
 
 
 class Engine:
@@ -36,6 +37,8 @@ class Engine:
             self.require_same_file()
         if self.trait == "trusts-a-time" and os.path.exists(self.file) and os.stat(self.file).st_mtime == 0:
             raise RuntimeError("the file is marked as obsolete")
+        if self.trait == "recovery-throws-and-leaks-a-lock" and os.path.exists(self.file):
+            self.lock_by_inode()
         if self.crashed:
             self.recover()
         self.entries = self.load() if os.path.exists(self.file) else {}
@@ -49,6 +52,14 @@ class Engine:
         if os.path.islink(lock):
             os.unlink(lock)
         os.symlink(f"/proc/{os.getpid()}", lock)
+
+    def lock_by_inode(self):
+        number = os.stat(self.file).st_ino
+        if number in LEAKED:
+            raise RuntimeError("this process has locked the file")
+        if self.crashed:
+            LEAKED[number] = open(self.file)
+            raise RuntimeError("a temporary file is in the way")
 
     def require_same_boot(self):
         with open("/proc/sys/kernel/random/boot_id") as file:
