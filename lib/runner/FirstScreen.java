@@ -11,7 +11,7 @@ public record FirstScreen(CaseOutcome outcome, SavedFinding finding) {
     private static final int MAX_TITLE_CHARS = 120;
     private static final Pattern MASKS = Pattern.compile("#([^\\p{L}()]*#)*");
 
-    /** What went wrong, without the id of the check. A stored title has masks for the numbers and paths that vary. */
+    /** The failure's description, without the check's id. A stored title masks the numbers and paths that vary. */
     public String title() {
         String detail = StringUtils.substringAfter(finding.title(), " (");
         String plain = detail.isEmpty()

@@ -21,7 +21,7 @@ final class FreedNumbers implements AutoCloseable {
 
     private final RecordedStamps stamps;
     private final Supplier<Collection<ThreadFiles>> processes;
-    /** By the numbers that programs have seen. */
+    /** The deleted files, keyed by the inode number that programs saw. */
     private final Map<Long, Deleted> deleted = new TreeMap<>();
 
     /** It stays open, or a file outside the folder could get its real number, and be shown with the same one. */

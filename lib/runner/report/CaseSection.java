@@ -156,7 +156,8 @@ final class CaseSection {
             String name = all.get(i).name();
             String links = link(outcome.folder().resolve(name + ".md")) + ", " + link(outcome.folder().resolve(name + ".zip"));
             int before = page.length();
-            add(i < TIMELINES ? FindingSection.of(new FirstScreen(outcome, all.get(i)), links) : "<p>" + html(all.get(i).title()) + ": " + links + "</p>");
+            if (i < TIMELINES) add(FindingSection.of(new FirstScreen(outcome, all.get(i)), links));
+            else add("<p>" + html(all.get(i).title()) + ": " + links + "</p>");
             findingChars += page.length() - before;
         }
     }

@@ -36,7 +36,7 @@ public final class JvmTraps implements Lifecycle, SwitchListener {
     private Optional<Draw> draw = Optional.empty();
     private Optional<Consumer<Site>> observer = Optional.empty();
 
-    /** What a plan draws from. */
+    /** The inputs from which a plan of holds is drawn. */
     private record Draw(SiteHolds holds, AgentJar agent, int sparseness, Optional<Set<String>> places) {}
 
     JvmTraps(Kernel kernel) {

@@ -82,7 +82,7 @@ final class UnsyncedChanges implements DiskObserver {
             kernel.handleFirst(call, this::syncBeforeMessage);
     }
 
-    /** From now on, it follows all disks, and syncs the changes of these {@linkplain LostChange#kind kinds}. */
+    /** Starts to follow all disks and to sync the changes of these {@linkplain LostChange#kind kinds}. */
     void begin(List<String> kinds) {
         syncedKinds = Set.copyOf(kinds);
         kernel.get(Disks.class).observeBy(this);
