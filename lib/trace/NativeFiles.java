@@ -11,17 +11,21 @@ import java.util.Optional;
  * in any locale.
  */
 public final class NativeFiles {
+    /** AT_SYMLINK_NOFOLLOW. */
+    public static final int NO_FOLLOW = 0x100;
+    /** AT_EMPTY_PATH. */
+    public static final int EMPTY_PATH = 0x1000;
+
     static final int MAX_PATH_BYTES = 4096;
 
     private static final int OPEN = 2;
     private static final int CLOSE = 3;
     private static final int READLINK = 89;
     private static final int CHMOD = 90;
+    private static final int NEWFSTATAT = 262;
     private static final int LINKAT = 265;
     private static final int RENAMEAT2 = 316;
     private static final int STATX = 332;
-    private static final int NO_FOLLOW = 0x100;
-    private static final int EMPTY_PATH = 0x1000;
     /** AT_STATX_DONT_SYNC, so that no FUSE server is asked: it may be one of the stopped processes. */
     private static final int CACHED = 0x4000;
     /** O_RDONLY, O_NONBLOCK and O_CLOEXEC. */
@@ -77,6 +81,15 @@ public final class NativeFiles {
                 timeAt(fields, MODIFIED),
                 timeAt(fields, ACCESSED),
                 timeAt(fields, CHANGED)));
+    }
+
+    /** Fills the array with the file's {@code struct stat}. Returns 0 or the errno. */
+    public static int stat(String path, int flags, byte[] fields) {
+        NativeBuffer answer = ANSWER.get();
+        int here = ThreadFiles.WORKING_DIRECTORY;
+        long result = RawSyscall.call(NEWFSTATAT, here, address(path), answer.address(), flags);
+        answer.bytes().get(0, fields);
+        return (int) -result;
     }
 
     /** Reads a time of {@code struct stat} or {@code struct statx}. */

@@ -14,7 +14,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -30,11 +29,11 @@ import trace.TraceListener;
  * and birth. A real crash keeps all these, and programs such as log shippers and Git store them.
  */
 public final class RecordedStamps implements TraceListener {
-    private static final int STAT = 4;
-    private static final int FSTAT = 5;
-    private static final int LSTAT = 6;
+    static final int STAT = 4;
+    static final int FSTAT = 5;
+    static final int LSTAT = 6;
     private static final int GETDENTS64 = 217;
-    private static final int NEWFSTATAT = 262;
+    static final int NEWFSTATAT = 262;
     private static final int STATX = 332;
     // the offsets in struct stat, struct statx and struct linux_dirent64
     private static final Layout STAT_LAYOUT = new Layout(8, 72, 104, Optional.empty());
@@ -46,9 +45,9 @@ public final class RecordedStamps implements TraceListener {
     /** Is added to a new file's inode number if that is already shown for another file. */
     private static final long DISTANCE = 1L << 30;
 
-    private final AtomicLong calls = new AtomicLong();
     private final Set<Long> retired = ConcurrentHashMap.newKeySet();
     private volatile Copy copy = Copy.emptyOn(-1);
+    private volatile Optional<String> copyPrefix = Optional.empty();
 
     /** The offsets of an inode number and of times. */
     private record Layout(int inode, int accessed, int changed, Optional<Integer> born) {}
@@ -87,6 +86,7 @@ public final class RecordedStamps implements TraceListener {
                                 file -> next.files.put(file.id().inode(), new CopiedFile(shown, timesOf(file), times)));
         });
         copy = next;
+        copyPrefix = Optional.of(folder.toAbsolutePath() + "/");
     }
 
     /** A process keeps this file open. It would take a further copy with the same number for it, as for a lock. */
@@ -107,11 +107,6 @@ public final class RecordedStamps implements TraceListener {
             copy.taken.add(number);
             copy.files.put(file.id().inode(), new CopiedFile(number, timesOf(file), timesOf(file)));
         });
-    }
-
-    /** The calls whose answers it has looked at. */
-    public long calls() {
-        return calls.get();
     }
 
     public boolean showsAny() {
@@ -172,7 +167,6 @@ public final class RecordedStamps implements TraceListener {
     /** The answer is where the argument points. It has so many bytes, and as many more as the call returns. */
     private void editAnswer(Syscall call, int argument, int bytes, Predicate<ByteBuffer> edit) {
         if (call.hasRun() || !call.thread().program().isAccessible()) return;
-        calls.incrementAndGet();
         call.onReturn(result -> {
             if (result.orElse(-1) < 0) return;
             ProcessMemory memory = call.thread().program().memory();
@@ -189,7 +183,17 @@ public final class RecordedStamps implements TraceListener {
                 .isPresent();
     }
 
-    private boolean showInStat(ByteBuffer fields) {
+    /** Whether an absolute path leads into the folder that was last shown. */
+    boolean isInCopy(String path) {
+        return copyPrefix.filter(path::startsWith).isPresent();
+    }
+
+    /** An empty {@code struct stat}. */
+    static ByteBuffer newStat() {
+        return ByteBuffer.allocate(STAT_BYTES).order(ByteOrder.LITTLE_ENDIAN);
+    }
+
+    boolean showInStat(ByteBuffer fields) {
         return NativeFiles.deviceOfStat(fields.getLong(0)) == copy.device && showIn(fields, STAT_LAYOUT);
     }
 

@@ -2,6 +2,7 @@ package systems.engine.states;
 
 import cluster.Node;
 import com.google.common.collect.Comparators;
+import crash.record.DirectStats;
 import crash.record.RecordedStamps;
 import crash.record.Recorder;
 import crash.state.Violation;
@@ -45,7 +46,6 @@ final class Host implements AutoCloseable {
     private final String name;
     private final Optional<Recorder> recorder;
     private final RecordedStamps stamps = new RecordedStamps();
-    private boolean showsStamps = true;
     private Deployment deployment;
     private Node node;
     private EngineProcess process;
@@ -64,21 +64,10 @@ final class Host implements AutoCloseable {
         recorder.ifPresent(it -> it.stamps(stamps));
     }
 
-    /** The library then sees the inode numbers and times of the copy, and not the recorded ones. */
-    Host withoutStamps() {
-        showsStamps = false;
-        return this;
-    }
-
-    /** The calls at which its processes were stopped to be shown stamps. */
-    long stampCalls() {
-        return stamps.calls();
-    }
-
     /** Writes the image for the next opening. */
     void load(Image image, Location location) {
         location.fill(image);
-        if (showsStamps) stamps.show(image, location.folder);
+        stamps.show(image, location.folder);
     }
 
     /** Further sessions see the boot id that follows so many power losses. */
@@ -160,10 +149,8 @@ final class Host implements AutoCloseable {
     }
 
     private List<TraceListener> newListeners() {
-        List<TraceListener> listeners = new ArrayList<>();
-        recorder.ifPresent(it -> listeners.addAll(List.of(it.newListener(), library.bootIdWatch)));
-        if (showsStamps) listeners.add(stamps);
-        return listeners;
+        if (recorder.isEmpty()) return List.of(new DirectStats(stamps));
+        return List.of(recorder.get().newListener(), library.bootIdWatch, stamps);
     }
 
     private List<ProcessHandle> processes() {
@@ -199,7 +186,7 @@ final class Host implements AutoCloseable {
         } catch (IOException | HangDetector.Hang e) {
             close();
         }
-        if (showsStamps) pids().forEach(this::retireOpenFiles);
+        pids().forEach(this::retireOpenFiles);
     }
 
     private void retireOpenFiles(String pid) {

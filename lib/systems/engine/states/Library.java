@@ -53,7 +53,6 @@ public final class Library implements StateTarget<Promises> {
     final Locations locations;
     final HangDetector hangs;
     final PidFiles pidFiles = new PidFiles();
-    final StampBudget stampBudget = new StampBudget();
     final ColdStarts coldStarts = new ColdStarts();
     final FileWatch bootIdWatch = FileWatch.ofBootId();
     final AssertionFiles assertions;

@@ -29,8 +29,6 @@ final class LibraryWorker implements Worker<Promises> {
     private final Recorder recorder = new Recorder();
     private final Host recording;
     private final Host checking;
-    /** It takes the checks beyond the {@link StampBudget}, and runs untraced. */
-    private final Host checkingCopies;
     /** It lives for one check, so that a confirmation does not cost the warm process. */
     private final Host confirming;
 
@@ -42,7 +40,6 @@ final class LibraryWorker implements Worker<Promises> {
         coverage = library.setup.coverage();
         recording = new Host(library, "recording-" + number, Optional.of(recorder));
         checking = new Host(library, "checking-" + number, Optional.empty());
-        checkingCopies = new Host(library, "checking-copies-" + number, Optional.empty()).withoutStamps();
         confirming = new Host(library, "confirming-" + number, Optional.empty());
     }
 
@@ -153,31 +150,17 @@ final class LibraryWorker implements Worker<Promises> {
     }
 
     private ImageCheck checkWarm(List<CrashState<Promises>> states, Depth depth) {
-        Host host = library.stampBudget.allows(checking.stampCalls()) ? checking : checkingCopies;
-        ImageCheck check = checkIn(host, states, depth);
+        ImageCheck check = checkIn(checking, states, depth);
         Set<String> pidFiles = PidFiles.in(states.getFirst().image(), recording.pids());
         if (check.passed()) library.pidFiles.wereIgnored(pidFiles);
         else if (library.pidFiles.mayLock(pidFiles)) {
             recording.close();
-            check = checkIn(host, states, depth);
+            check = checkIn(checking, states, depth);
         }
-        if (!check.passed()) {
-            library.stampBudget.noteFailure();
-            return host == checking ? check : repeatWithStamps(check, states, depth);
-        }
-        if (!library.coldStarts.repeatsPass()) return check;
+        if (!check.passed() || !library.coldStarts.repeatsPass()) return check;
         ImageCheck cold = checkIn(confirming, states, depth);
         if (!cold.passed()) library.coldStarts.require();
         return cold;
-    }
-
-    /** The copy is to blame for a failure only if that recurs there in a fresh process, and not with the stamps. */
-    private ImageCheck repeatWithStamps(ImageCheck failed, List<CrashState<Promises>> states, Depth depth) {
-        checkingCopies.close();
-        ImageCheck stamped = checkWarm(states, depth);
-        try (checkingCopies) {
-            return stamped.passed() && checkIn(checkingCopies, states, depth).passed() ? failed : stamped;
-        }
     }
 
     private ImageCheck checkIn(Host host, List<CrashState<Promises>> states, Depth depth) {
@@ -213,8 +196,7 @@ final class LibraryWorker implements Worker<Promises> {
     @Override
     public void close() {
         try (recorder;
-                recording;
-                checkingCopies) {
+                recording) {
             checking.close();
         }
     }

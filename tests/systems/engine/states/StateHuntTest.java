@@ -167,6 +167,12 @@ class StateHuntTest {
     }
 
     @Test
+    void aFailureThatNeedsTheRecordedInodeIsFoundAfterManyStats() throws IOException {
+        writeDriver("rejects-its-own-inode-and-stats-often", "");
+        replay(WRITES + "crash-state kill", Verdict.FAIL);
+    }
+
+    @Test
     void aLockThatAFailedOpeningLeaksFailsNoOtherState() throws IOException {
         writeDriver("recovery-throws-and-leaks-a-lock", "");
         replay(WRITES + "crash-state kill", Verdict.FAIL);

@@ -30,11 +30,13 @@ class Engine:
             print(*sorted(os.environ.keys() - {"LSAN_OPTIONS"}), file=open(os.environ["VARIABLES"], "a"), flush=True)
         if self.trait == "expects-its-boot":
             self.require_same_boot()
-        if self.trait == "knows-its-inode-and-stats-often" and not OPENED:
+        if self.trait.endswith("stats-often") and not OPENED:
             for _ in range(30_000):
                 os.stat(self.folder)
         if self.trait.startswith("knows-its-inode"):
             self.require_same_file()
+        if self.trait.startswith("rejects-its-own-inode"):
+            self.reject_same_file()
         if self.trait == "trusts-a-time" and os.path.exists(self.file) and os.stat(self.file).st_mtime == 0:
             raise RuntimeError("the file is marked as obsolete")
         if self.trait == "recovery-throws-and-leaks-a-lock" and os.path.exists(self.file):
@@ -78,6 +80,12 @@ class Engine:
         if any(name.startswith("stamp-") and name != own for name in os.listdir(self.folder)):
             raise RuntimeError("the store was copied")
         os.makedirs(self.folder + "/" + own, exist_ok=True)
+
+    def reject_same_file(self):
+        own = f"{self.folder}/inode-{os.stat(self.folder).st_ino}"
+        if self.crashed and os.path.exists(own):
+            raise RuntimeError("a cache is stale")
+        os.makedirs(own, exist_ok=True)
 
     def recover(self):
         if self.trait == "recovery-fails-assertion":
