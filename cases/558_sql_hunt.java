@@ -7,7 +7,8 @@
 //SYSTEM sql
 //TAGS hunt faults random
 //GATE include-random
-//CLAUSES 1 commits.survive 5 replicas.have-no-diverged-rows 7 transactions.are-atomic 8 *.is-kept
+//CLAUSES 1 commits.survive 3 commits.survive 4 primaries.* 5 replicas.have-no-diverged-rows 6 replicas.converge
+//CLAUSES 7 transactions.are-atomic 8 *.is-kept 9 reads.are-fresh
 //TIMEOUT 900
 //LONG --minutes sets the time of a hunt, and --runs that of a replay
 //MEMORY_MIB 700

@@ -1,5 +1,6 @@
 package runner;
 
+import com.google.common.base.Suppliers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -8,6 +9,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -16,7 +18,6 @@ import kit.Leftovers;
 import kit.Repository;
 import kit.TextFile;
 import kit.Unchecked;
-import kit.verdict.Blame;
 
 /**
  * What one kind of server owes its users: a file of docs/contracts. It says itself whose cases judge it, in the marker line before its table of checks.
@@ -26,6 +27,10 @@ import kit.verdict.Blame;
 public record Contract(Path file, String system, Map<Integer, Clause> clauses) {
     /** @param name as it is written everywhere: 12, R12; @param promise without links; @param bitten who relies on it, empty where the contract does not say; @param area the heading above it */
     public record Clause(String name, String promise, String strength, String source, String bitten, String area) {
+        private boolean names(String check) {
+            return promise.contains("`" + check + "`");
+        }
+
         private static Clause of(MatchResult row, String above) {
             String[] last = row.group(5).split(" \\| ", 2);
             String area = above.lastIndexOf("\n### ") < 0
@@ -51,6 +56,12 @@ public record Contract(Path file, String system, Map<Integer, Clause> clauses) {
             Pattern.compile("(?m)^\\| ([A-Z]?)(\\d+) \\| (.+) \\| (must|should|draft|optional) \\| (.+) \\|$");
     private static final Pattern LINK = Pattern.compile("\\[([^\\]]+)]\\([^)]+\\)");
 
+    /** The clauses for the checks that belong to no kind of server. No case is scored by them. */
+    private static final Supplier<Map<Integer, Clause>> OF_ANY_SERVER = Suppliers.memoize(() -> {
+        Path file = Repository.find().root().resolve("docs/contracts/any-server.md");
+        return clausesIn(file, TextFile.orEmpty(file));
+    });
+
     static String withoutLinks(String markdown) {
         return LINK.matcher(markdown).replaceAll("$1");
     }
@@ -67,7 +78,8 @@ public record Contract(Path file, String system, Map<Integer, Clause> clauses) {
 
     /**
      * The clauses that a check judges, each as "K4: promise". The header of the case names them, they name the check,
-     * or its id begins with one, as {@code 201/k4.history-is-linearizable}; else the case judges them as a whole.
+     * or its id begins with one, as {@code 201/k4.history-is-linearizable}; else a clause of any
+     * server names it, or the case judges them as a whole.
      */
     public static List<String> promises(List<Contract> all, CaseFile file, String checkId) {
         return clausesOf(all, file, checkId).stream()
@@ -89,29 +101,32 @@ public record Contract(Path file, String system, Map<Integer, Clause> clauses) {
                     List<String> patterns = judged.getOrDefault(number, List.of());
 
                     if (check.startsWith(clause.name.toLowerCase(Locale.ROOT) + ".")
-                            || clause.promise.contains("`" + check + "`")
+                            || clause.names(check)
                             || patterns.stream().anyMatch(p -> ClauseScore.matches(p, check))) named.add(clause);
                     else if (patterns.isEmpty() && judged.containsKey(number)) whole.add(clause);
                 }));
-        // any server can crash or report a bug, whatever clause the case is about
-        boolean isOfAnyCase = check.equals(Blame.CRASHED) || check.startsWith("server.");
-        return named.isEmpty() && !isOfAnyCase ? whole : named;
+        if (named.isEmpty())
+            OF_ANY_SERVER.get().values().stream().filter(it -> it.names(check)).forEach(named::add);
+        return named.isEmpty() ? whole : named;
     }
 
     private static Optional<Contract> read(Path file) {
-        return Unchecked.get(() -> {
-            String text = TextFile.of(file);
-            var clauses = CLAUSE.matcher(text)
-                    .results()
-                    .collect(Collectors.toMap(
-                            m -> Integer.valueOf(m.group(2)),
-                            m -> Clause.of(m, text.substring(0, m.start())),
-                            (a, b) -> {
-                                throw new IllegalStateException(
-                                        file.getFileName() + " has clause " + a.name() + " twice");
-                            },
-                            TreeMap::new));
-            return MARKER.matcher(text).results().findFirst().map(m -> new Contract(file, m.group(1), clauses));
-        });
+        String text = Unchecked.get(() -> TextFile.of(file));
+        return MARKER.matcher(text)
+                .results()
+                .findFirst()
+                .map(m -> new Contract(file, m.group(1), clausesIn(file, text)));
+    }
+
+    private static Map<Integer, Clause> clausesIn(Path file, String text) {
+        return CLAUSE.matcher(text)
+                .results()
+                .collect(Collectors.toMap(
+                        m -> Integer.valueOf(m.group(2)),
+                        m -> Clause.of(m, text.substring(0, m.start())),
+                        (a, b) -> {
+                            throw new IllegalStateException(file.getFileName() + " has clause " + a.name() + " twice");
+                        },
+                        TreeMap::new));
     }
 }

@@ -15,7 +15,6 @@ import kit.Result;
 import kit.TextFile;
 import kit.Verdict;
 import kit.text.Json;
-import kit.verdict.Blame;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -82,13 +81,13 @@ class FailedRunTest {
     @Test
     void aCheckLeadsToItsClauses() {
         var checkout = new Repository(repository.root);
-        var promises = Stream.of("001/put.ok", "001/x3.terms", "001/other.check", "001/a.b", "001/" + Blame.CRASHED)
+        var promises = Stream.of("001/put.ok", "001/x3.terms", "001/other.check", "001/a.b")
                 .map(id -> Contract.promises(
                         Contract.all(checkout), CaseFile.all(checkout).getFirst(), id))
                 .toList();
         assertThat(
                 promises.toString(),
-                is("[[X2: Writes last.], [X3: Terms grow.], [X4: The server answers.], [X5: `a.b` holds.], []]"));
+                is("[[X2: Writes last.], [X3: Terms grow.], [X4: The server answers.], [X5: `a.b` holds.]]"));
     }
 
     @Test
