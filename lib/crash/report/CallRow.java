@@ -111,6 +111,10 @@ record CallRow(
         };
     }
 
+    boolean isCall() {
+        return !path.isEmpty();
+    }
+
     boolean wasLost() {
         return fate == Fate.LOST || fate == Fate.TORN;
     }

@@ -3,13 +3,16 @@ package crash.report;
 import crash.cause.CrashFinding;
 import disk.CrashKind;
 import disk.Rules;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import kit.text.Excerpt;
 
 /** A finding as text, with secrets masked. */
 public final class FindingText {
     private static final int CALLERS_SHOWN = 3;
+    private static final int CALLS_BEFORE = 3;
 
     private FindingText() {}
 
@@ -22,8 +25,7 @@ public final class FindingText {
     private static String explanation(CrashFinding<?> finding) {
         List<CallRow> rows = CallRow.allOf(finding);
         var text = new StringBuilder(field("cause", finding.explanation().sentence()));
-        for (CallRow row : rows) {
-            if (!row.key()) continue;
+        for (CallRow row : decisive(rows)) {
             text.append(field("", row.line()));
             row.callers().stream().limit(CALLERS_SHOWN).forEach(caller -> text.append(field("", "  at " + caller)));
         }
@@ -34,6 +36,20 @@ public final class FindingText {
         advice(finding).ifPresent(advice -> text.append(field("fix", advice)));
         caveat(finding).ifPresent(caveat -> text.append(field("disk", caveat)));
         return text.toString();
+    }
+
+    /** An acknowledgement alone says little, so the calls before it and before each crash are added. */
+    private static List<CallRow> decisive(List<CallRow> rows) {
+        List<CallRow> keys = rows.stream().filter(CallRow::key).toList();
+        if (keys.isEmpty() || keys.stream().anyMatch(CallRow::isCall)) return keys;
+        Set<CallRow> shown = new HashSet<>(keys);
+        for (CallRow end : rows)
+            if (end.key() || !end.crash().isEmpty())
+                rows.reversed().stream()
+                        .filter(row -> row.isCall() && row.number() <= end.number())
+                        .limit(CALLS_BEFORE)
+                        .forEach(shown::add);
+        return rows.stream().filter(shown::contains).toList();
     }
 
     static String field(String label, String value) {

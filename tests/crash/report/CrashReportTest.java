@@ -48,6 +48,14 @@ class CrashReportTest {
     }
 
     @Test
+    void anEarlyAcknowledgementIsShownWithTheCallsBeforeIt() {
+        var program = new ScriptedProgram("create log", it -> it.acks() == 0 || it.has("index"));
+        assertThat(
+                FindingText.of(program.findings("append log a; fsync log; ack").getFirst()),
+                stringContainsInOrder("a kill came after the acknowledgement", "#1 append log", "#2 fsync log", "#3"));
+    }
+
+    @Test
     void aFindingUnderStricterRulesSaysSo() {
         var finding = lostWrite("log", Rules.POSIX);
         assertThat(
