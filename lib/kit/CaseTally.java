@@ -3,6 +3,7 @@ package kit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import kit.verdict.Ending;
 
@@ -70,6 +71,13 @@ public record CaseTally(
                 .filter(it -> it.claim != Claim.SHOULD && it.claim != Claim.UNDECIDED)
                 .map(Failed::finding)
                 .toList();
+    }
+
+    public CaseTally withFindings(UnaryOperator<Finding> change) {
+        List<Failed> changed = failures.stream()
+                .map(it -> new Failed(change.apply(it.finding), it.claim))
+                .toList();
+        return new CaseTally(passes, changed, gaps, clientErrors, conditions, release);
     }
 
     public void addTo(Case c) {

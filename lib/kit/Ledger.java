@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kit.Result.Failure;
+import org.apache.commons.lang3.StringUtils;
 
 /**
  * The strict list of one target's known deviations, {@code expected/TARGET.yaml}. A listed check must fail:
@@ -64,6 +65,8 @@ public record Ledger(String target, List<Row> rows) {
 
     /** Begins the id of a row that is about a check of every case; it must be a race. */
     static final String ANY_CASE = "*/";
+    /** Ends the id of a row that names a cause, and is about each check of its case. */
+    public static final String ANY_CHECK = "/*";
     /** Ends what a failed check expected, if a row for some releases might have excused it. */
     static final String UNKNOWN_RELEASE =
             " (a row of the ledger is about some releases only, and the server's release is"
@@ -136,12 +139,21 @@ public record Ledger(String target, List<Row> rows) {
         return own.isEmpty() ? named(inAnyCase(check)) : own;
     }
 
+    /** The rows that may excuse a failure of this check: its own, and those that name a cause in its case. */
+    public List<Row> rowsExcusing(String check) {
+        return Stream.concat(rowsOf(check).stream(), named(inAnyCheck(check)).stream()).toList();
+    }
+
+    public static String inAnyCheck(String check) {
+        return StringUtils.substringBefore(check, "/") + ANY_CHECK;
+    }
+
     private List<Row> named(String check) {
         return rows.stream().filter(row -> row.check.equals(check)).toList();
     }
 
     public boolean excuses(String check, Symptom symptom, Result.Failure failure, Circumstances circumstances) {
-        return rowsOf(check).stream()
+        return rowsExcusing(check).stream()
                 .anyMatch(row -> (row.excuses(failure) || QuotedReports.include(row, failure))
                         && row.scope.conditions().hold(symptom, circumstances));
     }

@@ -70,6 +70,11 @@ final class LedgerRows {
         if (row.check().startsWith(Ledger.ANY_CASE) && !row.sometimes())
             throw new SetupError(
                     file.getFileName() + ": " + row.check() + " applies to every case, so it must be 'sometimes'");
+        boolean namesCause =
+                given.containsKey("calls") && row.sometimes() && !row.check().startsWith(Ledger.ANY_CASE);
+        if (row.check().endsWith(Ledger.ANY_CHECK) && !namesCause)
+            throw new SetupError(file.getFileName() + ": " + row.check()
+                    + " applies to every check, so it must have one case, name a cause by 'calls', and be 'sometimes'");
         return row;
     }
 

@@ -6,6 +6,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
@@ -28,6 +29,7 @@ final class Recorder {
         int undecided;
         int passesTaken;
         boolean stretched;
+        boolean hasKnownFailure;
         final List<Failure> failures = new ArrayList<>();
         /** The first of each answer that the ledger does not excuse. */
         final Map<String, Failure> unexcused = new LinkedHashMap<>();
@@ -79,6 +81,7 @@ final class Recorder {
         if (finding != null) {
             Failure failure = finding.failure().showing(finding.symptom());
             entry.failed++;
+            entry.hasKnownFailure |= finding.known();
             if (Simulator.isInside()) failuresToTake.add(new CaseTally.Failed(finding, claim));
             if (claim == Claim.UNDECIDED) entry.undecided++;
             boolean newKind = entry.failures.stream().noneMatch(kept -> kept.kind() == failure.kind());
@@ -161,7 +164,12 @@ final class Recorder {
 
     /** Failures that the ledger does not excuse. */
     private static List<Failure> news(String id, Entry e, Ledger ledger) {
-        return List.copyOf(ledger.find(id).isEmpty() ? e.failures : e.unexcused.values());
+        return List.copyOf(rowOf(id, e, ledger).isEmpty() ? e.failures : e.unexcused.values());
+    }
+
+    /** A row that names a cause concerns a check only once that has failed by it. */
+    private static Optional<Ledger.Row> rowOf(String id, Entry e, Ledger ledger) {
+        return ledger.find(id).or(() -> ledger.rowsExcusing(id).stream().filter(_ -> e.hasKnownFailure).findFirst());
     }
 
     /** Checks that failed in a way that the ledger does not list; recommended ones are none of them. */
@@ -176,7 +184,7 @@ final class Recorder {
     }
 
     private static CheckResult judge(String id, Entry e, Ledger ledger, boolean whole) {
-        var row = ledger.find(id);
+        var row = rowOf(id, e, ledger);
         if (whole && row.isPresent() && e.failed == 0 && !e.stretched && !row.get().sometimes()) {
             var stale = new Failure("", List.of(), "to fail as the ledger " + ledger.target() + ".yaml says: " + row.get().seen(), "it passed: the row is out of date");
             return new CheckResult(id, Verdict.FAIL, e.evaluations, 0, e.atMs, List.of(stale));

@@ -15,7 +15,7 @@ import kit.text.Secrets;
  * @param key the key, row, partition or object that shows it
  * @param node the name or number of the node that shows it
  * @param cause the server's own words, such as a panic or the root cause of an error
- * @param calls the file calls that explain a failed crash state, such as {@code torn write of data-#}
+ * @param calls the cause that experiments have found, such as {@code torn write of data-#}
  */
 public record Symptom(
         String anomaly,

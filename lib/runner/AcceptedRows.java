@@ -7,9 +7,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -50,11 +52,15 @@ record AcceptedRows(Repository repository, Options options, PrintStream out) imp
             check.failures().forEach(failure -> symptoms.add(failure.symptom()));
         }
 
+        /** The line that ties a row to the causes, if experiments have named that of each failure. */
+        Optional<String> causeLine() {
+            return line("calls", Symptom::calls)
+                    .filter(_ -> !symptoms.isEmpty())
+                    .findFirst();
+        }
+
         /** The lines that tie a row to the symptoms; none if the answers themselves can be listed. */
         List<String> symptomLines() {
-            // one cause of a failed crash state has many symptoms, which other causes share
-            List<String> calls = line("calls", Symptom::calls).toList();
-            if (!symptoms.isEmpty() && !calls.isEmpty()) return calls;
             boolean varies =
                     results.stream().map(AcceptedRows::answersOf).distinct().count() > 1
                             || results.stream().anyMatch(AcceptedRows::hidesAnswers);
@@ -143,16 +149,23 @@ record AcceptedRows(Repository repository, Options options, PrintStream out) imp
             if (known.rows().isEmpty()) lines.replaceAll(line -> line.equals("rows: []") ? "rows:" : line);
             int added = 0;
             int changed = 0;
+            Set<String> causes = new HashSet<>();
             for (Seen s : failed(attempted, known).values()) {
                 String id = s.results().getFirst().id();
                 List<Ledger.Row> rows = known.rowsOf(id);
                 boolean hasNewSymptom = s.isNew()
                         && !s.symptomLines().isEmpty()
                         && rows.stream().noneMatch(entry -> entry.got().isEmpty());
-                if (!rows.isEmpty() && !needsOwnRow(rows) && !hasNewSymptom) {
+                if (s.causeLine().isPresent()) {
+                    // one cause has many symptoms, so its row is about each check
+                    if (!s.isNew()
+                            || !causes.add(Ledger.inAnyCheck(id) + s.causeLine().get())) continue;
+                    lines.addAll(row(Ledger.inAnyCheck(id), s, s.causeLine().get(), true));
+                    added++;
+                } else if (!rows.isEmpty() && !needsOwnRow(rows) && !hasNewSymptom) {
                     if (complete(lines, rows.getFirst(), s)) changed++;
                 } else if (s.isNew()) {
-                    lines.addAll(row(s, condition(s, rows.isEmpty(), all.rowsOf(id)), isRace(id, attempted)));
+                    lines.addAll(row(id, s, condition(s, rows.isEmpty(), all.rowsOf(id)), isRace(id, attempted)));
                     added++;
                 }
             }
@@ -182,14 +195,14 @@ record AcceptedRows(Repository repository, Options options, PrintStream out) imp
         return GOT + (isFirstRow ? answers(s, inherited) : listed(eachAnswer(s)));
     }
 
-    private static List<String> row(Seen s, String condition, boolean race) {
+    private static List<String> row(String id, Seen s, String condition, boolean race) {
         CheckResult check = s.results().getFirst();
         Failure first = check.failures().getFirst();
         String clauses = s.outcome().file().header().orElseThrow().clauses().stream()
                 .map(String::valueOf)
                 .collect(Collectors.joining(", "));
         List<String> row = new ArrayList<>(List.of(
-                "  - check: " + check.id(),
+                "  - check: " + id,
                 "    clause: " + quoted(clauses.isEmpty() ? "none" : clauses),
                 "    seen: " + quoted("expected " + first.expected() + ", got " + first.got()),
                 condition,

@@ -123,7 +123,7 @@ record ConsoleReport(PrintStream out, Ink ink, StatusLine status, Repository rep
         Ledger rows = Ledger.of(repository, options, o.result().target());
         Map<String, List<String>> checks = new LinkedHashMap<>();
         for (CheckResult c : expected)
-            checks.computeIfAbsent(rows.rowsOf(c.id()).stream().map(Ledger.Row::summary)
+            checks.computeIfAbsent(rows.rowsExcusing(c.id()).stream().map(Ledger.Row::summary)
                 .reduce((a, b) -> a + " or: " + b).orElse("by the ledger"), k -> new ArrayList<>()).add(c.id());
         return checks.entrySet().stream().map(e -> "    " + ink.yellow("known") + " " + e.getKey() + ": " + String.join(", ", e.getValue()));
     }

@@ -4,6 +4,7 @@ import hunt.finding.SavedFinding;
 import java.util.List;
 import java.util.regex.Pattern;
 import kit.Repository;
+import kit.Symptom;
 import org.apache.commons.lang3.StringUtils;
 
 /** The words with which the console and both reports begin a finding. */
@@ -17,6 +18,9 @@ public record FirstScreen(CaseOutcome outcome, SavedFinding finding) {
         String plain = detail.isEmpty()
                 ? finding.sighting().counterexample().split("[\\n;]", 2)[0]
                 : MASKS.matcher(StringUtils.chop(detail)).replaceAll("…");
+        Symptom symptom = finding.signature().symptom();
+        if (!symptom.calls().isEmpty() && !symptom.calls().startsWith(symptom.anomaly()))
+            plain = symptom.anomaly() + ": " + plain;
         return StringUtils.abbreviate(StringUtils.defaultIfBlank(plain, check()), "…", MAX_TITLE_CHARS);
     }
 

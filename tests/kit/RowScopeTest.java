@@ -61,6 +61,16 @@ class RowScopeTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"001/*, sometimes: true", "001/*, calls: c", "'\"*/*\"', 'calls: c, sometimes: true'"})
+    void aRowForEachCheckMustNameACauseOfOneCase(String check, String fields) throws IOException {
+        Path file = ledger(", " + fields);
+        Files.writeString(file, Files.readString(file).replace("001/a.b", check));
+        String message =
+                assertThrows(SetupError.class, () -> Ledger.read(file, "a")).getMessage();
+        assertThat(message, containsString("applies to every check"));
+    }
+
+    @ParameterizedTest
     @CsvSource({"4.3.1,9", "4.2.0,0"})
     void theVersionOfTheTargetSelectsTheRows(String version, int rows) {
         Result result = TestCase.runOn(

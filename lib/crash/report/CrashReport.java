@@ -99,7 +99,7 @@ public final class CrashReport {
     /** Whether the ledger excuses a finding. It records nothing, and any thread may ask. */
     public boolean isKnown(CrashFinding<?> finding) {
         String check = c.header().id() + "/" + finding.violation().check();
-        if (c.ledger().rowsOf(check).isEmpty()) return false;
+        if (c.ledger().rowsExcusing(check).isEmpty()) return false;
         var failure = new Result.Failure("", List.of(), EXPECTED, FindingText.of(finding));
         return c.ledger().excuses(check, symptom(finding), failure, circumstances(finding));
     }

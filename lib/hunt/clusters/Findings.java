@@ -35,6 +35,9 @@ public final class Findings {
     /** In the order in which they got their cases, which is that of their files' numbers. */
     private final List<Group> withCases = new ArrayList<>();
 
+    /** The title of each finding that is only a further symptom, with that of the finding that stands for its cause. */
+    private final Map<String, String> merged = new HashMap<>();
+
     private final Map<String, Long> cpuMsByTitle = new HashMap<>();
     private final CpuMeter cpu = new CpuMeter();
     private Optional<Consumer<Occurrence>> receiver = Optional.empty();
@@ -82,7 +85,11 @@ public final class Findings {
     private Optional<Finding> awaitingCase(List<Finding> ofRound) {
         return ofRound.stream().filter(finding -> !finding.known()).findFirst().filter(finding -> {
             Group group = groups.get(Signature.title(finding));
-            return group != null && group.occurrence.isEmpty() && !group.first.known() && !isSought(finding);
+            return group != null
+                    && group.occurrence.isEmpty()
+                    && !merged.containsKey(group.title)
+                    && !group.first.known()
+                    && !isSought(finding);
         });
     }
 
@@ -167,8 +174,9 @@ public final class Findings {
     }
 
     private void announce(Group group) {
-        String when =
-                group.atMs == 0 ? "before the search" : String.format(Locale.ROOT, "after %.1f s", group.atMs / 1e3);
+        String when = group.atMs == 0
+                ? "before the search"
+                : String.format(Locale.ROOT, "after %.1f s of hunting", group.atMs / 1e3);
         String headline = "found " + when + ": " + group.title;
         c.announce(
                 group.first.known() || sought.isPresent()
@@ -197,12 +205,26 @@ public final class Findings {
         return List.copyOf(withCases);
     }
 
+    /** The first finding then has no case of its own. */
+    public synchronized void merge(Group symptom, Group cause) {
+        merged.put(symptom.title, cause.title);
+        withCases.remove(symptom);
+    }
+
+    /** The findings that were merged into this one. */
+    public synchronized List<Group> symptomsOf(Group cause) {
+        return all().stream()
+                .filter(it -> cause.title.equals(merged.get(it.title)))
+                .toList();
+    }
+
     public synchronized void addTo(ObjectNode json) {
         for (Group group : all())
             json.withArray("findings")
                     .addObject()
                     .put("title", group.title)
                     .put("symptom", Signature.of(group.first).summary())
+                    .put("sameCauseAs", merged.getOrDefault(group.title, ""))
                     .put("known", group.first.known())
                     .put("count", group.count.get())
                     .put("firstMs", group.atMs)

@@ -51,6 +51,10 @@ public record Occurrence(
         return new Occurrence(finding, cluster, script, other, suspectStep, lastStep, defaults, offered);
     }
 
+    public Occurrence with(Finding other) {
+        return new Occurrence(other, cluster, script, story, suspectStep, lastStep, defaults, offered);
+    }
+
     /** A step of a repeated round stays if any repetition ran it. */
     static Script stepsThatRan(ClusterRun run) {
         Script planned = run.script();

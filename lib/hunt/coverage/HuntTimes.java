@@ -43,7 +43,8 @@ public record HuntTimes(Case c) {
                 .log()
                 .searchTime()
                 .map(time -> "searching for " + time.toSeconds()
-                        + " s; on top come the set-up, earlier findings, the end of the last round" + shrinking);
+                        + " s; on top come the set-up, earlier findings, the end of the last round, diagnoses"
+                        + shrinking);
     }
 
     /** The time until the case's limit. */

@@ -41,10 +41,11 @@ final class Placement {
     private final Leadership leadership;
     private final LeanClients clients;
     private final LoadShape load;
-    private final Dice dice;
+    private final Dice seedsOfSteps;
     /** Whether a faulty leader gets requests. The repair of its diverged log can hide other damage. */
     private final boolean buildsBacklogs;
 
+    private Dice dice;
     private Writes last = new Writes(0, 0);
     private long latencyNanos = Duration.ofMillis(2).toNanos();
     private long nextTickNanos = System.nanoTime();
@@ -87,7 +88,8 @@ final class Placement {
         this.load = load;
         leadership = cluster.leadership;
         knownLeader = leadership.leader();
-        dice = new Dice(seed);
+        seedsOfSteps = new Dice(seed);
+        nextStep();
         this.buildsBacklogs = buildsBacklogs;
     }
 
@@ -95,6 +97,11 @@ final class Placement {
     static boolean surrounds(FaultKind kind) {
         return Trait.DISABLES_NODE.or(Trait.PARTITIONS).test(kind)
                 && !Trait.STRIKES_LATER.or(Trait.IN_BACKGROUND).test(kind);
+    }
+
+    /** Each step has its own draws, which stay the same if a shrink skips an earlier one. */
+    void nextStep() {
+        dice = new Dice(seedsOfSteps.random().split());
     }
 
     void begin() {

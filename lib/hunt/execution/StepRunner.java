@@ -99,6 +99,7 @@ public final class StepRunner implements AutoCloseable {
 
     private void takeAll(List<TakenStep> steps, List<TakenStep> ofRound) {
         for (int i = 0; i < steps.size() && !skipping.getAsBoolean(); i++) {
+            cluster.placement.ifPresent(Placement::nextStep);
             if (!StepGate.admitsNext(steps.get(i).step())) {
                 ofRound.remove(steps.get(i));
                 continue;

@@ -113,7 +113,7 @@ public final class Watchdog extends WaitObserver {
 
     private String state() {
         boolean polling = !condition.isEmpty() && nowMs() - polledMs < REPORT_AFTER.toMillis() / 2;
-        return phase + " has taken " + (nowMs() - beganMs) / 1000 + " s"
+        return phase + " has taken " + (nowMs() - beganMs) / 1000 + (Simulator.isInside() ? " virtual s" : " s")
                 + (polling
                         ? ", and waits until " + condition.lines().findFirst().orElseThrow()
                         : "");

@@ -89,7 +89,14 @@ public record Edits(
     }
 
     public Edits syncing(List<String> kinds) {
-        return new Edits(branches, skippedSteps, stepLimit, droppedPreemptions, recorded, kinds, observedUntilMs);
+        return new Edits(
+                branches,
+                skippedSteps,
+                stepLimit,
+                droppedPreemptions,
+                recorded,
+                both(addedSyncs, kinds),
+                observedUntilMs);
     }
 
     public Edits observingUntil(long atMs) {

@@ -10,26 +10,20 @@ import hunt.finding.Recurrence.Outcome;
 import hunt.finding.Signature;
 import hunt.steps.DiskSetting;
 import hunt.steps.Repertoire;
-import hunt.steps.Role;
 import hunt.steps.Script;
 import hunt.steps.StateScript;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import kit.Case;
-import kit.Circumstances;
 import kit.Finding;
 import kit.Result;
 import kit.Skipped;
 import kit.Unchecked;
 import kit.UsageError;
-import search.ScheduleStep;
 
 /** Replays the findings of earlier hunts, and labels them. */
 record CorpusReplays(Case c, HuntState hunt, HuntMemory memory, Function<Script, Backend> backends) {
@@ -74,21 +68,7 @@ record CorpusReplays(Case c, HuntState hunt, HuntMemory memory, Function<Script,
                                 signature.check(),
                                 signature.symptom(),
                                 failure,
-                                circumstancesOf(Script.ofLines(finding.steps()))));
-    }
-
-    private static Circumstances circumstancesOf(Script script) {
-        Script.Part round = script.rounds().getLast();
-        Map<String, String> settings = new HashMap<>(script.settings());
-        settings.putAll(round.choices());
-        Set<String> faults = new HashSet<>();
-        if (StateScript.matches(script)) faults.addAll(StateScript.faults(script));
-        if (StateScript.matches(script) && faults.contains("torn-write")) faults.add("power-loss");
-        for (ScheduleStep step : round.steps()) {
-            faults.add(step.name());
-            if (step.arguments().contains(Role.LEADER.toString())) faults.add(step.name() + " " + Role.LEADER);
-        }
-        return new Circumstances(faults, settings);
+                                Script.ofLines(finding.steps()).circumstances()));
     }
 
     private void replay(KeptFinding finding, BooleanSupplier isOver) {

@@ -4,16 +4,12 @@ import hunt.clusters.ClusterFiles;
 import hunt.clusters.Findings;
 import hunt.coverage.Coverage;
 import hunt.shrinking.ProbeControl;
-import hunt.shrinking.Shrinker;
 import hunt.shrinking.Trials;
 import hunt.steps.Script;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import kit.Case;
 import kit.Skipped;
 import kit.verdict.PassRule;
@@ -67,7 +63,7 @@ public final class Lifecycle {
         try {
             findBugs.run();
             if (c.options().simulation().inspects()) return; // a further run would overwrite the inspected files
-            shrink(hunt.times.withinLimit(shrinkTime));
+            new Diagnoses(hunt, this::trialsOf).run(hunt.times.withinLimit(shrinkTime));
             hunt.unlessInterrupted(this::runControls);
             backends.forEach(backend -> hunt.unlessInterrupted(backend::confirm));
         } finally {
@@ -99,23 +95,6 @@ public final class Lifecycle {
         long endMs = c.elapsedMs() + hunt.times.corpusReplaysMs();
         if (!hunt.foundEnough())
             new CorpusReplays(hunt, this::backendOf).run(() -> hunt.foundEnough() || c.elapsedMs() > endMs);
-    }
-
-    /** The budget is for all findings. Those that appear meanwhile stay unshrunk. */
-    private void shrink(Duration budget) {
-        List<Findings.Group> groups = hunt.findings.replayable();
-        Map<Findings.Group, Trials> shrinkable = new LinkedHashMap<>();
-        groups.forEach(group -> trialsOf(group).ifPresent(trials -> shrinkable.put(group, trials)));
-        shrinkable.forEach((group, trials) -> {
-            Duration share = budget.dividedBy(shrinkable.size());
-            Set<String> pinned = c.options().hunt().choices().keySet();
-            if (share.isPositive())
-                hunt.step(
-                        "shrink " + group.title(),
-                        () -> hunt.cases.save(group, new Shrinker(trials.shrinking(share), pinned).run()));
-            hunt.cases.announce(group);
-        });
-        hunt.findings.replayable().stream().skip(groups.size()).forEach(hunt.cases::announceUnshrunk);
     }
 
     /** Casebook's own probes and delays may have caused a crash or a hang, so its steps run again without them. */

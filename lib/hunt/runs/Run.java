@@ -3,6 +3,7 @@ package hunt.runs;
 import hunt.clusters.Occurrence;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import kit.Finding;
 import kit.Verdict;
 
@@ -29,6 +30,11 @@ public record Run(
     /** One for each unknown finding in a round. */
     public List<Occurrence> occurrences() {
         return report.occurrences();
+    }
+
+    /** The same run, after experiments have told more about its findings. */
+    public Run withFindings(UnaryOperator<Finding> change) {
+        return new Run(name, order, trace, beganNanos, endedNanos, report.withFindings(change), log, absentFeatures);
     }
 
     public boolean hasFailed() {

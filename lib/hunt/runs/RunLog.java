@@ -2,8 +2,10 @@ package hunt.runs;
 
 import hunt.finding.Edits;
 import hunt.finding.StoryEvent;
+import hunt.steps.StepSyntax;
 import java.util.List;
 import org.apache.commons.lang3.StringUtils;
+import search.ScheduleStep;
 
 /**
  * The simulator's record of a run, with the times of a story.
@@ -20,7 +22,12 @@ public record RunLog(
         Observations observed,
         boolean endedWithSlowedLink) {
     /** A step by its number in {@link Edits}. */
-    public record Step(int number, long atMs, String text) {}
+    public record Step(int number, long atMs, String text) {
+        /** Whether it is a fault or an action. */
+        public boolean isFault() {
+            return !StepSyntax.faultsOf(List.of(ScheduleStep.parse(text))).isEmpty();
+        }
+    }
 
     /**
      * What the nodes did.
@@ -45,7 +52,11 @@ public record RunLog(
             String call,
             String path,
             boolean isData,
-            List<String> callers) {}
+            List<String> callers) {
+        public static List<String> kindsOf(List<LostChange> changes) {
+            return changes.stream().map(LostChange::kind).distinct().toList();
+        }
+    }
 
     /** The first log line or file operation of its kind. The kind is a text without its numbers. */
     public record Activity(long atMs, String node, String kind, String text) {}

@@ -6,7 +6,9 @@ import hunt.corpus.Explored;
 import hunt.coverage.RunCoverage;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import kit.CaseTally;
+import kit.Finding;
 import kit.Inconclusive;
 import kit.SetupError;
 import kit.Skipped;
@@ -59,6 +61,15 @@ public record RunReport(
                 ReplayedFaults.Hits.NONE,
                 false,
                 problem.stream().toList());
+    }
+
+    RunReport withFindings(UnaryOperator<Finding> change) {
+        List<Occurrence> unknown = occurrences.stream()
+                .map(it -> it.with(change.apply(it.finding())))
+                .filter(it -> !it.finding().known())
+                .toList();
+        return new RunReport(
+                tally.withFindings(change), coverage, learnt, functions, unknown, steps, hits, probed, problems);
     }
 
     public Optional<Problem> problem() {

@@ -6,14 +6,12 @@ import hunt.finding.Story;
 import hunt.finding.StoryEvent;
 import hunt.runs.Run;
 import hunt.runs.RunLog;
-import hunt.steps.StepSyntax;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import search.ScheduleStep;
 
 /** Finds the nearest passing run, which lacks one fault or preemption, and says what only the failing run has. */
 record Contrast(FailedRun failed, SeededTrials trials, RunLog.Observations ofFailure) {
@@ -50,7 +48,7 @@ record Contrast(FailedRun failed, SeededTrials trials, RunLog.Observations ofFai
 
     private static List<StoryEvent> eventsOf(Run passing, long focusMs) {
         Stream<StoryEvent> steps = passing.log().steps().stream()
-                .filter(step -> isFault(ScheduleStep.parse(step.text())))
+                .filter(RunLog.Step::isFault)
                 .map(step -> StoryEvent.at(
                         step.atMs(), List.of(), StoryEvent.Kind.PASSING_NOTE, Reproduction.shown(step.text())));
         Stream<StoryEvent> details = SeededTrials.detailsOf(passing, focusMs).stream()
@@ -66,15 +64,11 @@ record Contrast(FailedRun failed, SeededTrials trials, RunLog.Observations ofFai
 
     private Stream<Omission> ofFaults() {
         return failed.run().log().steps().stream()
-                .filter(step -> isFault(ScheduleStep.parse(step.text())))
+                .filter(RunLog.Step::isFault)
                 .map(step -> new Omission(
                         "`" + Reproduction.shown(step.text()) + "`",
                         step.atMs(),
                         failed.edits().skipping(List.of(step.number()))));
-    }
-
-    private static boolean isFault(ScheduleStep step) {
-        return !StepSyntax.faultsOf(List.of(step)).isEmpty();
     }
 
     /** Only those that last until the decisive moment, since a run may have hundreds. */

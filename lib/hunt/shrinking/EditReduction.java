@@ -5,12 +5,18 @@ import hunt.runs.Order;
 import hunt.runs.RunLog;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import search.Reduction;
 
 /** Shrinks a run by edits, which keep all that precedes them. That works however rare the failure is. */
 record EditReduction(SmallestRun smallest, SeededTrials trials) {
     /** Besides the run's own seed. */
     private static final int FURTHER_SEEDS = 1;
+
+    /** So many edits in a row may lose the failure. */
+    private static final int MAX_MISSES = 6;
 
     /** Bisects for the step after which a heal and the checks suffice. Those of earlier rounds have passed. */
     void cutTail() {
@@ -29,6 +35,30 @@ record EditReduction(SmallestRun smallest, SeededTrials trials) {
     /** Steps before the given time stay, since the run would not get to its decisive moment without them. */
     void skipStepsAfter(long atMs) {
         if (smallest.get().isEditable()) Reduction.run(Reduction.halves(stepsAfter(atMs)), this::skips, trials::isOver);
+    }
+
+    /**
+     * Skips faults anywhere in the run, and then its other steps. The remaining steps keep their random draws. It gives
+     * up soon if the failure depends on more than those, such as on the exact timing of the nodes.
+     */
+    void skipSteps() {
+        if (!smallest.get().isEditable()) return;
+        var misses = new AtomicInteger();
+        Predicate<List<RunLog.Step>> counted = steps -> {
+            boolean isSkipped = skips(steps);
+            misses.set(isSkipped ? 0 : misses.get() + 1);
+            return isSkipped;
+        };
+        BooleanSupplier isOver = () -> trials.isOver() || misses.get() >= MAX_MISSES;
+        long faults = smallest.get().faults();
+        Reduction.run(Reduction.halves(steps(true)), counted, isOver);
+        if (smallest.get().faults() == faults) return;
+        misses.set(0);
+        Reduction.run(Reduction.halves(steps(false)), counted, isOver);
+    }
+
+    private List<RunLog.Step> steps(boolean faults) {
+        return stepsAfter(0).stream().filter(step -> step.isFault() == faults).toList();
     }
 
     private List<RunLog.Step> stepsAfter(long atMs) {

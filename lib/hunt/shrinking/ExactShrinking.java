@@ -39,6 +39,7 @@ final class ExactShrinking implements Shrinker.Subject {
         REPRODUCING(0.25),
         DROPPING_FAULTS(0.4),
         FINDING_THE_MOMENT(0.45),
+        SKIPPING_STEPS(0.6),
         TRYING_EXCERPTS(0.65),
         SIMPLIFYING(0.67),
         DROPPING_PREEMPTIONS(0.7),
@@ -136,6 +137,7 @@ final class ExactShrinking implements Shrinker.Subject {
 
     @Override
     public void runExactPasses(Runnable shrinkSteps) {
+        if (smallest.get().faults() > FEW_FAULTS) during(Phase.SKIPPING_STEPS, edits::skipSteps);
         while (smallest.get().faults() > FEW_FAULTS && movesToFreshCluster()) edits.cutTail();
         enter(Phase.SIMPLIFYING);
         if (hasReproduced || takesFirstOf(List.of(smallest.get().script()), MOST_SEEDS)) {

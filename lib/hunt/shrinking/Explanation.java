@@ -57,6 +57,8 @@ record Explanation(Story story, List<String> cause, List<String> remarks) {
                 ? new Contrast(failed, trials, observed).find(decisiveMs, focusMs)
                 : Contrast.Result.NONE;
         lines.addAll(contrast.cause());
+        for (String kind : failed.edits().addedSyncs())
+            lines.add("Casebook synced the " + kind + " in this run, since the lack of that sync is another finding");
         Finding finding = failed.occurrence().finding();
         if (finding.check().endsWith("/" + Blame.CRASHED)) lines.addAll(observed.crash());
         else if (finding.failure().kind() == FailureKind.LIVENESS) lines.addAll(observed.waits());

@@ -29,7 +29,7 @@ public record FailedRun(Run run, Occurrence occurrence) {
     }
 
     /** The warm-up comes before the checkpoint, and a script lists repeated steps only once. */
-    boolean isEditable() {
+    public boolean isEditable() {
         return run.order().kind() != Order.Kind.WARM_UP && script().repetition().rounds() == 1;
     }
 

@@ -25,6 +25,7 @@ import java.util.stream.Stream;
 import kit.Case;
 import kit.DriverFiles;
 import kit.Header;
+import kit.Leftovers;
 import kit.Repository;
 import kit.Result;
 import kit.SimulationOptions;
@@ -36,12 +37,19 @@ import kit.text.Json;
 import kit.text.ResultFile;
 import kit.text.SecretCopies;
 import kit.text.SecretWords;
+import org.apache.commons.lang3.StringUtils;
 import search.FaultSchedule;
 import search.ScheduleStep;
 
 /** Writes a finding as data, as a schedule, and as a copy of the hunting case that replays it. */
 record FoundCase(
-        Case c, Findings.Group group, int number, HuntMemory memory, String huntId, WithoutProbes withoutProbes) {
+        Case c,
+        Findings.Group group,
+        int number,
+        List<Findings.Group> furtherSymptoms,
+        HuntMemory memory,
+        String huntId,
+        WithoutProbes withoutProbes) {
     /** A driver needs such libraries to reach its server, so they say nothing about that server's release. */
     private static final Pattern PLUMBING = Pattern.compile(
             "com\\.(fasterxml|squareup|google)|org\\.(slf4j|apache\\.(commons|logging|httpcomponents))|ch\\.qos|io\\.(grpc|netty)");
@@ -79,7 +87,7 @@ record FoundCase(
                 nodes,
                 script.steps().stream().map(ScheduleStep::toString).toList(),
                 reproduction.summary(stepsAtFirst()),
-                reproduction.diagnosis(),
+                causeOf(reproduction),
                 reproduction.rate(),
                 DiskSetting.model(script));
         new SavedFinding(
@@ -92,6 +100,19 @@ record FoundCase(
                         recipe,
                         sighting(reproduction.occurrence()))
                 .write(c.workspace().caseFolder());
+    }
+
+    void delete() {
+        Stream.of(schedule(), source(), SavedFinding.fileIn(c.workspace().caseFolder(), number))
+                .forEach(Leftovers::deleteTree);
+    }
+
+    private List<String> causeOf(Reproduction reproduction) {
+        Stream<String> symptoms = furtherSymptoms.stream()
+                .map(it -> "also shows as " + it.title() + ", in " + it.cluster() + ": "
+                        + Reproduction.shown(
+                                StringUtils.substringBefore(it.first().failure().counterexample(), "\n")));
+        return Stream.concat(reproduction.diagnosis().stream(), symptoms).toList();
     }
 
     private int stepsAtFirst() {
@@ -194,7 +215,7 @@ record FoundCase(
 
     /** The steps, the cause, and the command that replays them. */
     String announcement(Reproduction reproduction) {
-        return Stream.of(reproduction.shortSummary(stepsAtFirst()), reproduction.diagnosis(), List.of(instructions()))
+        return Stream.of(reproduction.shortSummary(stepsAtFirst()), causeOf(reproduction), List.of(instructions()))
                 .flatMap(List::stream)
                 .collect(Collectors.joining("\n    "));
     }

@@ -41,6 +41,21 @@ public final class FoundCases {
         best(group).ifPresent(writerOf(group)::write);
     }
 
+    /** Makes a finding a further symptom in the report of another. Later findings move up to its number. */
+    public void merge(Findings.Group symptom, Findings.Group cause) {
+        findings.replayable().stream()
+                .dropWhile(it -> !it.equals(symptom))
+                .forEach(it -> writerOf(it).delete());
+        bestByTitle.remove(symptom.title());
+        findings.merge(symptom, cause);
+        findings.replayable().forEach(it -> best(it).ifPresent(writerOf(it)::write));
+        c.announce(symptom.title() + " has the same cause as " + cause.title());
+    }
+
+    public Script scriptOf(Findings.Group group) {
+        return best(group).orElseThrow().script();
+    }
+
     /** Empty for a finding without steps of its own. */
     Optional<Reproduction> best(Findings.Group group) {
         return Optional.ofNullable(bestByTitle.get(group.title()));
@@ -54,7 +69,14 @@ public final class FoundCases {
     }
 
     private FoundCase writerOf(Findings.Group group) {
-        return new FoundCase(c, group, findings.replayable().indexOf(group) + 1, memory, huntId, controlOf(group));
+        return new FoundCase(
+                c,
+                group,
+                findings.replayable().indexOf(group) + 1,
+                findings.symptomsOf(group),
+                memory,
+                huntId,
+                controlOf(group));
     }
 
     /** Its steps, and the command that replays them. */

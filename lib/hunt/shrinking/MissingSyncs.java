@@ -1,5 +1,7 @@
 package hunt.shrinking;
 
+import static hunt.runs.RunLog.LostChange.kindsOf;
+
 import hunt.finding.Rate;
 import hunt.finding.Story;
 import hunt.runs.Order;
@@ -8,41 +10,62 @@ import hunt.runs.RunLog.LostChange;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import search.Reduction;
 
 /** Finds the fewest syncs with which a run that lost data in a power loss passes, by running it with them. */
-record MissingSyncs(FailedRun failed, SeededTrials trials, List<LostChange> lost) {
+public record MissingSyncs(FailedRun failed, SeededTrials trials, List<LostChange> lost) {
     private static final int BRANCHES = 4;
     /** With fewer failing branches, any change after the power loss may make the run pass. */
     private static final int LEAST_FAILED_BRANCHES = 2;
 
     private static final int SHOWN_OF_A_KIND = 3;
 
+    /** The lost changes that matter, and the branches from their power loss without and with the syncs. */
+    private record Result(List<LostChange> decisive, Rate without, Rate with) {
+        boolean isCertain() {
+            return without.failures() >= LEAST_FAILED_BRANCHES && with.attempts() > 0;
+        }
+    }
+
+    /** The lost changes that the failure needs, if the branches rule out luck. */
+    List<LostChange> certainCauses() {
+        return find().filter(Result::isCertain).map(Result::decisive).orElse(List.of());
+    }
+
+    /** The name that findings and ledgers have for the lack of a sync for this kind of change. */
+    public static String causeOf(String kind) {
+        return "unsynced " + kind;
+    }
+
     /** The lines for a reader. There are none unless the run passes with all lost changes synced. */
     List<String> causeAndFix() {
+        return find().map(this::describe).orElse(List.of());
+    }
+
+    private Optional<Result> find() {
         List<String> kinds = new ArrayList<>(kindsOf(lost));
-        if (kinds.isEmpty() || !passesWith(kinds)) return List.of();
+        if (kinds.isEmpty() || !passesWith(kinds)) return Optional.empty();
         // on ext4, the sync of any file also keeps the names before it. A folder's sync does so on each file system
         List<List<String>> dataFirst = List.of(
                 kindsOf(lost.stream().filter(LostChange::isData).toList()),
                 kindsOf(lost.stream().filter(it -> !it.isData()).toList()));
-        Reduction.run(dataFirst, group -> dropsFrom(kinds, group), trials::isOver);
+        if (!Reduction.run(dataFirst, group -> dropsFrom(kinds, group), trials::isOver)) return Optional.empty();
         List<LostChange> decisive =
                 lost.stream().filter(it -> kinds.contains(it.kind())).toList();
         long lossMs = decisive.stream().mapToLong(LostChange::lostMs).min().orElseThrow();
         Rate with = trials.branch(synced(kinds), lossMs, BRANCHES);
-        if (with.failures() > 0) return List.of();
-        Rate without = trials.branch(failed.run().order(), lossMs, BRANCHES);
-        List<String> lines = new ArrayList<>();
-        for (String kind : kinds) lines.addAll(describe(decisive, kind, without.failures() >= LEAST_FAILED_BRANCHES));
-        lines.add(
-                "with that, the same run passes. From the power loss on, %d of %d branches failed without it, and none of %d with it"
-                        .formatted(without.failures(), without.attempts(), with.attempts()));
-        return lines;
+        if (with.failures() > 0) return Optional.empty();
+        return Optional.of(new Result(decisive, trials.branch(failed.run().order(), lossMs, BRANCHES), with));
     }
 
-    private static List<String> kindsOf(List<LostChange> changes) {
-        return changes.stream().map(LostChange::kind).distinct().toList();
+    private List<String> describe(Result result) {
+        List<String> lines = new ArrayList<>();
+        for (String kind : kindsOf(result.decisive)) lines.addAll(describe(result.decisive, kind, result.isCertain()));
+        lines.add(("with that, the same run passes. From the power loss on, %d of %d branches failed without it,"
+                        + " and none of %d with it")
+                .formatted(result.without.failures(), result.without.attempts(), result.with.attempts()));
+        return lines;
     }
 
     private boolean dropsFrom(List<String> kinds, List<String> group) {
@@ -65,7 +88,7 @@ record MissingSyncs(FailedRun failed, SeededTrials trials, List<LostChange> lost
                 .sorted(Comparator.comparingLong(LostChange::atMs))
                 .toList();
         List<String> lines = new ArrayList<>();
-        lines.add((isClear ? "cause" : "possible cause") + ": unsynced " + kind);
+        lines.add((isClear ? "cause" : "possible cause") + ": " + causeOf(kind));
         for (LostChange it : changes.subList(Math.max(0, changes.size() - SHOWN_OF_A_KIND), changes.size()))
             lines.add("  %s  %s %s `%s`%s; undone by the power loss at %s"
                     .formatted(

@@ -66,6 +66,19 @@ public final class SeededTrials implements Trials {
 
         /** Takes a better run with that finding, whose files are kept. */
         void save(Run run, Reproduction reproduction);
+
+        /** The kinds of change that each trial syncs, so that it does not meet other findings. */
+        default List<String> addedSyncs() {
+            return List.of();
+        }
+
+        /** Some later runs with the symptom, without their files. */
+        default List<FailedRun> repeats() {
+            return List.of();
+        }
+
+        /** Takes a run that has the symptom for another reason, with its files. */
+        default void addSecondCause(FailedRun failed, String difference) {}
     }
 
     /**
@@ -96,6 +109,17 @@ public final class SeededTrials implements Trials {
         return Answer.of(outcome.failed().isPresent(), outcome.passes() > 0);
     }
 
+    @Override
+    public boolean hasRepeats() {
+        return !host.repeats().isEmpty();
+    }
+
+    @Override
+    public void findSecondCause(Script shrunk, long untilMs) {
+        endAt(untilMs, untilMs);
+        new SecondCause(this, shrunk).find();
+    }
+
     Host host() {
         return host;
     }
@@ -113,8 +137,11 @@ public final class SeededTrials implements Trials {
     /** The scripts take turns, each under so many seeds. */
     List<Order> seeded(List<Script> scripts, int seedsOfEach) {
         List<Order> orders = scripts.stream().map(script -> Order.of(script, 0)).toList();
+        Edits edits = Edits.NONE.syncing(host.addedSyncs());
         return IntStream.range(0, seedsOfEach * scripts.size())
-                .mapToObj(turn -> orders.get(turn % orders.size()).withSeed(seeds.nextLong()))
+                .mapToObj(turn -> orders.get(turn % orders.size())
+                        .withSeed(seeds.nextLong())
+                        .with(edits))
                 .toList();
     }
 

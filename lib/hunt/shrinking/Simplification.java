@@ -17,6 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -163,6 +164,28 @@ public record Simplification(
      */
     static Script withoutFailpoints(Script script) {
         return replaceSteps(script, Simplification::withoutFailpoint);
+    }
+
+    /** A power loss becomes a kill, and any other fault of the class is dropped. */
+    static Script without(Need need, Script script) {
+        return apply(List.of(), replaceSteps(script, step -> {
+            if (!Need.of(step).contains(need)) return Stream.of(step);
+            return need.equals(Need.POWER_LOSS) ? onSameNode("kill", step) : Stream.empty();
+        }));
+    }
+
+    /** Each restart becomes a pause, and the faults that are no partition or delay are dropped. */
+    static Script withOnlyOutages(Script script) {
+        return apply(List.of(), replaceSteps(script, step -> {
+            if (Set.of(Need.OUTAGE).containsAll(Need.of(step))) return Stream.of(step);
+            return Need.of(step).contains(Need.RESTART) ? onSameNode("pause", step) : Stream.empty();
+        }));
+    }
+
+    /** None for a step that has missed, or that names no node. */
+    private static Stream<ScheduleStep> onSameNode(String fault, ScheduleStep step) {
+        if (OptionalSteps.isOptional(step)) return Stream.empty();
+        return StepSyntax.fault(step).arguments().stream().limit(1).map(node -> new ScheduleStep(fault, List.of(node)));
     }
 
     static Script withoutDelays(Script script) {

@@ -22,4 +22,12 @@ public interface Trials {
 
     /** Tries a script a few times, by the given time of the case, and keeps no files. */
     Answer control(Script script, long endMs);
+
+    /** Whether the back end has kept further occurrences of the symptom, which may have another cause. */
+    default boolean hasRepeats() {
+        return false;
+    }
+
+    /** Adds a finding to the hunt if the symptom also comes without the faults that the shrunk steps need. */
+    default void findSecondCause(Script shrunk, long endMs) {}
 }

@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
 import kit.Case;
+import kit.Finding;
 import kit.SetupError;
 import kit.Verdict;
 import probe.FunctionCoverage;
@@ -46,7 +47,9 @@ final class RunResults {
     }
 
     boolean needsFiles(Run run) {
-        return savedRuns.isNews(run) || (run.gap().isPresent() && gaps.get() < MAX_KEPT_GAPS);
+        return savedRuns.isNews(run)
+                || savedRuns.syncCauses.suspects(run)
+                || (run.gap().isPresent() && gaps.get() < MAX_KEPT_GAPS);
     }
 
     /** A warm-up that did not finish ends the case with its own verdict. */
@@ -71,13 +74,18 @@ final class RunResults {
         reachedFunctions.addAll(run.report().learnt().features(Explored.FUNCTIONS));
     }
 
-    /** Takes its checks and its lack of a verdict, but not its coverage. */
-    void addFailuresOf(Run run) {
+    /** Takes its checks and its lack of a verdict, but not its coverage. Returns its findings with their causes. */
+    List<Finding> addFailuresOf(Run run) {
         c.trail()
                 .note(run.name() + ": trace " + run.trace() + ", "
                         + Coverage.counts(run.report().coverage().faults()));
         absentFeatures.addAll(run.absentFeatures());
-        boolean isNews = savedRuns.add(run);
+        List<SavedRuns.Added> added = savedRuns.add(run);
+        added.forEach(it -> reportOrDiscard(it.run(), it.isNews()));
+        return added.stream().flatMap(it -> it.run().findings().stream()).toList();
+    }
+
+    private void reportOrDiscard(Run run, boolean isNews) {
         if (isNews && run.log().endedWithSlowedLink())
             c.announce(run.name() + ": two nodes kept answering each other, so their link was slowed. If that was no"
                     + " livelock, --time-scale extends the deadlines"

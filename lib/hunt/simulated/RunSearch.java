@@ -1,13 +1,16 @@
 package hunt.simulated;
 
+import com.google.common.collect.MapMaker;
 import hunt.corpus.Explored;
 import hunt.corpus.HuntMemory;
 import hunt.lifecycle.HuntState;
 import hunt.lifecycle.SearchBudget;
 import hunt.runs.Order;
 import hunt.runs.Run;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SplittableRandom;
 import kit.Case;
 
@@ -23,6 +26,10 @@ final class RunSearch {
     private final SearchBudget budget;
     private final long endMs;
     private final HuntState hunt;
+    /** Not the repetitions that diagnose a run, which must keep all its faults. */
+    private final Set<Order> drawn =
+            Collections.newSetFromMap(new MapMaker().weakKeys().makeMap());
+
     private Explored known;
     private long savedAtMs;
     private int turn;
@@ -35,13 +42,13 @@ final class RunSearch {
         memory = hunt.memory;
         known = memory.explored();
         seeds = new SplittableRandom(c.seed());
-        endMs = c.elapsedMs() + limitMs;
-        budget = new SearchBudget(hunt, () -> turn > 0 && c.elapsedMs() >= endMs, () -> turn);
+        endMs = searchedMs() + limitMs;
+        budget = new SearchBudget(hunt, () -> turn > 0 && isOver(), () -> turn);
     }
 
     /** At the end of the time, the runs under way heal and are checked. Those for overdue faults stay whole. */
     void run() {
-        pool.endFaultsWhen(order -> order.steps().isEmpty() && c.elapsedMs() >= endMs);
+        pool.endFaultsWhen(order -> drawn.contains(order) && order.steps().isEmpty() && isOver());
         try {
             pool.runAll(this::nextOrder, results::needsFiles, run -> {
                 learnFrom(run);
@@ -53,10 +60,22 @@ final class RunSearch {
         }
     }
 
+    private boolean isOver() {
+        return searchedMs() >= endMs || hunt.times.left().isNegative();
+    }
+
+    /** The clock of the search stands still during a diagnosis. */
+    private long searchedMs() {
+        return c.elapsedMs() - results.savedRuns.syncCauses.spentMs();
+    }
+
     private Optional<Order> nextOrder() {
         if (!budget.goesOn()) return Optional.empty();
         List<String> onlyFaults = budget.takeOverdueFault().stream().toList();
-        return Optional.of(Order.draw(seeds.nextLong(), turn++, known.forPlanning(), onlyFaults));
+        Order order = results.savedRuns.syncCauses.repaired(
+                Order.draw(seeds.nextLong(), turn++, known.forPlanning(), onlyFaults));
+        drawn.add(order);
+        return Optional.of(order);
     }
 
     private void learnFrom(Run run) {

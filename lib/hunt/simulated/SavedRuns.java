@@ -1,5 +1,7 @@
 package hunt.simulated;
 
+import com.google.common.collect.ArrayListMultimap;
+import com.google.common.collect.ListMultimap;
 import hunt.clusters.Findings;
 import hunt.clusters.Occurrence;
 import hunt.finding.Signature;
@@ -16,6 +18,7 @@ import hunt.simulated.site.SavedRun;
 import hunt.steps.Script;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -23,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import kit.Case;
 import kit.Finding;
@@ -31,6 +35,10 @@ import simulation.machine.RunInputs;
 
 /** Passes the findings of simulated runs on to the hunt, keeps the best run of each, and confirms that it is exact. */
 final class SavedRuns {
+    private static final int MAX_REPEATS = 8;
+
+    final SyncCauses syncCauses;
+
     private final Case c;
     private final HuntState hunt;
     private final Findings all;
@@ -42,13 +50,23 @@ final class SavedRuns {
     /** Each run with a new finding, and each that a shrink has saved. */
     private final Map<String, Run> runsByName = new HashMap<>();
 
+    /** Some later runs of each unknown finding without a named cause, by its title. */
+    private final ListMultimap<String, FailedRun> repeats = ArrayListMultimap.create();
+
+    /** The titles that findings had before their causes were named. */
+    private final Set<String> diagnosedTitles = ConcurrentHashMap.newKeySet();
+
     private final Set<String> confirmedRuns = new HashSet<>();
+
+    /** A run with a new finding must keep its files. */
+    record Added(Run run, boolean isNews) {}
 
     SavedRuns(HuntState hunt, RunPool pool) {
         this.hunt = hunt;
         this.pool = pool;
         c = hunt.c;
         all = hunt.findings;
+        syncCauses = new SyncCauses(hunt, pool);
         hunt.cases.scriptUnderProbes = name -> Optional.ofNullable(runsByName.get(name))
                 .map(Run::report)
                 .filter(RunReport::probed)
@@ -60,15 +78,43 @@ final class SavedRuns {
         return all.isNews(run.findings());
     }
 
-    /** Makes its checks count for the case. Returns whether any finding is new, for which its files must be kept. */
-    boolean add(Run run) {
+    /** Names the causes of its failures, and makes its checks count for the case. Other runs may stand in for it. */
+    List<Added> add(Run run) {
+        List<Added> added = new ArrayList<>();
+        for (Run diagnosed : syncCauses.diagnose(run)) added.add(new Added(diagnosed, addDiagnosed(diagnosed)));
+        if (!added.getFirst().run.findings().equals(run.findings()))
+            run.findings().forEach(it -> diagnosedTitles.add(Signature.title(it)));
+        return added;
+    }
+
+    private boolean addDiagnosed(Run run) {
         run.report().tally().addTo(c);
         List<Findings.Group> before = all.unknown();
         if (isNews(run)) runsByName.put(run.name(), run);
+        else keepRepeat(run);
         boolean isNew = all.add(run.findings(), finding -> occurrenceOf(finding, run), run.name(), true);
         if (all.unknown().equals(before)) return isNew;
         savedRuns.put(run.name(), run);
+        all.unknown().stream().filter(group -> !before.contains(group)).forEach(this::mergeByCause);
         return true;
+    }
+
+    private void keepRepeat(Run run) {
+        run.occurrences().stream().limit(1).forEach(first -> {
+            List<FailedRun> kept = repeats.get(Signature.title(first.finding()));
+            if (first.finding().symptom().calls().isEmpty() && kept.size() < MAX_REPEATS)
+                kept.add(new FailedRun(run, first));
+        });
+    }
+
+    private void mergeByCause(Findings.Group added) {
+        String cause = added.first().symptom().calls();
+        all.replayable().stream()
+                .filter(group ->
+                        !cause.isEmpty() && group.first().symptom().calls().equals(cause))
+                .findFirst()
+                .filter(first -> !first.equals(added))
+                .ifPresent(first -> hunt.cases.merge(added, first));
     }
 
     private static Optional<Occurrence> occurrenceOf(Finding finding, Run run) {
@@ -87,12 +133,35 @@ final class SavedRuns {
 
             @Override
             public boolean isNews(Run run) {
-                return SavedRuns.this.isNews(run);
+                return SavedRuns.this.isNews(run)
+                        && !run.findings().stream().map(Signature::title).allMatch(diagnosedTitles::contains);
             }
 
             @Override
             public void add(Run run) {
-                SavedRuns.this.add(run);
+                for (Added added : SavedRuns.this.add(run)) if (!added.isNews) pool.discard(added.run);
+            }
+
+            @Override
+            public List<String> addedSyncs() {
+                return syncCauses.syncsExcept(group.first().symptom().calls());
+            }
+
+            @Override
+            public List<FailedRun> repeats() {
+                return repeats.get(group.title());
+            }
+
+            @Override
+            public void addSecondCause(FailedRun failed, String difference) {
+                Finding first = failed.occurrence().finding();
+                String anomaly = StringUtils.defaultIfEmpty(first.symptom().anomaly(), "the same failure");
+                Finding second = first.withCause(anomaly + ", " + difference, false);
+                Run run = failed.run()
+                        .withFindings(it -> Signature.title(it).equals(Signature.title(first)) ? second : it);
+                runsByName.put(run.name(), run);
+                savedRuns.put(run.name(), run);
+                all.add(List.of(second), finding -> occurrenceOf(finding, run), run.name(), true);
             }
 
             @Override

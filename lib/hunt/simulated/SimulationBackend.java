@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import kit.Case;
+import kit.Finding;
 import kit.verdict.PassRule;
 
 /** Simulates the runs of a hunt on all cores, each from the checkpoint after one warm-up. */
@@ -86,13 +87,13 @@ final class SimulationBackend implements Backend {
         Supplier<Optional<Order>> orders =
                 () -> attempts.begin() ? Optional.of(order.withSeed(c.random().nextLong())) : Optional.empty();
         pool.runAll(orders, run -> counts(run) && results.needsFiles(run), run -> {
-            if (counts(run)) results.addFailuresOf(run);
+            List<Finding> findings = counts(run) ? results.addFailuresOf(run) : List.of();
             run.gap().ifPresent(run.report().problem().isPresent() ? attempts::refuse : attempts::lacksEvidence);
             if (run.hasPassed()) {
                 attempts.coverage.merge(run.name(), run.report().coverage());
                 attempts.faults().merge(run.report().hits());
             }
-            attempts.add(run.findings(), run.hasPassed());
+            attempts.add(findings, run.hasPassed());
             c.progress(attempts.title());
             return !attempts.isDecided();
         });

@@ -1,5 +1,7 @@
 package hunt.states;
 
+import crash.cause.CallSite;
+import crash.cause.Cause;
 import crash.cause.CrashFinding;
 import crash.report.CrashReport;
 import crash.report.FindingFolder;
@@ -18,6 +20,7 @@ import hunt.shrinking.Reproduction;
 import hunt.steps.Script;
 import hunt.steps.StateScript;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,7 +38,11 @@ final class StateFindings {
     private final Case c;
     private final Findings findings;
     private final FoundCases cases;
+    private final Map<Origin, Findings.Group> firstBySites = new HashMap<>();
     private int saved;
+
+    /** The code behind a finding. One piece of code may mistreat files of many names. */
+    private record Origin(Cause.Mechanism mechanism, List<CallSite> sites) {}
 
     /** A failed check, with its group if that is new. */
     record Added<P>(CrashFinding<P> crash, Finding finding, Optional<Findings.Group> group) {}
@@ -64,6 +71,14 @@ final class StateFindings {
         Occurrence occurrence = occurrence(shrunk, group.first(), group.cluster(), target);
         var reproduction = new Reproduction(occurrence, occurrence.script(), rate, List.of());
         cases.save(group, reproduction);
+        Findings.Group first = CallSite.allOf(shrunk)
+                .map(sites ->
+                        firstBySites.computeIfAbsent(new Origin(shrunk.cause().mechanism(), sites), _ -> group))
+                .orElse(group);
+        if (!first.equals(group)) {
+            cases.merge(group, first);
+            return;
+        }
         c.announce(group.title() + ": " + cases.describe(group) + "\n    its saved state: "
                 + CommandText.command("replay "
                         + CommandText.quoted(c.repository().shown(folder).toString())));

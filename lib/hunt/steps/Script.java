@@ -3,9 +3,13 @@ package hunt.steps;
 import fault.kinds.FaultKinds;
 import fault.kinds.PreemptKind;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import kit.Circumstances;
 import kit.UsageError;
 import search.ScheduleStep;
 
@@ -131,5 +135,20 @@ public record Script(Map<String, String> settings, List<Part> rounds, Repetition
         return steps().stream()
                 .map(step -> OptionalSteps.unwrap(step).name())
                 .anyMatch(name -> FaultKinds.needsProbe(name) || name.equals(PreemptKind.NAME));
+    }
+
+    /** The faults and settings of the last round, to which a ledger row can be tied. */
+    public Circumstances circumstances() {
+        Part round = rounds.getLast();
+        Map<String, String> chosen = new HashMap<>(settings);
+        chosen.putAll(round.choices());
+        Set<String> faults = new HashSet<>();
+        if (StateScript.matches(this)) faults.addAll(StateScript.faults(this));
+        if (StateScript.matches(this) && faults.contains("torn-write")) faults.add("power-loss");
+        for (ScheduleStep step : round.steps()) {
+            faults.add(step.name());
+            if (step.arguments().contains(Role.LEADER.toString())) faults.add(step.name() + " " + Role.LEADER);
+        }
+        return new Circumstances(faults, chosen);
     }
 }

@@ -31,6 +31,7 @@ public final class Kernel {
     private final List<Runnable> checkpointActions = new ArrayList<>();
     private final Map<Class<?>, Object> carried = new HashMap<>();
     private final Set<String> absentFeatures = new TreeSet<>();
+    private long branchSeed;
     private long streamSeed;
     private NodeClocks clocks;
     private SignalPolicy signals;
@@ -46,6 +47,7 @@ public final class Kernel {
 
     public Kernel(long seed) {
         this.seed = seed;
+        branchSeed = seed;
         streamSeed = seed;
         ready = new ReadyThreads(random("scheduling"));
         scheduler = new Scheduler(this);
@@ -139,6 +141,16 @@ public final class Kernel {
 
     /** Restarts all streams from this seed. A timer that calls this leaves the run the same until then. */
     public void reseed(long next) {
+        branchSeed = next;
+        restartStreams(next);
+    }
+
+    /** Restarts all streams at a numbered point of the run, so that later draws do not depend on earlier ones. */
+    public void restartStreamsAt(int point) {
+        restartStreams(RandomStream.mix(branchSeed) + point);
+    }
+
+    private void restartStreams(long next) {
         streamSeed = next;
         streams.forEach((purpose, stream) -> stream.restart(next, purpose));
     }

@@ -1,25 +1,38 @@
 package hunt.shrinking;
 
 import static org.hamcrest.MatcherAssert.assertThat;
+import static org.hamcrest.Matchers.contains;
+import static org.hamcrest.Matchers.containsInAnyOrder;
 import static org.hamcrest.Matchers.containsString;
+import static org.hamcrest.Matchers.endsWith;
 import static org.hamcrest.Matchers.is;
+import static org.hamcrest.Matchers.matchesPattern;
 import static org.hamcrest.Matchers.not;
 import static org.hamcrest.Matchers.stringContainsInOrder;
 
+import hunt.finding.SavedFinding;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import kit.ChildProcess;
+import org.apache.commons.lang3.ArrayUtils;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import runner.SyntheticRepository;
 import simulation.Programs;
 
-/** Hunts a store with one planted defect, and reads the cause in its report. */
+/** Hunts a store with planted defects, and reads the causes in its reports. */
 @Tag("nightly")
 class CauseOfAFindingTest {
+    private static final String SINGLE = "{command: './store {client} {data} {here}/defect'}";
+    private static final String CLUSTER =
+            "{nodes: 3, members: {peers: '{client}'}, command: './store {client} {data} {here}/defect {peers}'}";
+    private static final String[] SEARCH_ON = {"--keep-going", "--minutes", "0.3", "--shrink-minutes", "2"};
+
     @TempDir
     private Path project;
 
@@ -29,9 +42,9 @@ class CauseOfAFindingTest {
         "files, no-draft-sync, publish_value, fix: an fsync of `draft` after that write",
         "files, no-folder-sync, publish_value, fix: an fsync of the folder of `v-"
     })
-    void theSuggestedSyncTurnsTheReplayGreen(String server, String defect, String caller, String fix)
+    void theSuggestedSyncTurnsTheReplayOfAClusterGreen(String server, String defect, String caller, String fix)
             throws IOException {
-        Path finding = hunt(server + ":" + defect);
+        Path finding = hunt(CLUSTER, server + ":" + defect);
         String report = Files.readString(finding.resolve("finding.md"));
         assertThat(report, stringContainsInOrder("cause: unsynced", caller, fix));
         assertThat(report, not(containsString("fsync of `statistics`")));
@@ -43,24 +56,76 @@ class CauseOfAFindingTest {
     @ParameterizedTest
     @CsvSource({"crash, got SIGSEGV", "deadlock, a thread waits in futex"})
     void aCrashOrAStallHasItsSourceLine(String defect, String event) throws IOException {
-        String report = Files.readString(hunt("log:" + defect).resolve("finding.md"));
+        String report = Files.readString(hunt(SINGLE, "log:" + defect).resolve("finding.md"));
         assertThat(report, stringContainsInOrder(event, "at update_index (defective_store.c:"));
     }
 
-    /** Returns the folder of the finding. */
-    private Path hunt(String defect) throws IOException {
+    @Test
+    void twoMissingSyncsWithOneSymptomAreTwoFindings() throws IOException {
+        assertThat(
+                titlesIn(hunt(SINGLE, "mixed::no-log-sync:no-draft-sync", SEARCH_ON)),
+                containsInAnyOrder(endsWith("(unsynced data of v.log)"), endsWith("(unsynced data of draft)")));
+    }
+
+    @Test
+    void twoBugsWithOneSymptomThatNeedOtherFaultsAreTwoFindings() throws IOException {
+        assertThat(
+                titlesIn(hunt(SINGLE, "log::first-after-restart:clock", SEARCH_ON)),
+                contains(containsString("values.are-kept"), containsString("values.are-kept")));
+    }
+
+    @Test
+    void oneMissingSyncWithThreeSymptomsIsOneFinding() throws IOException {
+        Path folder = hunt(SINGLE, "files::no-draft-sync:repairs", SEARCH_ON);
+        assertThat(titlesIn(folder), contains(endsWith("(unsynced data of draft)")));
+        assertThat(Files.readString(folder.resolve("finding.md")), containsString("also shows as"));
+    }
+
+    @Test
+    void anAcceptedCauseIsKnownUnderEachSymptomAndHidesNoOtherCause() throws IOException {
+        hunt(SINGLE, "files::no-draft-sync", "--accept", "--shrink-minutes", "0");
+        Files.writeString(project.resolve("defect"), "files::no-draft-sync:repairs");
+        ChildProcess.Said known = search("--minutes", "0.3");
+        assertThat(known.text(), known.exitCode(), is(0));
+        assertThat(known.text(), containsString("XFAIL"));
+        Files.writeString(project.resolve("defect"), "mixed::no-draft-sync:no-log-sync");
+        ChildProcess.Said other = search("--shrink-minutes", "0");
+        assertThat(other.text(), other.exitCode(), is(1));
+        assertThat(titlesIn(latest()), contains(endsWith("(unsynced data of v.log)")));
+    }
+
+    @Test
+    void aRareFailureKeepsItsDrawsWhileEarlierFaultsAreSkipped() throws IOException {
+        String report = Files.readString(hunt(SINGLE, "log::rare").resolve("finding.md"));
+        assertThat(report, matchesPattern("(?s).*faults in the saved run: [1-3], at first \\d\\d.*"));
+    }
+
+    private static List<String> titlesIn(Path folder) {
+        return SavedFinding.allIn(folder).stream().map(SavedFinding::title).toList();
+    }
+
+    /** Returns the folder of the findings. */
+    private Path hunt(String service, String defect, String... options) throws IOException {
         Files.copy(Programs.compile("defective_store"), project.resolve("store"));
         Files.writeString(project.resolve("defect"), defect);
         Files.writeString(project.resolve("store.yaml"), """
             kind: system
             services:
-              store:
-                command: ./store {client.port} {data} {here}/defect
+              store: %s
             write: {http: "POST http://{store}/{value}"}
             read: {http: "GET http://{store}/"}
-            """);
-        ChildProcess.Said hunt = casebook("hunt", "--driver", "store.yaml", "--simulate", "--seed", "1");
+            """.formatted(service));
+        ChildProcess.Said hunt = search(options);
         assertThat(hunt.text(), hunt.exitCode(), is(1));
+        return latest();
+    }
+
+    private ChildProcess.Said search(String... options) throws IOException {
+        String[] words = {"hunt", "--driver", "store.yaml", "--simulate", "--seed", "1"};
+        return casebook(ArrayUtils.addAll(words, options));
+    }
+
+    private Path latest() throws IOException {
         return project.resolve("runs/latest/881_system_hunt").toRealPath();
     }
 

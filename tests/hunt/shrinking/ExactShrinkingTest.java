@@ -65,7 +65,7 @@ class ExactShrinkingTest {
         assertThat(result.script(), is(script("cut 1; pause 2")));
         assertThat(
                 result.remarks(),
-                hasItem("inevitable by 00:00:00.238: 8 of 8 branches from there failed, and 1 of 8 from 1 ms earlier"));
+                hasItem("inevitable by 00:00:00.238: 8 of 8 branches from there failed, and 0 of 8 from 1 ms earlier"));
         assertThat(result.occurrence().story().of(StoryEvent.Kind.MESSAGE), hasSize(1));
     }
 
@@ -97,6 +97,15 @@ class ExactShrinkingTest {
         assertThat(result.remarks(), hasItem(startsWith("faults in the saved run: 42, at first 82")));
         assertThat(result.remarks(), hasItem(containsString("--shrink-minutes")));
         assertThat(result.remarks(), not(hasItem(startsWith("inevitable"))));
+    }
+
+    @Test
+    void aRareFailureThatKeepsItsDrawsLosesItsEarlierFaults() {
+        var runs = new RacyRuns(1000);
+        runs.ignoresTime = true;
+        shrink(runs, 400);
+        assertOneFailingRunIsKept(runs);
+        assertThat(result.remarks(), hasItem(startsWith("faults in the saved run: 2, at first 82")));
     }
 
     @ParameterizedTest

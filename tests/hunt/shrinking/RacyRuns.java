@@ -38,6 +38,13 @@ final class RacyRuns implements Runs, SeededTrials.Host {
     private static final int RACE_AFTER_MS = 37;
 
     final Set<String> kept = new HashSet<>();
+    final List<FailedRun> repeats = new ArrayList<>();
+    final List<String> secondCauses = new ArrayList<>();
+    /** Each of these loses data by itself. */
+    Set<String> losingFaults = Set.of();
+    /** Whether the race depends only on the draws of its step, and not on its time. */
+    boolean ignoresTime;
+
     int interruptedAt = Integer.MAX_VALUE;
     Predicate<List<String>> syncsSuffice = _ -> false;
     Run saved;
@@ -59,7 +66,8 @@ final class RacyRuns implements Runs, SeededTrials.Host {
             taken.add(planned.get(number));
             long atMs = (long) STEP_MS * taken.size();
             log.add(new RunLog.Step(number, atMs, planned.get(number).toString()));
-            var random = new SplittableRandom(seedAt(order, atMs + RACE_AFTER_MS) + atMs);
+            var random = new SplittableRandom(seedAt(order, atMs + RACE_AFTER_MS) + (ignoresTime ? number : atMs));
+            hasLost |= losingFaults.contains(planned.get(number).name());
             List<ScheduleStep> latest = taken.subList(Math.max(0, taken.size() - RACE.size()), taken.size());
             hasLost |= latest.equals(RACE) && random.nextInt(seedsPerFailure) == 0;
         }
@@ -155,6 +163,16 @@ final class RacyRuns implements Runs, SeededTrials.Host {
     @Override
     public FailedRun first() {
         return new FailedRun(saved, saved.occurrences().getFirst());
+    }
+
+    @Override
+    public List<FailedRun> repeats() {
+        return repeats;
+    }
+
+    @Override
+    public void addSecondCause(FailedRun failed, String difference) {
+        secondCauses.add(difference);
     }
 
     @Override

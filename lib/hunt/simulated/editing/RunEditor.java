@@ -56,7 +56,7 @@ public final class RunEditor {
         kernel.get(Holds.class).drop(Set.copyOf(edits.droppedPreemptions())::contains);
         edits.recorded().forEach(details::record);
         boolean observes = edits.observedUntilMs() != 0;
-        if (observes || !edits.addedSyncs().isEmpty()) unsynced.begin(edits.addedSyncs());
+        if (observes || !edits.addedSyncs().isEmpty()) unsynced.begin(edits.addedSyncs(), observes);
         if (!observes) return;
         kernel.onSwitch(activity);
         stacks.begin(StoryTime.nanos(edits.observedUntilMs()));
@@ -134,6 +134,7 @@ public final class RunEditor {
     private boolean admitsNextStep(String text) {
         int number = nextStep++;
         if (isTimeOver.getAsBoolean()) edits = edits.skippingFrom(number + CLOSING_STEPS);
+        kernel.restartStreamsAt(number);
         if (edits.skips(number)) return false;
         loops.reset();
         steps.add(new RunLog.Step(number, StoryTime.millis(kernel.now()), text));

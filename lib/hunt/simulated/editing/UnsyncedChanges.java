@@ -40,6 +40,7 @@ final class UnsyncedChanges implements DiskObserver {
     private final List<Change> awaitingSync = new ArrayList<>();
     private final List<LostChange> lost = new ArrayList<>();
     private Set<String> syncedKinds = Set.of();
+    private boolean findsCallers;
 
     /**
      * One operation.
@@ -78,13 +79,18 @@ final class UnsyncedChanges implements DiskObserver {
     UnsyncedChanges(Kernel kernel, Function<String, String> nameOfNode) {
         this.kernel = kernel;
         this.nameOfNode = nameOfNode;
-        for (Sys call : List.of(Sys.WRITE, Sys.WRITEV, Sys.SENDTO, Sys.SENDMSG, Sys.SENDMMSG, Sys.SENDFILE))
-            kernel.handleFirst(call, this::syncBeforeMessage);
     }
 
-    /** Starts to follow all disks and to sync the changes of these {@linkplain LostChange#kind kinds}. */
-    void begin(List<String> kinds) {
+    /**
+     * Starts to follow all disks and to sync the changes of these {@linkplain LostChange#kind kinds}.
+     *
+     * @param withCallers whether the list of lost changes needs their callers, which are slow to find
+     */
+    void begin(List<String> kinds, boolean withCallers) {
         syncedKinds = Set.copyOf(kinds);
+        findsCallers = withCallers;
+        for (Sys call : List.of(Sys.WRITE, Sys.WRITEV, Sys.SENDTO, Sys.SENDMSG, Sys.SENDMMSG, Sys.SENDFILE))
+            kernel.handleFirst(call, this::syncBeforeMessage);
         kernel.get(Disks.class).observeBy(this);
     }
 
@@ -137,7 +143,6 @@ final class UnsyncedChanges implements DiskObserver {
                     FileOp.Exchange _ -> Optional.of(disk.visible().nameOf(path).folder());
             default -> Optional.empty();
         };
-        // only the list needs callers, and it comes from a run without added syncs
         return toSync.map(inode -> new Change(
                 disk,
                 thread.node(),
@@ -146,7 +151,7 @@ final class UnsyncedChanges implements DiskObserver {
                 path,
                 file,
                 inode,
-                syncedKinds.isEmpty() ? callersOf(thread) : List.of()));
+                findsCallers ? callersOf(thread) : List.of()));
     }
 
     private List<String> callersOf(SimThread thread) {

@@ -248,6 +248,24 @@ class StateHuntTest {
         replay(WRITES + "crash-state power-loss", Verdict.XFAIL);
     }
 
+    @ParameterizedTest
+    @CsvSource({"no-folder-sync, XFAIL", "recovery-throws, FAIL"})
+    void aRowForACauseExcusesAnyCheckAndNoOtherCause(String trait, Verdict verdict) throws IOException {
+        writeDriver(trait, "");
+        Files.writeString(driver.resolveSibling("store.ledger.yaml"), """
+            target: store.yaml
+            rows:
+              - check: 999/*
+                clause: E1
+                calls: unsynced name data{text}
+                seen: The rename is not synced.
+                since: "1"
+                reproduce: casebook hunt
+                sometimes: true
+            """);
+        replay(WRITES + "crash-state power-loss", verdict);
+    }
+
     @Test
     void aMisspeltSettingIsReportedBeforeTheSearch() throws IOException {
         writeDriver("none", "");

@@ -1,0 +1,60 @@
+package hunt.shrinking;
+
+import hunt.clusters.Findings;
+import hunt.finding.Signature;
+import hunt.steps.Script;
+import kit.Finding;
+import kit.Symptom;
+
+/** Decides whether a finding is only a further symptom of one that was shrunk before it. */
+public record SameCause(Subject earlier, Subject later, long endMs) {
+    /** A longer script has faults that its failure does not need. */
+    private static final int MAX_FAULTS = 5;
+
+    /** A finding with its best steps. */
+    public record Subject(Findings.Group group, Script script, Trials trials) {
+        private Finding finding() {
+            return group.first();
+        }
+
+        private boolean isShrunk() {
+            return Excerpts.faultsOf(script) <= MAX_FAULTS;
+        }
+
+        private boolean comesWith(Script steps, long endMs) {
+            return trials.control(steps, endMs) == Trials.Answer.FAILED;
+        }
+    }
+
+    /** Any experiment ends by {@link #endMs}. */
+    public boolean holds() {
+        Need need = Need.mainOf(earlier.script).orElse(null);
+        if (need == null || !earlier.isShrunk() || !Need.of(later.script).contains(need) || areToldApart())
+            return false;
+        if (!haveRelatedSymptoms()) return later.comesWith(earlier.script, endMs);
+        if (!later.isShrunk()) return false;
+        return Need.mainOf(later.script).orElseThrow().equals(need)
+                || earlier.comesWith(laterStepsWithEarlierNeeds(), endMs);
+    }
+
+    /** An experiment has named the cause of either, or the server has given two different errors. */
+    private boolean areToldApart() {
+        Symptom one = earlier.finding().symptom();
+        Symptom other = later.finding().symptom();
+        return !one.calls().isEmpty()
+                || !other.calls().isEmpty()
+                || (!one.cause().isEmpty() && !other.cause().isEmpty());
+    }
+
+    private boolean haveRelatedSymptoms() {
+        return later.finding().check().equals(earlier.finding().check())
+                || Signature.of(later.finding()).recursAs(Signature.of(earlier.finding()));
+    }
+
+    private Script laterStepsWithEarlierNeeds() {
+        Script steps = later.script;
+        for (Need need : Need.of(later.script))
+            if (!Need.of(earlier.script).contains(need)) steps = Simplification.without(need, steps);
+        return steps;
+    }
+}
