@@ -69,6 +69,8 @@ class HuntPassTest {
         "compact 2, INCONCLUSIVE",
         "pause 1, INCONCLUSIVE",
         "optional compact 2, PASS",
+        "sim.starve 1 3 500, SKIP",
+        "optional sim.starve 1 3 500, PASS",
         "kill 1, PASS"
     })
     void eachReplayedFaultMustHit(String step, Verdict verdict) {

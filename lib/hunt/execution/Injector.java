@@ -34,6 +34,7 @@ public final class Injector implements AutoCloseable {
     private final Case c;
     private final Deployment deployment;
     private final Coverage coverage;
+    private final long createdNanos = System.nanoTime();
     private final List<Active> active = new CopyOnWriteArrayList<>();
     private final List<Active> ofRound = new CopyOnWriteArrayList<>();
     private final Set<Integer> reserved = ConcurrentHashMap.newKeySet();
@@ -242,7 +243,13 @@ public final class Injector implements AutoCloseable {
         if (fault.hasHit()) coverage.faultHit(fault.kind.name(), fault.sinceMs);
         else if (fault.handle.substitute().isPresent())
             coverage.faultHit(fault.handle.substitute().orElseThrow(), fault.sinceMs);
-        else if (fault.kind.has(Trait.LOSES_POWER) && !fault.kind.has(Trait.NEEDS_PROBE))
+        else if (fault.kind.has(Trait.LOSES_POWER) && !fault.kind.has(Trait.NEEDS_PROBE)) countMissedPowerLoss();
+    }
+
+    /** Before its first acknowledged write, a server may have no data anywhere. Some workloads record no requests. */
+    private void countMissedPowerLoss() {
+        boolean recordsNothing = coverage.rounds() > 0 && coverage.requests.isEmpty();
+        if (recordsNothing || coverage.requests.wasServedSince(createdNanos))
             coverage.missedPowerLosses.incrementAndGet();
     }
 

@@ -63,9 +63,11 @@ public record StepSyntax(Target target) {
         FaultKinds.find(named.name()).ifPresent(kind -> requireFault(named, kind));
     }
 
+    /** An optional fault may be unavailable: a drawn failpoint misses before its node proves to have no functions. */
     public void require(ScheduleStep written) {
         requireForm(written);
         FaultKinds.find(fault(written).name())
+                .filter(_ -> !OptionalSteps.isOptional(written))
                 .flatMap(new FaultDraws(target.deployment())::unavailable)
                 .or(() -> Optional.of(SimulatedKind.NEEDS_SIMULATION)
                         .filter(_ -> Trigger.is(written) && !Simulator.isInside()))
