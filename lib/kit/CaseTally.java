@@ -2,6 +2,7 @@ package kit;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -25,6 +26,12 @@ public record CaseTally(
     record Passed(String check, int count, boolean recommended) {}
 
     record Failed(Finding finding, Claim claim) {
+        boolean isSameAs(Failed other) {
+            return finding.check().equals(other.finding.check())
+                    && Objects.equals(
+                            finding.failure().atMs(), other.finding.failure().atMs());
+        }
+
         /** All runs have the same virtual times, which are not those of the outer case. */
         Finding at(long atMs) {
             Result.Failure it = finding.failure();
@@ -71,6 +78,14 @@ public record CaseTally(
                 .filter(it -> it.claim != Claim.SHOULD && it.claim != Claim.UNDECIDED)
                 .map(Failed::finding)
                 .toList();
+    }
+
+    /** The result of an ended case repeats the failures that an earlier part of it has reported. */
+    public CaseTally without(CaseTally earlier) {
+        List<Failed> fresh = failures.stream()
+                .filter(it -> earlier.failures.stream().noneMatch(it::isSameAs))
+                .toList();
+        return new CaseTally(passes, fresh, gaps, clientErrors, conditions, release);
     }
 
     public CaseTally withFindings(UnaryOperator<Finding> change) {

@@ -103,6 +103,9 @@ record ConsoleReport(PrintStream out, Ink ink, StatusLine status, Repository rep
             screen.guarantees().forEach(clause -> lines.add("    " + clause));
         });
         lines.add("Bug report to paste: " + report);
+        for (SavedFinding further : SavedFinding.allIn(o.folder()).stream().skip(1).toList())
+            lines.add("Also found: " + new FirstScreen(o, further).title() + ", "
+                    + report.resolveSibling(further.name() + ".md"));
         return lines;
     }
 

@@ -34,7 +34,16 @@ public record Run(
 
     /** The same run, after experiments have told more about its findings. */
     public Run withFindings(UnaryOperator<Finding> change) {
-        return new Run(name, order, trace, beganNanos, endedNanos, report.withFindings(change), log, absentFeatures);
+        return with(report.withFindings(change));
+    }
+
+    /** For the end of the case, which repeats the failures of the warm-up without their causes. */
+    public Run withoutFailuresOf(Run warmUp) {
+        return with(report.with(report.tally().without(warmUp.report.tally()), occurrences()));
+    }
+
+    private Run with(RunReport other) {
+        return new Run(name, order, trace, beganNanos, endedNanos, other, log, absentFeatures);
     }
 
     public boolean hasFailed() {

@@ -1,5 +1,8 @@
 package hunt.runs;
 
+import com.google.common.io.Files;
+import crash.cause.CallSite;
+import crash.cause.FilePattern;
 import hunt.finding.Edits;
 import hunt.finding.StoryEvent;
 import hunt.steps.StepSyntax;
@@ -53,6 +56,25 @@ public record RunLog(
             String path,
             boolean isData,
             List<String> callers) {
+        public static String kindOf(String path, boolean isData) {
+            return (isData ? "data of " : "name ") + FilePattern.of(path);
+        }
+
+        /** The kind of all files with this folder and extension, such as "data of parts/*.log". */
+        public static String wideKindOf(String path, boolean isData) {
+            String extension = Files.getFileExtension(path);
+            String folder = path.substring(0, path.lastIndexOf('/') + 1);
+            return kindOf(folder + (extension.isEmpty() ? "*" : "*." + extension), isData);
+        }
+
+        public LostChange widened() {
+            return new LostChange(atMs, lostMs, node, wideKindOf(path, isData), call, path, isData, callers);
+        }
+
+        public CallSite site() {
+            return CallSite.of(call, callers, path);
+        }
+
         public static List<String> kindsOf(List<LostChange> changes) {
             return changes.stream().map(LostChange::kind).distinct().toList();
         }

@@ -68,8 +68,11 @@ public record RunReport(
                 .map(it -> it.with(change.apply(it.finding())))
                 .filter(it -> !it.finding().known())
                 .toList();
-        return new RunReport(
-                tally.withFindings(change), coverage, learnt, functions, unknown, steps, hits, probed, problems);
+        return with(tally.withFindings(change), unknown);
+    }
+
+    RunReport with(CaseTally checks, List<Occurrence> unknown) {
+        return new RunReport(checks, coverage, learnt, functions, unknown, steps, hits, probed, problems);
     }
 
     public Optional<Problem> problem() {

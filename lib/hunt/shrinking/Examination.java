@@ -2,7 +2,6 @@ package hunt.shrinking;
 
 import hunt.finding.Signature;
 import hunt.runs.Run;
-import hunt.runs.RunLog.LostChange;
 import hunt.runs.Runs;
 import java.util.List;
 import java.util.Optional;
@@ -20,12 +19,12 @@ public record Examination(FailedRun first, Runs runs, LongSupplier clock, long e
     }
 
     /** The lost changes that have certainly caused the failure. There are none if the time does not suffice. */
-    public List<LostChange> missingSyncs() {
+    public MissingSyncs.Causes missingSyncs() {
         SeededTrials trials = trials();
         return trials.repeat(first, first.observed(first.edits()))
                 .map(again -> again.log().observed().lostChanges())
                 .map(lost -> new MissingSyncs(first, trials, lost).certainCauses())
-                .orElse(List.of());
+                .orElse(MissingSyncs.Causes.NONE);
     }
 
     private SeededTrials trials() {

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import kit.Case;
+import kit.text.Secrets;
 
 /** Keeps the best known steps and the control of each finding, and writes its files after each change. */
 public final class FoundCases {
@@ -24,6 +25,8 @@ public final class FoundCases {
     private final Map<String, Reproduction> bestByTitle = new ConcurrentHashMap<>();
     private final Map<String, WithoutProbes> controlsByTitle = new ConcurrentHashMap<>();
 
+    private final Map<String, List<String>> adviceByCause = new ConcurrentHashMap<>();
+
     public FoundCases(Case c, Findings findings, HuntMemory memory, String huntId) {
         this.c = c;
         this.findings = findings;
@@ -32,8 +35,15 @@ public final class FoundCases {
     }
 
     public void save(Findings.Group group, Reproduction reproduction) {
-        bestByTitle.put(group.title(), reproduction);
-        writerOf(group).write(reproduction);
+        List<String> advice = adviceByCause.getOrDefault(group.first().symptom().calls(), List.of());
+        Reproduction advised = reproduction.withAdvice(advice);
+        bestByTitle.put(group.title(), advised);
+        writerOf(group).write(advised);
+    }
+
+    /** The search has found this about a cause. It is shown until a shrink finds the same for its own run. */
+    public void keepAdvice(String cause, List<String> lines) {
+        adviceByCause.putIfAbsent(cause, lines.stream().map(Secrets::mask).toList());
     }
 
     void saveControl(Findings.Group group, WithoutProbes result) {

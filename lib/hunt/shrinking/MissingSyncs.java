@@ -1,7 +1,12 @@
 package hunt.shrinking;
 
 import static hunt.runs.RunLog.LostChange.kindsOf;
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.mapping;
+import static java.util.stream.Collectors.toSet;
 
+import com.google.common.collect.Maps;
+import crash.cause.CallSite;
 import hunt.finding.Rate;
 import hunt.finding.Story;
 import hunt.runs.Order;
@@ -10,7 +15,9 @@ import hunt.runs.RunLog.LostChange;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import search.Reduction;
 
 /** Finds the fewest syncs with which a run that lost data in a power loss passes, by running it with them. */
@@ -20,17 +27,45 @@ public record MissingSyncs(FailedRun failed, SeededTrials trials, List<LostChang
     private static final int LEAST_FAILED_BRANCHES = 2;
 
     private static final int SHOWN_OF_A_KIND = 3;
+    /** Code that changes more kinds of file names them by their contents, or at random. */
+    private static final int MAX_KINDS_OF_A_SITE = 4;
+
+    public MissingSyncs {
+        Map<CallSite, Set<String>> kinds =
+                lost.stream().collect(groupingBy(LostChange::site, mapping(LostChange::kind, toSet())));
+        lost = lost.stream()
+                .map(it -> kinds.get(it.site()).size() > MAX_KINDS_OF_A_SITE ? it.widened() : it)
+                .toList();
+    }
+
+    /**
+     * The lost changes that a failure needs.
+     *
+     * @param advice the lines for a reader, by the kinds of change
+     */
+    public record Causes(List<LostChange> changes, Map<String, List<String>> advice) {
+        static final Causes NONE = new Causes(List.of(), Map.of());
+    }
 
     /** The lost changes that matter, and the branches from their power loss without and with the syncs. */
     private record Result(List<LostChange> decisive, Rate without, Rate with) {
         boolean isCertain() {
-            return without.failures() >= LEAST_FAILED_BRANCHES && with.attempts() > 0;
+            return without.failures() >= LEAST_FAILED_BRANCHES;
         }
     }
 
-    /** The lost changes that the failure needs, if the branches rule out luck. */
-    List<LostChange> certainCauses() {
-        return find().filter(Result::isCertain).map(Result::decisive).orElse(List.of());
+    /** There are none unless the branches rule out luck. */
+    Causes certainCauses() {
+        return find().filter(Result::isCertain)
+                .map(Result::decisive)
+                .map(changes -> new Causes(changes, Maps.toMap(kindsOf(changes), kind -> adviceOn(changes, kind))))
+                .orElse(Causes.NONE);
+    }
+
+    private List<String> adviceOn(List<LostChange> changes, String kind) {
+        List<String> lines = describe(changes, kind, true);
+        lines.add("these times are those of " + failed.run().name() + ", in which the cause was found");
+        return lines;
     }
 
     /** The name that findings and ledgers have for the lack of a sync for this kind of change. */
@@ -53,9 +88,16 @@ public record MissingSyncs(FailedRun failed, SeededTrials trials, List<LostChang
         if (!Reduction.run(dataFirst, group -> dropsFrom(kinds, group), trials::isOver)) return Optional.empty();
         List<LostChange> decisive =
                 lost.stream().filter(it -> kinds.contains(it.kind())).toList();
+        // a branch may write to further files, whose names this run lacks
+        return confirmed(decisive)
+                .or(() -> confirmed(decisive.stream().map(LostChange::widened).toList()));
+    }
+
+    /** Empty if a branch from the power loss fails in spite of the syncs. */
+    private Optional<Result> confirmed(List<LostChange> decisive) {
         long lossMs = decisive.stream().mapToLong(LostChange::lostMs).min().orElseThrow();
-        Rate with = trials.branch(synced(kinds), lossMs, BRANCHES);
-        if (with.failures() > 0) return Optional.empty();
+        Rate with = trials.branch(synced(kindsOf(decisive)), lossMs, BRANCHES);
+        if (with.failures() > 0 || with.attempts() == 0) return Optional.empty();
         return Optional.of(new Result(decisive, trials.branch(failed.run().order(), lossMs, BRANCHES), with));
     }
 

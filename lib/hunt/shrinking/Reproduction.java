@@ -36,6 +36,13 @@ public record Reproduction(Occurrence occurrence, Script script, Rate rate, List
         return new Reproduction(occurrence, occurrence.script(), Rate.UNKNOWN, List.of());
     }
 
+    /** Puts these lines before the cause, unless that has their heading already. */
+    Reproduction withAdvice(List<String> advice) {
+        if (advice.isEmpty() || cause.contains(advice.getFirst())) return this;
+        List<String> both = Stream.concat(advice.stream(), cause.stream()).toList();
+        return new Reproduction(occurrence, script, rate, remarks, both);
+    }
+
     /** The steps, one to a line, after the settings that are not defaults. */
     List<String> summary(int stepsBefore) {
         return summary(stepsBefore, Integer.MAX_VALUE);

@@ -75,7 +75,9 @@ final class SimulationBackend implements Backend {
                             results,
                             Math.min(limitMs, hunt.times.left().toMillis()))
                     .run();
-            if (!hunt.hasFailed()) results.addFailuresOf(RunPool.await(pool.submit(Order.END, results::needsFiles)));
+            if (hunt.hasFailed()) return;
+            Run end = RunPool.await(pool.submit(Order.END, results::needsFiles));
+            results.addFailuresOf(end.withoutFailuresOf(warmUp));
         });
     }
 

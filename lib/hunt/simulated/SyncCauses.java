@@ -22,7 +22,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import kit.Case;
 import kit.Circumstances;
 import kit.Finding;
@@ -121,7 +123,9 @@ final class SyncCauses {
         Run run = failed.run();
         Optional<Run> repeat = asRepeat(run);
         if (repeat.isPresent()) return List.of(repeat.get());
-        List<LostChange> decisive = examination(failed).missingSyncs();
+        MissingSyncs.Causes causes = examination(failed).missingSyncs();
+        causes.advice().forEach((kind, lines) -> hunt.cases.keepAdvice(MissingSyncs.causeOf(kind), lines));
+        List<LostChange> decisive = causes.changes();
         Map<CallSite, List<LostChange>> bySite = bySite(decisive);
         List<Run> named = new ArrayList<>();
         bySite.forEach((site, own) -> {
@@ -169,7 +173,7 @@ final class SyncCauses {
     /** Several sites may change one kind of file, and the first then stands for them. */
     private static Map<CallSite, List<LostChange>> bySite(List<LostChange> changes) {
         Map<String, CallSite> sitesByKind = new HashMap<>();
-        changes.forEach(it -> sitesByKind.putIfAbsent(it.kind(), CallSite.of(it.call(), it.callers(), it.path())));
+        changes.forEach(it -> sitesByKind.putIfAbsent(it.kind(), it.site()));
         return changes.stream()
                 .collect(Collectors.groupingBy(
                         it -> sitesByKind.get(it.kind()), LinkedHashMap::new, Collectors.toList()));
@@ -185,14 +189,20 @@ final class SyncCauses {
     private synchronized Run named(Run run, CallSite site, List<LostChange> changes) {
         Occurrence first = run.occurrences().getFirst();
         Circumstances circumstances = first.script().circumstances();
-        List<String> kinds = LostChange.kindsOf(changes);
-        Optional<String> unknown = kinds.stream()
-                .map(MissingSyncs::causeOf)
-                .filter(cause -> !judged(first.finding(), cause, circumstances).known())
+        Function<LostChange, Optional<String>> inLedger = change -> Stream.of(change, change.widened())
+                .map(it -> MissingSyncs.causeOf(it.kind()))
+                .filter(name -> judged(first.finding(), name, circumstances).known())
                 .findFirst();
-        String cause = unknown.map(name -> unknownCauses.computeIfAbsent(site, _ -> name))
-                .orElse(MissingSyncs.causeOf(kinds.getFirst()));
-        kinds.forEach(kind -> causesByKind.putIfAbsent(kind, cause));
+        String cause = changes.stream()
+                .filter(change -> inLedger.apply(change).isEmpty())
+                .findFirst()
+                .map(change -> unknownCauses.computeIfAbsent(site, _ -> MissingSyncs.causeOf(change.kind())))
+                .orElseGet(() -> inLedger.apply(changes.getFirst()).orElseThrow());
+        // a cause that returns under another file name needs the sync for all such files
+        boolean hasReturned = causesByKind.containsValue(cause)
+                && !causesByKind.containsKey(changes.getFirst().kind());
+        for (LostChange change : changes)
+            causesByKind.putIfAbsent((hasReturned ? change.widened() : change).kind(), cause);
         return run.withFindings(finding -> finding.known() ? finding : judged(finding, cause, circumstances));
     }
 

@@ -41,7 +41,8 @@ record FindingReport(CaseOutcome outcome, SavedFinding finding, String buildVers
                 + fenced(sighting.counterexample())
                 + "\n## To reproduce\n"
                 + fenced(String.join("\n", finding.recipe().summary()))
-                + "\nRun `" + screen.replayCommand() + "`.\n"
+                + "\nRun `" + screen.replayCommand() + "`. The archive has no binaries; where the hunt ran, replay `"
+                + finding.name() + ".json` with yours.\n"
                 + (cause.isEmpty() ? "" : "\n## Cause\n" + fenced(String.join("\n", cause)))
                 + (isCrashState() ? "" : timeline())
                 + "\n## Details\n"

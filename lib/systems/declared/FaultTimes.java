@@ -77,7 +77,7 @@ final class FaultTimes {
         long ms = change.acknowledgedMs.orElse(change.sentMs);
         return faults.stream()
                 .min(Comparator.comparingLong(fault -> Math.abs(fault.atMs() - ms)))
-                .map(fault -> "the nearest fault was the " + fault.name() + " of " + fault.target() + ", "
+                .map(fault -> "the fault nearest to it was the " + fault.name() + " of " + fault.target() + ", "
                         + Math.abs(fault.atMs() - ms) + " ms " + (fault.atMs() < ms ? "earlier" : "later")
                         + (hadClockStep(change.node, ms) ? "; the clock of " + change.node + " had been stepped" : ""))
                 .orElse("there was no fault");

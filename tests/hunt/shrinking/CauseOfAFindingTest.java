@@ -32,6 +32,7 @@ class CauseOfAFindingTest {
     private static final String CLUSTER =
             "{nodes: 3, members: {peers: '{client}'}, command: './store {client} {data} {here}/defect {peers}'}";
     private static final String[] SEARCH_ON = {"--keep-going", "--minutes", "0.3", "--shrink-minutes", "2"};
+    private static final String[] SEARCH_ON_UNSHRUNK = {"--keep-going", "--minutes", "0.2", "--shrink-minutes", "0"};
 
     @TempDir
     private Path project;
@@ -44,7 +45,7 @@ class CauseOfAFindingTest {
     })
     void theSuggestedSyncTurnsTheReplayOfAClusterGreen(String server, String defect, String caller, String fix)
             throws IOException {
-        Path finding = hunt(CLUSTER, server + ":" + defect);
+        Path finding = hunt(CLUSTER, server + ":" + defect, "--shrink-minutes", "1");
         String report = Files.readString(finding.resolve("finding.md"));
         assertThat(report, stringContainsInOrder("cause: unsynced", caller, fix));
         assertThat(report, not(containsString("fsync of `statistics`")));
@@ -63,7 +64,7 @@ class CauseOfAFindingTest {
     @Test
     void twoMissingSyncsWithOneSymptomAreTwoFindings() throws IOException {
         assertThat(
-                titlesIn(hunt(SINGLE, "mixed::no-log-sync:no-draft-sync", SEARCH_ON)),
+                titlesIn(hunt(SINGLE, "mixed::no-log-sync:no-draft-sync", SEARCH_ON_UNSHRUNK)),
                 containsInAnyOrder(endsWith("(unsynced data of v.log)"), endsWith("(unsynced data of draft)")));
     }
 
@@ -96,7 +97,8 @@ class CauseOfAFindingTest {
 
     @Test
     void aRareFailureKeepsItsDrawsWhileEarlierFaultsAreSkipped() throws IOException {
-        String report = Files.readString(hunt(SINGLE, "log::rare").resolve("finding.md"));
+        String report = Files.readString(hunt(SINGLE, "log::rare", "--minutes", "3", "--shrink-minutes", "1.5")
+                .resolve("finding.md"));
         assertThat(report, matchesPattern("(?s).*faults in the saved run: [1-3], at first \\d\\d.*"));
     }
 

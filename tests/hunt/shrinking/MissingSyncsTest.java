@@ -13,6 +13,7 @@ import hunt.runs.RunLog.LostChange;
 import hunt.steps.Script;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class MissingSyncsTest {
@@ -22,12 +23,16 @@ class MissingSyncsTest {
             new LostChange(30, 50, "n2", "data of log-#", "write", "log-7", true, List.of("append")));
 
     private static List<String> causeAndFix(Predicate<List<String>> suffice) {
+        return causeAndFix(LOST, suffice);
+    }
+
+    private static List<String> causeAndFix(List<LostChange> lost, Predicate<List<String>> suffice) {
         var runs = new RacyRuns(1);
         runs.syncsSuffice = suffice;
         runs.saved = runs.simulate(Order.of(Script.ofLines(List.of("round", "cut 1", "pause 2")), 1));
         var trials = new SeededTrials(runs, Signature.of(RacyRuns.LOSS), runs, 1);
         trials.endAt(Integer.MAX_VALUE, Integer.MAX_VALUE);
-        return new MissingSyncs(runs.first(), trials, LOST).causeAndFix();
+        return new MissingSyncs(runs.first(), trials, lost).causeAndFix();
     }
 
     @Test
@@ -46,6 +51,15 @@ class MissingSyncsTest {
         assertThat(
                 causeAndFix(kinds -> !kinds.isEmpty()).get(2),
                 startsWith("fix: an fsync of the folder of `current` after that rename"));
+    }
+
+    @Test
+    void filesOfManyNamesFromOneCallerAreOneCause() {
+        List<LostChange> lost = Stream.of("ant", "bee", "cat", "dog", "elk")
+                .map(name -> "parts/" + name + ".val")
+                .map(path -> new LostChange(10, 50, "n1", "data of " + path, "write", path, true, List.of("put")))
+                .toList();
+        assertThat(causeAndFix(lost, kinds -> !kinds.isEmpty()).getFirst(), is("cause: unsynced data of parts/*.val"));
     }
 
     @Test

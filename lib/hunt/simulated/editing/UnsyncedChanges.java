@@ -1,6 +1,5 @@
 package hunt.simulated.editing;
 
-import crash.cause.FilePattern;
 import crash.live.DiskObserver;
 import crash.live.FollowedDisk;
 import disk.FileOp;
@@ -62,7 +61,7 @@ final class UnsyncedChanges implements DiskObserver {
         }
 
         String kind() {
-            return (isData() ? "data of " : "name ") + FilePattern.of(path);
+            return LostChange.kindOf(path, isData());
         }
 
         boolean isDurable() {
@@ -168,7 +167,8 @@ final class UnsyncedChanges implements DiskObserver {
 
     private void add(Change change) {
         changesOf(change.disk).put(change.isData() ? "inode " + change.toSync : ofName(change.path), change);
-        if (!syncedKinds.contains(change.kind())) return;
+        String wideKind = LostChange.wideKindOf(change.path, change.isData());
+        if (!syncedKinds.contains(change.kind()) && !syncedKinds.contains(wideKind)) return;
         awaitingSync.removeIf(it -> it.disk == change.disk && it.toSync == change.toSync);
         awaitingSync.add(change);
     }
