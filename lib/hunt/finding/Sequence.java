@@ -46,7 +46,7 @@ public record Sequence(List<Integer> nodes, List<Row> rows) {
         List<Row> rows = new ArrayList<>();
         for (StoryEvent event : events) {
             if (ofNotes.contains(event.kind())) rows.add(new Row(event, false, 0));
-            if (event.kind() != ofMessages || event.nodes().size() != 2) continue;
+            if (event.kind() != ofMessages || !event.linksTwoNodes()) continue;
             Row last = rows.isEmpty() ? null : rows.getLast();
             if (last != null && last.isMessage && last.event.nodes().equals(event.nodes()))
                 rows.set(rows.size() - 1, new Row(last.event, true, last.further + 1));

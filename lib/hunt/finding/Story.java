@@ -97,7 +97,7 @@ public record Story(List<Integer> nodes, String zone, long roundMs, List<StoryEv
             case FAULT, BACKGROUND_FAULT, ACTION, OPERATION, HELD ->
                 event.text() + (event.untilMs() > event.atMs() ? ", until " + clock(event.untilMs()) : "");
             case MESSAGE ->
-                event.nodes().size() == 2 ? event.source().replace(",", " → ") + ", " + event.text() : event.text();
+                event.linksTwoNodes() ? event.source().replace(",", " → ") + ", " + event.text() : event.text();
             case NEW_LOG, SNAPSHOT -> "logs: " + event.text();
             default -> event.text();
         };

@@ -60,6 +60,11 @@ public record StoryEvent(long atMs, long untilMs, List<Integer> nodes, Kind kind
         return new StoryEvent(atMs, untilMs, nodes, other, text);
     }
 
+    /** Whether it has a sender and a receiver, as a packet between two nodes has. */
+    public boolean linksTwoNodes() {
+        return nodes.size() == 2;
+    }
+
     /** Its nodes for a reader, such as {@code n1,n3}. */
     public String source() {
         return nodes.stream().map(node -> "n" + node).collect(Collectors.joining(","));

@@ -52,8 +52,7 @@ record Contrast(FailedRun failed, SeededTrials trials, RunLog.Observations ofFai
                 .map(step -> StoryEvent.at(
                         step.atMs(), List.of(), StoryEvent.Kind.PASSING_NOTE, Reproduction.shown(step.text())));
         Stream<StoryEvent> details = SeededTrials.detailsOf(passing, focusMs).stream()
-                .filter(event ->
-                        event.kind() == StoryEvent.Kind.MESSAGE && event.nodes().size() == 2)
+                .filter(event -> event.kind() == StoryEvent.Kind.MESSAGE && event.linksTwoNodes())
                 .map(event -> event.as(StoryEvent.Kind.PASSING_MESSAGE));
         return Stream.concat(steps, details).toList();
     }

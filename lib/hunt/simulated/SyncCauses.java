@@ -35,9 +35,8 @@ import kit.Symptom;
  * adds the fsync to its runs, and any further failure has another cause.
  */
 final class SyncCauses {
-    private static final Duration TIME_FOR_ONE_RUN = Duration.ofMinutes(1);
-    /** A diagnosis that ends too soon would make a known bug red. */
-    private static final Duration TIME_WITH_LEDGER = Duration.ofMinutes(5);
+    /** A diagnosis that ends too soon would make a known bug red. Most take far less. */
+    private static final Duration TIME_FOR_ONE_RUN = Duration.ofMinutes(5);
     /** After so many runs with a symptom that no fsync prevents, its further runs are not examined. */
     private static final int MAX_MISSES = 4;
 
@@ -159,9 +158,7 @@ final class SyncCauses {
     }
 
     private Examination examination(FailedRun failed) {
-        boolean hasRows =
-                !c.ledger().rowsExcusing(failed.occurrence().finding().check()).isEmpty();
-        Duration limit = hunt.times.withinLimit(hasRows ? TIME_WITH_LEDGER : TIME_FOR_ONE_RUN);
+        Duration limit = hunt.times.withinLimit(TIME_FOR_ONE_RUN);
         return new Examination(failed, pool, c::elapsedMs, c.elapsedMs() + limit.toMillis());
     }
 

@@ -50,7 +50,7 @@ class CauseOfAFindingTest {
         assertThat(report, stringContainsInOrder("cause: unsynced", caller, fix));
         assertThat(report, not(containsString("fsync of `statistics`")));
         Files.writeString(project.resolve("defect"), server + ":");
-        ChildProcess.Said replay = casebook("replay", finding.toString());
+        ChildProcess.Said replay = casebook("replay", finding.toString(), "--runs", "10");
         assertThat(replay.text(), replay.exitCode(), is(0));
     }
 

@@ -20,7 +20,7 @@
 
 #define FUNCTION __attribute__((noinline)) void
 
-enum { BYTES = 4096, END = '.', COPIES = 2, MAX_NODES = 9 };
+enum { BYTES = 4096, END = '.', COPIES = 2, MAX_NODES = 9, VALUE_LINE_BYTES = 22 };
 
 static char defect[BYTES];
 static int restarted, node_count;
@@ -123,10 +123,20 @@ FUNCTION coordinate(int client, const char *value) {
     free(text);
 }
 
+// A torn write leaves a line that is no whole value.
+static void list_log(int client) {
+    FILE *log = fopen("v.log", "r");
+    char line[BYTES];
+    while (fgets(line, sizeof line, log))
+        if (strlen(line) == VALUE_LINE_BYTES) dprintf(client, "%s", line);
+    fclose(log);
+}
+
 FUNCTION list_values(int client) {
+    list_log(client);
     DIR *folder = opendir(".");
     for (struct dirent *entry; (entry = readdir(folder));) {
-        int file = entry->d_name[0] == 'v' ? open(entry->d_name, O_RDONLY) : -1;
+        int file = strncmp(entry->d_name, "v-", 2) == 0 ? open(entry->d_name, O_RDONLY) : -1;
         while (sendfile(client, file, NULL, BYTES) > 0) {}
         close(file);
     }

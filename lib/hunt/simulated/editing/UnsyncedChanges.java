@@ -124,7 +124,9 @@ final class UnsyncedChanges implements DiskObserver {
         return op instanceof FileOp.SyncAll || (op instanceof FileOp.Sync sync && sync.inode() == inode);
     }
 
+    /** The sync of a name comes before its rename, or it would be the sync that the new name lacks. */
     private static boolean continues(FileOp op, Change earlier) {
+        if (op instanceof FileOp.Rename && !earlier.isData()) return false;
         return op instanceof FileOp.OnInode it
                 && !(op instanceof FileOp.Link)
                 && earlier.file.equals(Optional.of(it.inode()));
