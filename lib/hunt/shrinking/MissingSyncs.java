@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import search.Reduction;
 
 /** Finds the fewest syncs with which a run that lost data in a power loss passes, by running it with them. */
@@ -82,15 +83,22 @@ public record MissingSyncs(FailedRun failed, SeededTrials trials, List<LostChang
         List<String> kinds = new ArrayList<>(kindsOf(lost));
         if (kinds.isEmpty() || !passesWith(kinds)) return Optional.empty();
         // on ext4, the sync of any file also keeps the names before it. A folder's sync does so on each file system
-        List<List<String>> dataFirst = List.of(
-                kindsOf(lost.stream().filter(LostChange::isData).toList()),
-                kindsOf(lost.stream().filter(it -> !it.isData()).toList()));
+        List<List<String>> dataFirst = List.of(youngestFirst(LostChange::isData), youngestFirst(it -> !it.isData()));
         if (!Reduction.run(dataFirst, group -> dropsFrom(kinds, group), trials::isOver)) return Optional.empty();
         List<LostChange> decisive =
                 lost.stream().filter(it -> kinds.contains(it.kind())).toList();
         // a branch may write to further files, whose names this run lacks
         return confirmed(decisive)
                 .or(() -> confirmed(decisive.stream().map(LostChange::widened).toList()));
+    }
+
+    /** The sync of a later change may keep an earlier one by chance, so the kind with the oldest change stays longest. */
+    private List<String> youngestFirst(Predicate<LostChange> selected) {
+        return kindsOf(lost.stream()
+                        .filter(selected)
+                        .sorted(Comparator.comparingLong(it -> it.atMs() - it.lostMs()))
+                        .toList())
+                .reversed();
     }
 
     /** Empty if a branch from the power loss fails in spite of the syncs. */

@@ -54,6 +54,14 @@ class MissingSyncsTest {
     }
 
     @Test
+    void theOldestLostNameIsPreferredToOneWhoseSyncKeepsItByChance() {
+        List<LostChange> lost = List.of(
+                new LostChange(20, 50, "n1", "name value-#", "rename", "value-7", false, List.of()),
+                new LostChange(40, 50, "n1", "name draft", "create", "draft", false, List.of()));
+        assertThat(causeAndFix(lost, kinds -> !kinds.isEmpty()).getFirst(), is("cause: unsynced name value-#"));
+    }
+
+    @Test
     void filesOfManyNamesFromOneCallerAreOneCause() {
         List<LostChange> lost = Stream.of("ant", "bee", "cat", "dog", "elk")
                 .map(name -> "parts/" + name + ".val")
