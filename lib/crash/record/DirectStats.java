@@ -2,6 +2,7 @@ package crash.record;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.util.List;
 import trace.NativeFiles;
 import trace.Syscall;
@@ -48,8 +49,8 @@ public record DirectStats(RecordedStamps stamps) implements TraceListener {
     private boolean answersByPath(Syscall call, int argument, int flags) throws IOException {
         String path = pathAt(call, argument);
         if (!stamps.isInCopy(path) || path.indexOf(UNDECODED_BYTE) >= 0) return false;
-        ByteBuffer fields = RecordedStamps.newStat();
-        int errno = NativeFiles.stat(path, flags, fields.array());
+        byte[] fields = new byte[RecordedStamps.STAT_BYTES];
+        int errno = NativeFiles.stat(path, flags, fields);
         if (errno == 0) answer(call, call.argument(argument + 1), fields);
         else if (errno == ENOENT) call.refuse(ENOENT);
         return errno == 0 || errno == ENOENT;
@@ -57,16 +58,15 @@ public record DirectStats(RecordedStamps stamps) implements TraceListener {
 
     private boolean answersByDescriptor(Syscall call, long address) throws IOException {
         int descriptor = call.intArgument(0);
-        ByteBuffer fields = RecordedStamps.newStat();
-        if (descriptor < 0 || NativeFiles.stat(call.thread().files().pathOf(descriptor), 0, fields.array()) != 0)
-            return false;
+        byte[] fields = new byte[RecordedStamps.STAT_BYTES];
+        if (descriptor < 0 || NativeFiles.stat(call.thread().files().pathOf(descriptor), 0, fields) != 0) return false;
         answer(call, address, fields);
         return true;
     }
 
-    private void answer(Syscall call, long address, ByteBuffer fields) throws IOException {
-        stamps.showInStat(fields);
-        call.thread().program().memory().write(address, fields.array());
+    private void answer(Syscall call, long address, byte[] fields) throws IOException {
+        stamps.showInStat(ByteBuffer.wrap(fields).order(ByteOrder.LITTLE_ENDIAN));
+        call.thread().program().memory().write(address, fields);
         call.refuse(0);
     }
 

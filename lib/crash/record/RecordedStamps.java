@@ -38,7 +38,7 @@ public final class RecordedStamps implements TraceListener {
     // the offsets in struct stat, struct statx and struct linux_dirent64
     private static final Layout STAT_LAYOUT = new Layout(8, 72, 104, Optional.empty());
     private static final Layout STATX_LAYOUT = new Layout(32, 64, 96, Optional.of(80));
-    private static final int STAT_BYTES = 144;
+    static final int STAT_BYTES = 144;
     private static final int STATX_DEVICE = 136;
     private static final int STATX_BYTES = 144;
     private static final int ENTRY_LENGTH = 16;
@@ -186,11 +186,6 @@ public final class RecordedStamps implements TraceListener {
     /** Whether an absolute path leads into the folder that was last shown. */
     boolean isInCopy(String path) {
         return copyPrefix.filter(path::startsWith).isPresent();
-    }
-
-    /** An empty {@code struct stat}. */
-    static ByteBuffer newStat() {
-        return ByteBuffer.allocate(STAT_BYTES).order(ByteOrder.LITTLE_ENDIAN);
     }
 
     boolean showInStat(ByteBuffer fields) {
