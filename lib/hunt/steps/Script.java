@@ -2,6 +2,7 @@ package hunt.steps;
 
 import fault.kinds.FaultKinds;
 import fault.kinds.PreemptKind;
+import fault.kinds.Trait;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -147,6 +148,7 @@ public record Script(Map<String, String> settings, List<Part> rounds, Repetition
         if (StateScript.matches(this) && faults.contains("torn-write")) faults.add("power-loss");
         for (ScheduleStep step : round.steps()) {
             faults.add(step.name());
+            if (FaultTraits.named(Trait.LOSES_POWER).test(step.name())) faults.add("power-loss");
             if (step.arguments().contains(Role.LEADER.toString())) faults.add(step.name() + " " + Role.LEADER);
         }
         return new Circumstances(faults, chosen);
