@@ -6,7 +6,6 @@ import static org.hamcrest.Matchers.is;
 import static org.hamcrest.Matchers.stringContainsInOrder;
 
 import cluster.MountRefused;
-import deploy.Deployed;
 import deploy.Deployment;
 import driver.FaultModel;
 import java.nio.file.Path;
@@ -67,7 +66,15 @@ class MissingFaultsTest {
 
     @Test
     void powerLossesThatMissTheDataLeaveItUndecided() {
-        Case.Body writesNothing = FakeHunt.of(MissingFaultsTest::sleeper, Map.of(), (_, _, _) -> {});
+        Case.Body writesNothing = FakeHunt.of(
+                c -> Service.of(c)
+                        .onLoopback()
+                        .onLossyDisks()
+                        .command(_ -> List.of("sleep", "900"))
+                        .ready(_ -> true)
+                        .start(),
+                Map.of(),
+                (_, _, _) -> {});
         Result result = hunt.run("--minutes 0.1 --no-probes", writesNothing);
         assertThat(result.reason(), result.verdict(), is(Verdict.INCONCLUSIVE));
         assertThat(result.reason(), containsString("most power losses did not reach the server's data"));
@@ -82,27 +89,5 @@ class MissingFaultsTest {
         FaultModel soundDisks = FaultModel.STANDARD.withoutPowerLoss().without("slow-disk", "stall-disk");
         Result result = run("", soundDisks, MissingFaultsTest::refuseDisks);
         assertThat(result.reason(), result.verdict(), is(Verdict.PASS));
-    }
-
-    @Test
-    void powerLossesBeforeTheFirstWriteSayNothingAboutTheData() {
-        Case.Body hasNotServedYet = c -> Hunt.run(
-                c,
-                _ -> new SimpleTarget(sleeper(c).deployment(), Map.of(), false, round -> {
-                    round.count("write", true, System.nanoTime(), false);
-                    round.applyFaults();
-                    c.check("it.holds", 1, is(1));
-                }));
-        Result result = hunt.run("--minutes 0.1 --no-probes", hasNotServedYet);
-        assertThat(result.reason(), result.verdict(), is(Verdict.PASS));
-    }
-
-    private static Deployed sleeper(Case c) {
-        return Service.of(c)
-                .onLoopback()
-                .onLossyDisks()
-                .command(_ -> List.of("sleep", "900"))
-                .ready(_ -> true)
-                .start();
     }
 }

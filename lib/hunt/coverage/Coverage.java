@@ -40,6 +40,8 @@ public final class Coverage {
     public final AtomicInteger missedFailovers = new AtomicInteger();
     /** How often a node lost power whose data was not on its lossy disk. */
     public final AtomicInteger missedPowerLosses = new AtomicInteger();
+    /** How often a power loss missed before its cluster had acknowledged any write. */
+    public final AtomicInteger earlyPowerLosses = new AtomicInteger();
     /** The attempts that a replay has begun. */
     public final AtomicInteger attemptsBegun = new AtomicInteger();
 
@@ -97,6 +99,7 @@ public final class Coverage {
                 leaderChanges.get(),
                 missedFailovers.get(),
                 missedPowerLosses.get(),
+                earlyPowerLosses.get(),
                 pace.measuredMs());
         return new RunCoverage(
                 totals,
@@ -135,6 +138,7 @@ public final class Coverage {
         leaderChanges.addAndGet(totals.leaderChanges());
         missedFailovers.addAndGet(totals.missedFailovers());
         missedPowerLosses.addAndGet(totals.missedPowerLosses());
+        earlyPowerLosses.addAndGet(totals.earlyPowerLosses());
         if (totals.rounds() > 0) pace.add(totals.failoverMs());
     }
 
@@ -259,7 +263,9 @@ public final class Coverage {
         if (onlyInBackground && Repertoire.named(asked).isEmpty())
             rule.lacksEvidence("only faults in the background hit the server");
         if (missedFailovers.get() > 0 && leaderChanges.get() == 0) rule.lacksEvidence(NO_FAILOVER);
-        if (missedPowerLosses.get() > powerLossesThatHit()) rule.lacksEvidence(DATA_ELSEWHERE);
+        long hits = powerLossesThatHit();
+        if (missedPowerLosses.get() > hits || (hits == 0 && earlyPowerLosses.get() > 0))
+            rule.lacksEvidence(DATA_ELSEWHERE);
         return rule;
     }
 

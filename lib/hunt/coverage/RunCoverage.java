@@ -32,5 +32,6 @@ public record RunCoverage(
             int leaderChanges,
             int missedFailovers,
             int missedPowerLosses,
+            int earlyPowerLosses,
             long failoverMs) {}
 }

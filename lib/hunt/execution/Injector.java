@@ -251,6 +251,7 @@ public final class Injector implements AutoCloseable {
         boolean recordsNothing = coverage.rounds() > 0 && coverage.requests.isEmpty();
         if (recordsNothing || coverage.requests.wasServedSince(createdNanos))
             coverage.missedPowerLosses.incrementAndGet();
+        else coverage.earlyPowerLosses.incrementAndGet();
     }
 
     /** The nodes that cannot take part in the cluster now. */
