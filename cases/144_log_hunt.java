@@ -7,8 +7,8 @@
 //SYSTEM log
 //TAGS hunt faults random
 //GATE include-random
-//CLAUSES 1 cluster.one-claimant-per-term 9 10 11 12 13 25 group.* 27 cluster.acks-in-time 34 committed.* rolled-back.* 35 seen.* 36 settled.*
-//CLAUSES 37 workers.* 38 zombie.* 43 offsets.*
+//CLAUSES 1 cluster.one-claimant-per-term 9 10 11 12 13 25 group.* 27 cluster.acks-in-time
+//CLAUSES 34 committed.* rolled-back.* 35 seen.* 36 settled.* 37 workers.* 38 zombie.* 43 offsets.*
 //TIMEOUT 900
 //LONG --minutes sets the time of a hunt, and --runs that of a replay
 //MEMORY_MIB 1400

@@ -66,7 +66,7 @@ public record Ledger(String target, List<Row> rows) {
     /** Begins the id of a row that is about a check of every case; it must be a race. */
     static final String ANY_CASE = "*/";
     /** Ends the id of a row that names a cause, and is about each check of its case. */
-    public static final String ANY_CHECK = "/*";
+    static final String ANY_CHECK = "/*";
     /** Ends what a failed check expected, if a row for some releases might have excused it. */
     static final String UNKNOWN_RELEASE =
             " (a row of the ledger is about some releases only, and the server's release is"

@@ -156,11 +156,11 @@ record AcceptedRows(Repository repository, Options options, PrintStream out) imp
                 boolean hasNewSymptom = s.isNew()
                         && !s.symptomLines().isEmpty()
                         && rows.stream().noneMatch(entry -> entry.got().isEmpty());
-                if (s.causeLine().isPresent()) {
+                Optional<String> cause = s.causeLine();
+                if (cause.isPresent()) {
                     // one cause has many symptoms, so its row is about each check
-                    if (!s.isNew()
-                            || !causes.add(Ledger.inAnyCheck(id) + s.causeLine().get())) continue;
-                    lines.addAll(row(Ledger.inAnyCheck(id), s, s.causeLine().get(), true));
+                    if (!s.isNew() || !causes.add(Ledger.inAnyCheck(id) + cause.get())) continue;
+                    lines.addAll(row(Ledger.inAnyCheck(id), s, cause.get(), true));
                     added++;
                 } else if (!rows.isEmpty() && !needsOwnRow(rows) && !hasNewSymptom) {
                     if (complete(lines, rows.getFirst(), s)) changed++;

@@ -26,7 +26,9 @@ final class ExactShrinking implements Shrinker.Subject {
     /** A candidate that fails as often as the script is missed in one trial of twenty. */
     private static final int SEEDS_PER_FAILURE = 3;
 
-    private static final int FEW_FAULTS = 5;
+    /** A longer script probably has faults that its failure does not need. */
+    static final int FEW_FAULTS = 5;
+
     private static final int FIRST_SEEDS = 2;
     private static final int MOST_SEEDS = 200;
     private static final int BRANCHES_TO_LOCATE = 4;

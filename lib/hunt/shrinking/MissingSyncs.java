@@ -92,7 +92,7 @@ public record MissingSyncs(FailedRun failed, SeededTrials trials, List<LostChang
                 .or(() -> confirmed(decisive.stream().map(LostChange::widened).toList()));
     }
 
-    /** The sync of a later change may keep an earlier one by chance, so the kind with the oldest change stays longest. */
+    /** A later change's sync may keep an earlier one by chance, so the kind with the oldest change is dropped last. */
     private List<String> youngestFirst(Predicate<LostChange> selected) {
         return kindsOf(lost.stream()
                         .filter(selected)

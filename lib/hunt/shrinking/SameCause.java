@@ -8,9 +8,6 @@ import kit.Symptom;
 
 /** Decides whether a finding is only a further symptom of one that was shrunk before it. */
 public record SameCause(Subject earlier, Subject later, long endMs) {
-    /** A longer script has faults that its failure does not need. */
-    private static final int MAX_FAULTS = 5;
-
     /** A finding with its best steps. */
     public record Subject(Findings.Group group, Script script, Trials trials) {
         private Finding finding() {
@@ -18,7 +15,7 @@ public record SameCause(Subject earlier, Subject later, long endMs) {
         }
 
         private boolean isShrunk() {
-            return Excerpts.faultsOf(script) <= MAX_FAULTS;
+            return Excerpts.faultsOf(script) <= ExactShrinking.FEW_FAULTS;
         }
 
         private boolean comesWith(Script steps, long endMs) {
