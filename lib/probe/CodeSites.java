@@ -56,7 +56,7 @@ public final class CodeSites {
         for (int i = 0; i < entries.size(); i++) {
             ElfImage.Entry entry = entries.get(i);
             int end = i + 1 < entries.size() ? entries.get(i + 1).offset() : image.codeEnd();
-            if (entry.hasSymbol() && image.ownFunctions().containsKey(entry.function()))
+            if (NativeStacks.hasSymbol(entry.function()) && image.ownFunctions().containsKey(entry.function()))
                 addFunction(image, entry, Arrays.copyOfRange(file, entry.offset(), end));
         }
     }

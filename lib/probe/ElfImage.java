@@ -32,7 +32,7 @@ final class ElfImage implements FunctionTable {
     /** A single step over pushf would save the flag that makes a thread step. */
     private static final byte PUSH_FLAGS = (byte) 0x9c;
 
-    private static final String UNNAMED = "+0x";
+    static final String UNNAMED = "+0x";
 
     final Path path;
     private final NavigableMap<Integer, Entry> entries = new TreeMap<>();
@@ -54,10 +54,6 @@ final class ElfImage implements FunctionTable {
     record Entry(String function, int offset, long code) {
         static Entry read(ByteBuffer file, String function, int offset) {
             return new Entry(function, offset, file.getLong(offset));
-        }
-
-        boolean hasSymbol() {
-            return !function.contains(UNNAMED);
         }
 
         byte original() {

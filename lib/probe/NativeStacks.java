@@ -52,6 +52,11 @@ public final class NativeStacks {
         return new NativeStacks(new Catalog(ElfImages.ofSimulation(file -> file)));
     }
 
+    /** Whether this name of a caller is a symbol, and not just an offset. */
+    public static boolean hasSymbol(String function) {
+        return !function.contains(ElfImage.UNNAMED);
+    }
+
     /** The innermost first, without those of common libraries. None if no frame has a symbol. */
     public synchronized List<String> callers(Tracee thread, int limit) {
         return ownCallers(thread, limit).stream().map(Caller::function).toList();
@@ -70,7 +75,7 @@ public final class NativeStacks {
 
     private List<Caller> ownCallers(Tracee thread, int limit) {
         List<Caller> found = unwind(thread, new HashMap<>(), limit, false);
-        return found.stream().anyMatch(it -> it.entry.orElseThrow().hasSymbol()) ? found : List.of();
+        return found.stream().anyMatch(it -> hasSymbol(it.function())) ? found : List.of();
     }
 
     /** As {@link #callers}, but also the functions of linked-in libraries, and offsets for those without a symbol. */

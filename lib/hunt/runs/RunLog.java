@@ -8,6 +8,7 @@ import hunt.finding.StoryEvent;
 import hunt.steps.StepSyntax;
 import java.util.List;
 import org.apache.commons.lang3.StringUtils;
+import probe.NativeStacks;
 import search.ScheduleStep;
 
 /**
@@ -42,33 +43,58 @@ public record RunLog(
             List<Activity> activities, List<LostChange> lostChanges, List<String> crash, List<String> waits) {}
 
     /**
-     * The last change of a file's data, or of a name, that a power loss has undone.
+     * The last change of a file's data, or of a name, by one piece of code that a power loss has undone.
      *
-     * @param kind such as "data of wal-#", which is the same in each run
+     * @param target such as "data of wal-#", which is the same in each run
      * @param callers the innermost first
      */
     public record LostChange(
             long atMs,
             long lostMs,
             String node,
-            String kind,
+            String target,
             String call,
             String path,
             boolean isData,
             List<String> callers) {
-        public static String kindOf(String path, boolean isData) {
+        private static final String PLACE = " in ";
+
+        public static String targetOf(String path, boolean isData) {
             return (isData ? "data of " : "name ") + FilePattern.of(path);
         }
 
-        /** The kind of all files with this folder and extension, such as "data of parts/*.log". */
-        public static String wideKindOf(String path, boolean isData) {
+        /** The target of all files with this folder and extension, such as "data of parts/*.log". */
+        public static String wideTargetOf(String path, boolean isData) {
             String extension = Files.getFileExtension(path);
             String folder = path.substring(0, path.lastIndexOf('/') + 1);
-            return kindOf(folder + (extension.isEmpty() ? "*" : "*." + extension), isData);
+            return targetOf(folder + (extension.isEmpty() ? "*" : "*." + extension), isData);
+        }
+
+        /** Such as "data of wal-# in append < put". Functions without a symbol have other names in each build. */
+        public static String kindOf(String target, List<String> callers) {
+            List<String> named = callers.stream()
+                    .filter(NativeStacks::hasSymbol)
+                    .map(function -> function.substring(function.lastIndexOf('/') + 1))
+                    .toList();
+            return named.isEmpty() ? target : target + PLACE + String.join(" < ", named);
+        }
+
+        /** Whether the kind is about this target, from any code. */
+        public static boolean isAbout(String kind, String target) {
+            return kind.equals(target) || kind.startsWith(target + PLACE);
+        }
+
+        public String kind() {
+            return kindOf(target, callers);
         }
 
         public LostChange widened() {
-            return new LostChange(atMs, lostMs, node, wideKindOf(path, isData), call, path, isData, callers);
+            return new LostChange(atMs, lostMs, node, wideTargetOf(path, isData), call, path, isData, callers);
+        }
+
+        /** Its kind, and then those that include it: of more files, and from any code. */
+        public List<String> enclosingKinds() {
+            return List.of(kind(), widened().kind(), target, widened().target);
         }
 
         public CallSite site() {

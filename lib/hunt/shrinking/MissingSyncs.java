@@ -140,14 +140,8 @@ public record MissingSyncs(FailedRun failed, SeededTrials trials, List<LostChang
         List<String> lines = new ArrayList<>();
         lines.add((isClear ? "cause" : "possible cause") + ": " + causeOf(kind));
         for (LostChange it : changes.subList(Math.max(0, changes.size() - SHOWN_OF_A_KIND), changes.size()))
-            lines.add("  %s  %s %s `%s`%s; undone by the power loss at %s"
-                    .formatted(
-                            story.clock(it.atMs()),
-                            it.node(),
-                            it.call(),
-                            it.path(),
-                            it.callers().isEmpty() ? "" : " in " + String.join(" < ", it.callers()),
-                            story.clock(it.lostMs())));
+            lines.add("  %s  %s %s `%s`; undone by the power loss at %s"
+                    .formatted(story.clock(it.atMs()), it.node(), it.call(), it.path(), story.clock(it.lostMs())));
         LostChange last = changes.getLast();
         lines.add("fix: an fsync of %s`%s` after that %s, before the node's next message or change of another file"
                 .formatted(last.isData() ? "" : "the folder of ", last.path(), last.call()));

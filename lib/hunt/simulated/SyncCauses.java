@@ -24,7 +24,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import kit.Case;
 import kit.Circumstances;
 import kit.Finding;
@@ -167,7 +166,7 @@ final class SyncCauses {
         return List.of(failed.run());
     }
 
-    /** Several sites may change one kind of file, and the first then stands for them. */
+    /** Several system calls may make one kind of change, and the first then stands for them. */
     private static Map<CallSite, List<LostChange>> bySite(List<LostChange> changes) {
         Map<String, CallSite> sitesByKind = new HashMap<>();
         changes.forEach(it -> sitesByKind.putIfAbsent(it.kind(), it.site()));
@@ -186,8 +185,8 @@ final class SyncCauses {
     private synchronized Run named(Run run, CallSite site, List<LostChange> changes) {
         Occurrence first = run.occurrences().getFirst();
         Circumstances circumstances = first.script().circumstances();
-        Function<LostChange, Optional<String>> inLedger = change -> Stream.of(change, change.widened())
-                .map(it -> MissingSyncs.causeOf(it.kind()))
+        Function<LostChange, Optional<String>> inLedger = change -> change.enclosingKinds().stream()
+                .map(MissingSyncs::causeOf)
                 .filter(name -> judged(first.finding(), name, circumstances).known())
                 .findFirst();
         String cause = changes.stream()

@@ -4,7 +4,6 @@ import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.containsInAnyOrder;
 import static org.hamcrest.Matchers.containsString;
-import static org.hamcrest.Matchers.endsWith;
 import static org.hamcrest.Matchers.is;
 import static org.hamcrest.Matchers.matchesPattern;
 import static org.hamcrest.Matchers.not;
@@ -65,7 +64,8 @@ class CauseOfAFindingTest {
     void twoMissingSyncsWithOneSymptomAreTwoFindings() throws IOException {
         assertThat(
                 titlesIn(hunt(SINGLE, "mixed::no-log-sync:no-draft-sync", SEARCH_ON_UNSHRUNK)),
-                containsInAnyOrder(endsWith("(unsynced data of v.log)"), endsWith("(unsynced data of draft)")));
+                containsInAnyOrder(
+                        containsString("(unsynced data of v.log in"), containsString("(unsynced data of draft in")));
     }
 
     @Test
@@ -78,7 +78,7 @@ class CauseOfAFindingTest {
     @Test
     void oneMissingSyncWithThreeSymptomsIsOneFinding() throws IOException {
         Path folder = hunt(SINGLE, "files::no-draft-sync:repairs", SEARCH_ON);
-        assertThat(titlesIn(folder), contains(endsWith("(unsynced data of draft)")));
+        assertThat(titlesIn(folder), contains(containsString("(unsynced data of draft in")));
         assertThat(Files.readString(folder.resolve("finding.md")), containsString("also shows as"));
     }
 
@@ -92,7 +92,16 @@ class CauseOfAFindingTest {
         Files.writeString(project.resolve("defect"), "mixed::no-draft-sync:no-log-sync");
         ChildProcess.Said other = search("--shrink-minutes", "0");
         assertThat(other.text(), other.exitCode(), is(1));
-        assertThat(titlesIn(latest()), contains(endsWith("(unsynced data of v.log)")));
+        assertThat(titlesIn(latest()), contains(containsString("(unsynced data of v.log in")));
+    }
+
+    @Test
+    void anAcceptedCauseHidesNoOtherCodeThatLeavesTheSameFileUnsynced() throws IOException {
+        hunt(SINGLE, "log::no-log-sync:late-values", "--accept", "--shrink-minutes", "0");
+        Files.writeString(project.resolve("defect"), "log::no-log-sync:late-values:no-late-sync");
+        ChildProcess.Said other = search("--shrink-minutes", "0");
+        assertThat(other.text(), other.exitCode(), is(1));
+        assertThat(titlesIn(latest()), contains(stringContainsInOrder("unsynced data of v.log", "append_late_value")));
     }
 
     @Test

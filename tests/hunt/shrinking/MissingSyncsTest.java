@@ -38,10 +38,10 @@ class MissingSyncsTest {
     @Test
     void onlyTheNeededSyncIsNamed() {
         assertThat(
-                causeAndFix(kinds -> kinds.contains("data of log-#")),
+                causeAndFix(kinds -> kinds.contains("data of log-# in append")),
                 contains(
-                        is("cause: unsynced data of log-#"),
-                        containsString("n2 write `log-7` in append; undone by the power loss at 00:00:00.050"),
+                        is("cause: unsynced data of log-# in append"),
+                        containsString("n2 write `log-7`; undone by the power loss at 00:00:00.050"),
                         startsWith("fix: an fsync of `log-7` after that write"),
                         containsString("4 of 4 branches failed without it, and none of 4 with it")));
     }
@@ -67,7 +67,18 @@ class MissingSyncsTest {
                 .map(name -> "parts/" + name + ".val")
                 .map(path -> new LostChange(10, 50, "n1", "data of " + path, "write", path, true, List.of("put")))
                 .toList();
-        assertThat(causeAndFix(lost, kinds -> !kinds.isEmpty()).getFirst(), is("cause: unsynced data of parts/*.val"));
+        assertThat(
+                causeAndFix(lost, kinds -> !kinds.isEmpty()).getFirst(),
+                is("cause: unsynced data of parts/*.val in put"));
+    }
+
+    @Test
+    void aCauseNamesNeitherImportPathsNorOffsets() {
+        List<String> callers = List.of("example.org/store/wal.(*Log).add", "store+0x1f40", "main.serve");
+        List<LostChange> lost = List.of(new LostChange(10, 50, "n1", "data of log", "write", "log", true, callers));
+        assertThat(
+                causeAndFix(lost, kinds -> !kinds.isEmpty()).getFirst(),
+                is("cause: unsynced data of log in wal.(*Log).add < main.serve"));
     }
 
     @Test

@@ -44,6 +44,8 @@ static void sync_folder(void) {
 
 FUNCTION append_value(const char *value) { put("v.log", O_APPEND, value, !has(":no-log-sync")); }
 
+FUNCTION append_late_value(const char *value) { put("v.log", O_APPEND, value, !has(":no-late-sync")); }
+
 FUNCTION publish_value(const char *value) {
     static int count;
     char name[BYTES];
@@ -90,6 +92,7 @@ FUNCTION store_value(const char *value) {
     if (restarted) update_index(NULL);
     if (has(":first-after-restart") && restarted && count++ == 0) return;
     if (has(":clock") && is_late()) return;
+    if (has(":late-values") && restarted) return append_late_value(value);
     static int turn;
     (has("log:") || (has("mixed:") && turn++ % 2) ? append_value : publish_value)(value);
 }

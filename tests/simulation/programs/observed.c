@@ -17,6 +17,8 @@ static int append(const char *path) {
     return write(file, "x", 1) == 1 ? file : -1;
 }
 
+static void commit(void) { append("disk/log-1"); }
+
 static void acknowledge(void) {
     struct sockaddr_in address = {AF_INET, htons(7000), {htonl(INADDR_LOOPBACK)}};
     sendto(socket(AF_INET, SOCK_DGRAM, 0), "ok", 2, 0, (struct sockaddr *) &address, sizeof address);
@@ -40,7 +42,7 @@ int main(int argc, char **argv) {
     fsync(append("disk/log-1"));
     fsync(append("disk/draft"));
     rename("disk/draft", "disk/current");
-    append("disk/log-1");
+    commit();
     acknowledge();
     append("disk/log-1");
     order("lose 1");

@@ -1,5 +1,8 @@
 package hunt.simulated.editing;
 
+import com.google.common.base.Suppliers;
+import com.google.common.collect.Table;
+import com.google.common.collect.Tables;
 import crash.live.DiskObserver;
 import crash.live.FollowedDisk;
 import disk.FileOp;
@@ -13,6 +16,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import probe.NativeStacks;
 import simulation.kernel.Call;
 import simulation.kernel.Kernel;
@@ -33,13 +38,13 @@ final class UnsyncedChanges implements DiskObserver {
     private final Kernel kernel;
     private final Function<String, String> nameOfNode;
     private final NativeStacks stacks = NativeStacks.ofSimulation();
-    /** The latest change of each file's data and of each name, by a text that identifies those. */
-    private final Map<FollowedDisk, Map<String, Change>> latest = new LinkedHashMap<>();
+    /** The latest change by each code, for a text that identifies a file's data or a name. */
+    private final Map<FollowedDisk, Table<String, List<String>, Change>> latest = new LinkedHashMap<>();
 
     private final List<Change> awaitingSync = new ArrayList<>();
     private final List<LostChange> lost = new ArrayList<>();
     private Set<String> syncedKinds = Set.of();
-    private boolean findsCallers;
+    private boolean listsLosses;
 
     /**
      * One operation.
@@ -60,8 +65,8 @@ final class UnsyncedChanges implements DiskObserver {
             return file.equals(Optional.of(toSync));
         }
 
-        String kind() {
-            return LostChange.kindOf(path, isData());
+        Change by(List<String> code) {
+            return new Change(disk, node, atNanos, call, path, file, toSync, code);
         }
 
         boolean isDurable() {
@@ -83,11 +88,11 @@ final class UnsyncedChanges implements DiskObserver {
     /**
      * Starts to follow all disks and to sync the changes of these {@linkplain LostChange#kind kinds}.
      *
-     * @param withCallers whether the list of lost changes needs their callers, which are slow to find
+     * @param withLosses whether lost changes are listed, whose callers are slow to find
      */
-    void begin(List<String> kinds, boolean withCallers) {
+    void begin(List<String> kinds, boolean withLosses) {
         syncedKinds = Set.copyOf(kinds);
-        findsCallers = withCallers;
+        listsLosses = withLosses;
         for (Sys call : List.of(Sys.WRITE, Sys.WRITEV, Sys.SENDTO, Sys.SENDMSG, Sys.SENDMMSG, Sys.SENDFILE))
             kernel.handleFirst(call, this::syncBeforeMessage);
         kernel.get(Disks.class).observeBy(this);
@@ -114,10 +119,11 @@ final class UnsyncedChanges implements DiskObserver {
         awaitingSync.removeIf(it -> it.disk == disk && covers(op, it.toSync));
         for (Change earlier : List.copyOf(awaitingSync))
             if (earlier.disk == disk && !continues(op, earlier)) sync(earlier);
-        if (op instanceof FileOp.Rename rename) changesOf(disk).remove(ofName(rename.from()));
+        if (op instanceof FileOp.Rename rename)
+            changesOf(disk).row(ofName(rename.from())).clear();
         Optional<SimThread> caller =
                 kernel.get(Disks.class).caller().filter(thread -> thread.node() != kernel.defaultNode());
-        caller.flatMap(thread -> changeBy(thread, disk, call, path, op)).ifPresent(this::add);
+        caller.ifPresent(thread -> changeBy(thread, disk, call, path, op).ifPresent(change -> add(change, thread)));
     }
 
     private static boolean covers(FileOp op, long inode) {
@@ -144,35 +150,42 @@ final class UnsyncedChanges implements DiskObserver {
                     FileOp.Exchange _ -> Optional.of(disk.visible().nameOf(path).folder());
             default -> Optional.empty();
         };
-        return toSync.map(inode -> new Change(
-                disk,
-                thread.node(),
-                kernel.now(),
-                call,
-                path,
-                file,
-                inode,
-                findsCallers ? callersOf(thread) : List.of()));
+        return toSync.map(inode -> new Change(disk, thread.node(), kernel.now(), call, path, file, inode, List.of()));
     }
 
     private List<String> callersOf(SimThread thread) {
         return stacks.cachedCallers(thread.tracee()).stream().limit(MAX_CALLERS).toList();
     }
 
-    private Map<String, Change> changesOf(FollowedDisk disk) {
-        return latest.computeIfAbsent(disk, _ -> new LinkedHashMap<>());
+    private Table<String, List<String>, Change> changesOf(FollowedDisk disk) {
+        return latest.computeIfAbsent(disk, _ -> Tables.newCustomTable(new LinkedHashMap<>(), LinkedHashMap::new));
     }
 
     private static String ofName(String path) {
         return "name " + path;
     }
 
-    private void add(Change change) {
-        changesOf(change.disk).put(change.isData() ? "inode " + change.toSync : ofName(change.path), change);
-        String wideKind = LostChange.wideKindOf(change.path, change.isData());
-        if (!syncedKinds.contains(change.kind()) && !syncedKinds.contains(wideKind)) return;
+    private void add(Change change, SimThread thread) {
+        Supplier<List<String>> callers = Suppliers.memoize(() -> callersOf(thread));
+        if (listsLosses) {
+            Map<List<String>, Change> byCode =
+                    changesOf(change.disk).row(change.isData() ? "inode " + change.toSync : ofName(change.path));
+            if (change.isDurable()) byCode.clear();
+            byCode.put(callers.get(), change.by(callers.get()));
+        }
+        if (!isToBeSynced(change, callers)) return;
         awaitingSync.removeIf(it -> it.disk == change.disk && it.toSync == change.toSync);
         awaitingSync.add(change);
+    }
+
+    /** Callers are slow to find, so they are compared last. */
+    private boolean isToBeSynced(Change change, Supplier<List<String>> callers) {
+        return Stream.of(
+                        LostChange.targetOf(change.path, change.isData()),
+                        LostChange.wideTargetOf(change.path, change.isData()))
+                .filter(target -> syncedKinds.stream().anyMatch(kind -> LostChange.isAbout(kind, target)))
+                .anyMatch(target ->
+                        syncedKinds.contains(target) || syncedKinds.contains(LostChange.kindOf(target, callers.get())));
     }
 
     @Override
@@ -184,7 +197,7 @@ final class UnsyncedChanges implements DiskObserver {
                         StoryTime.millis(change.atNanos),
                         StoryTime.millis(kernel.now()),
                         nameOfNode.apply(change.node.name()),
-                        change.kind(),
+                        LostChange.targetOf(change.path, change.isData()),
                         change.call,
                         change.path,
                         change.isData(),

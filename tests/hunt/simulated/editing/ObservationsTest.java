@@ -50,16 +50,24 @@ class ObservationsTest {
         assertThat(run(OBSERVING), is(plain));
         assertThat(
                 observed().lostChanges().stream()
-                        .map(it -> it.kind() + ": " + it.call() + " in "
-                                + it.callers().getFirst())
+                        .map(it -> it.call() + ": " + it.kind())
                         .toList(),
-                containsInAnyOrder("data of log-#: write in append", "name current: rename in main"));
+                containsInAnyOrder(
+                        "write: data of log-# in append < commit < main",
+                        "write: data of log-# in append < main",
+                        "rename: name current in main"));
         assertThat(observed().crash(), is(empty()));
     }
 
     /** No message follows the last append, so no sync could have kept it. */
     @ParameterizedTest
-    @CsvSource({"other, 'log 1, current -1'", "name current, 'log 1, current 1'", "data of log-#, 'log 2, current 1'"})
+    @CsvSource({
+        "other, 'log 1, current -1'",
+        "name current, 'log 1, current 1'",
+        "data of log-#, 'log 2, current 1'",
+        "data of log-# in append < commit < main, 'log 2, current 1'",
+        "data of log-# in append < main, 'log 1, current -1'"
+    })
     void anAddedSyncKeepsWhatWasChangedBeforeAMessage(String kind, String left) {
         assertThat(run(Edits.NONE.syncing(List.of(kind))).successfulOutput().strip(), is(left));
     }
@@ -69,13 +77,13 @@ class ObservationsTest {
         run(OBSERVING, "crash");
         assertThat(
                 observed().waits(),
-                hasItem(stringContainsInOrder("a: a thread waits in", "crash (observed.c:31) < main (observed.c:36)")));
+                hasItem(stringContainsInOrder("a: a thread waits in", "crash (observed.c:33) < main (observed.c:38)")));
         assertThat(
                 observed().crash().subList(0, 3),
                 contains(
                         startsWith("a got SIGSEGV"),
-                        is("  at crash (observed.c:32)"),
-                        is("  at main (observed.c:36)")));
+                        is("  at crash (observed.c:34)"),
+                        is("  at main (observed.c:38)")));
     }
 
     @Test
