@@ -99,6 +99,11 @@ public final class Unchecked {
         }
     }
 
+    /** Closes a connection that may be broken. Some client libraries report that by an unchecked exception. */
+    public static void discard(AutoCloseable connection) {
+        orElse(null, RuntimeException.class, ((Action) connection::close)::done);
+    }
+
     /** For work that may be left undone: such a failure is ignored. */
     public static void quietly(Action action) {
         orElse(null, action::done);

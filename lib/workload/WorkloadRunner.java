@@ -230,7 +230,7 @@ public final class WorkloadRunner implements AutoCloseable {
 
     /** Closing a connection to a dead node may block or fail. */
     void closeInBackground(AutoCloseable connection) {
-        spawn("closer", () -> Unchecked.quietly(connection::close));
+        spawn("closer", () -> Unchecked.discard(connection));
     }
 
     /** Aborts pending operations, and closes the connections. */

@@ -166,6 +166,24 @@ class WorkloadRunnerTest {
         assertThat(opened.get(), is(connections));
     }
 
+    /** Jedis flushes when it is closed, and throws an unchecked exception if its server has died. */
+    @Test
+    void aBrokenConnectionMayFailToClose() {
+        Connector<AutoCloseable> failing = _ -> {
+            opened.incrementAndGet();
+            return () -> {
+                closed.incrementAndGet();
+                throw new IllegalStateException("broken pipe");
+            };
+        };
+        run(runner -> {
+            runner.send(failing, 1, new PutValue("reset"));
+            await(() -> closed.get() == 1);
+            runner.sleep(Duration.ofMillis(200));
+            runner.requireWorking();
+        });
+    }
+
     @Test
     void anOperationWithoutAConnectionIsRejected() {
         Connector<Object> refusing = _ -> {

@@ -131,7 +131,7 @@ final class WatchWorkload implements Workload {
     record Connection(int node, WatchSession session, List<Watch> watches) implements AutoCloseable {
         @Override
         public void close() {
-            Unchecked.quietly(session::close);
+            Unchecked.discard(session);
         }
     }
 
