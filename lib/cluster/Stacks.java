@@ -9,8 +9,10 @@ import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import kit.ChildProcess;
+import kit.Leftovers;
 import kit.Patience;
 import kit.Together;
 import kit.Unchecked;
@@ -21,6 +23,7 @@ import kit.os.ProcessTable;
 /** Saves what the threads of stalled nodes are doing, as {@code NODE.stacks.txt} beside each node's log. */
 public final class Stacks {
     private static final Duration LIMIT = Duration.ofSeconds(5);
+    private static final String SUFFIX = ".stacks.txt";
     private static final int HEADER_BYTES = 1 << 16;
 
     private Stacks() {}
@@ -35,9 +38,22 @@ public final class Stacks {
         Together.each(nodes, node -> save(node, true));
     }
 
+    /** The {@linkplain BlockedThreads blocked threads} in the saved stacks of a cluster, each after its node. */
+    public static List<String> blockedThreads(Path logFolder, String cluster) {
+        List<String> lines = new ArrayList<>();
+        for (Path file : Leftovers.entries(logFolder).stream().sorted().toList()) {
+            String name = file.getFileName().toString();
+            if (!name.startsWith(cluster + "-") || !name.endsWith(SUFFIX)) continue;
+            String node = name.substring(cluster.length() + 1, name.length() - SUFFIX.length());
+            BlockedThreads.in(Unchecked.get(() -> Files.readString(file, ISO_8859_1)))
+                    .forEach(line -> lines.add(node + ": " + line));
+        }
+        return lines;
+    }
+
     private static void save(Node node, boolean mayEnd) {
         if (!node.isJudgedAndAwake()) return;
-        Path file = node.log().resolveSibling(node.id() + ".stacks.txt");
+        Path file = node.log().resolveSibling(node.id() + SUFFIX);
         for (ProcessHandle process : node.processes())
             Unchecked.quietly(() -> {
                 Path program = Path.of(process.info().command().orElse("unknown"));

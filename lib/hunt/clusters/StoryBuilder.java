@@ -82,7 +82,10 @@ final class StoryBuilder {
         List<StoryEvent> all = new ArrayList<>(events.until(endMs));
         related.forEach(op -> all.add(event(op)));
         all.addAll(diskLosses());
-        if (finding.failure().kind() == FailureKind.LIVENESS) all.addAll(events.statusesAt(endMs));
+        if (finding.failure().kind() == FailureKind.LIVENESS) {
+            all.addAll(events.statusesAt(endMs));
+            all.addAll(RepeatedLines.before(endMs, logs.latest()));
+        }
         newLines.forEach(
                 line -> all.add(StoryEvent.at(line.atMs(), line.nodes(), StoryEvent.Kind.NEW_LOG, line.text())));
         all.add(StoryEvent.at(endMs, List.of(), StoryEvent.Kind.FINDING, "found: " + Signature.title(finding)));

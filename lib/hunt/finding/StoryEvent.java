@@ -27,7 +27,7 @@ public record StoryEvent(long atMs, long untilMs, List<Integer> nodes, Kind kind
         /** A log line of a kind that healthy rounds did not have. */
         NEW_LOG,
         LOG,
-        /** The term and position that a node last reported before a stall. */
+        /** The term and position that a node last reported before a stall, or a line that it keeps logging. */
         STATUS,
         FINDING,
         /** The moment after which the branches of a simulated run fail. */

@@ -2,6 +2,8 @@ package hunt.shrinking;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import cluster.Stacks;
+import com.google.common.collect.Streams;
 import compile.CaseSource;
 import compile.Directives;
 import hunt.clusters.Findings;
@@ -24,6 +26,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kit.Case;
 import kit.DriverFiles;
+import kit.FailureKind;
 import kit.Header;
 import kit.Leftovers;
 import kit.Repository;
@@ -112,7 +115,12 @@ record FoundCase(
                 .map(it -> "also shows as " + it.title() + ", in " + it.cluster() + ": "
                         + Reproduction.shown(
                                 StringUtils.substringBefore(it.first().failure().counterexample(), "\n")));
-        return Stream.concat(reproduction.diagnosis().stream(), symptoms).toList();
+        Occurrence occurrence = reproduction.occurrence();
+        List<String> blocked = occurrence.finding().failure().kind() == FailureKind.LIVENESS
+                ? Stacks.blockedThreads(c.workspace().file("nodes"), occurrence.cluster())
+                : List.of();
+        return Streams.concat(reproduction.diagnosis().stream(), blocked.stream(), symptoms)
+                .toList();
     }
 
     private int stepsAtFirst() {
@@ -136,9 +144,11 @@ record FoundCase(
                 source().getFileName().toString());
     }
 
+    /** Beside a binary, the libraries are only those of its client. */
     private String librariesOfDriver() {
         return c.options()
                 .driver()
+                .filter(_ -> c.options().binary().isEmpty())
                 .filter(file -> Files.isRegularFile(file) && !DriverFiles.isYaml(file))
                 .map(file -> Directives.of(file).libraries().stream()
                         .filter(library -> !PLUMBING.matcher(library).lookingAt())

@@ -26,6 +26,7 @@ import search.ScheduleStep;
  */
 public record Reproduction(Occurrence occurrence, Script script, Rate rate, List<String> remarks, List<String> cause) {
     private static final int MAX_STEPS_SHOWN = 12;
+    private static final int MAX_WAITS_SHOWN = 2;
     private static final int MAX_STEP_CHARS = 200;
 
     public Reproduction(Occurrence occurrence, Script script, Rate rate, List<String> remarks) {
@@ -65,7 +66,7 @@ public record Reproduction(Occurrence occurrence, Script script, Rate rate, List
         if (allLines - 1 > maxSteps) steps.removeIf(StepSyntax::isInBackground);
         int hidden = steps.size() - 1 > maxSteps ? steps.size() - maxSteps : 0;
         if (hidden > 0) lines.add(omission(steps.subList(0, hidden)));
-        steps.stream().skip(hidden).forEach(step -> lines.add("  " + shown(step.toString())));
+        lines.addAll(linesOf(steps.subList(hidden, steps.size())));
         if (allLines > steps.size())
             lines.add("  (faults in the background, also in the case: " + (allLines - steps.size()) + ")");
         script.repetition().step().ifPresent(step -> lines.add("  " + step));
@@ -78,6 +79,26 @@ public record Reproduction(Occurrence occurrence, Script script, Rate rate, List
                 .forEach(lines::add);
         lines.addAll(remarks);
         return lines;
+    }
+
+    /** In a long list, a series of waits takes one line, so that the faults stand out. */
+    private static List<String> linesOf(List<ScheduleStep> steps) {
+        List<String> lines = new ArrayList<>();
+        for (int i = 0; i < steps.size(); ) {
+            int waits =
+                    (int) steps.stream().skip(i).takeWhile(Reproduction::isWait).count();
+            boolean folds = steps.size() - 1 > MAX_STEPS_SHOWN && waits > MAX_WAITS_SHOWN;
+            lines.add(
+                    folds
+                            ? "  (" + waits + " steps that wait or recover)"
+                            : "  " + shown(steps.get(i).toString()));
+            i += folds ? waits : 1;
+        }
+        return lines;
+    }
+
+    private static boolean isWait(ScheduleStep step) {
+        return Set.of("wait", "await", "recover").contains(step.name());
     }
 
     /** The cause, and at a stall the last status of each node. */

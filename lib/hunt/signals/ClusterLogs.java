@@ -65,15 +65,19 @@ public final class ClusterLogs implements AutoCloseable {
         NavigableMap<Long, Long> times = Simulator.isInside() ? LogTimes.take(log) : new TreeMap<>();
         times.putIfAbsent(0L, System.currentTimeMillis());
         List<StoryEvent> events = new ArrayList<>();
+        // a flood keeps its beginning and its end
+        Queue<StoryEvent> last = EvictingQueue.create(MAX_LINES_PER_POLL / 2);
         var dropped = new AtomicInteger();
         newLines.forEach(log, (line, offset) -> {
             if (isPrivateKey(node, line) || line.isBlank()) return;
-            long atMs = times.floorEntry(offset).getValue();
-            if (events.size() >= MAX_LINES_PER_POLL) dropped.incrementAndGet();
-            else events.add(StoryEvent.at(atMs, List.of(node), StoryEvent.Kind.LOG, cut(line)));
+            var event = StoryEvent.at(times.floorEntry(offset).getValue(), List.of(node), StoryEvent.Kind.LOG, line);
+            if (last.size() == MAX_LINES_PER_POLL / 2) dropped.incrementAndGet();
+            (events.size() < MAX_LINES_PER_POLL / 2 ? events : last).add(event);
         });
         if (dropped.get() > 0)
             events.add(leftOut(dropped.get(), events.getLast().atMs()));
+        events.addAll(last);
+        events.replaceAll(it -> StoryEvent.at(it.atMs(), it.nodes(), it.kind(), cut(it.text())));
         return events;
     }
 

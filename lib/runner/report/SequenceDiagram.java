@@ -6,6 +6,7 @@ import hunt.finding.Sequence;
 import hunt.finding.Story;
 import hunt.finding.StoryEvent;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.apache.commons.lang3.StringUtils;
 
@@ -13,6 +14,8 @@ import org.apache.commons.lang3.StringUtils;
 record SequenceDiagram(Story story) {
     private static final int MAX_LABEL_CHARS = 90;
     private static final int MAX_MERMAID_CHARS = 60;
+    /** The escapes of unprintable bytes in a message. The story's lanes show them. */
+    private static final Pattern BINARY = Pattern.compile("(\\\\\\p{XDigit}{2})+");
 
     /** The passing run opens beside the failing one. */
     String asHtml() {
@@ -79,7 +82,7 @@ record SequenceDiagram(Story story) {
     private String label(Sequence.Row row) {
         if (!row.isMessage()) return story.describe(row.event());
         return (row.further() == 0 ? "" : (row.further() + 1) + "× ")
-                + row.event().text();
+                + BINARY.matcher(row.event().text()).replaceAll("·");
     }
 
     /** GitHub and GitLab draw it. */
@@ -103,7 +106,7 @@ record SequenceDiagram(Story story) {
     /** A server's text must not end the statement, or become markup. */
     private static String asEntities(String text) {
         return text.codePoints()
-                .mapToObj(it -> Character.isLetterOrDigit(it) || " .,=+-…".indexOf(it) >= 0
+                .mapToObj(it -> Character.isLetterOrDigit(it) || " .,=+-…:/()[]_@*×·".indexOf(it) >= 0
                         ? Character.toString(it)
                         : "#" + it + ";")
                 .collect(Collectors.joining());

@@ -50,6 +50,16 @@ class BackgroundStepsTest {
     }
 
     @Test
+    void theWaitsOfALongRunDoNotHideItsFaults() {
+        Script script = Script.parse(steps("round; kill 1; " + "await write; recover; ".repeat(9) + "cut 2; wait 5"));
+        var occurrence = new Occurrence(RacyRuns.LOSS, "c1", script, Story.OF_CRASH_STATE, 0, 0, Map.of(), Map.of());
+        List<String> lines = Reproduction.of(occurrence).summary(0);
+        assertThat(
+                lines.subList(1, lines.size()),
+                contains("  round", "  kill 1", "  (18 steps that wait or recover)", "  cut 2", "  wait 5"));
+    }
+
+    @Test
     void aStoryKeepsADistantKillBesideManyNearGlitches() {
         List<StoryEvent> events = new ArrayList<>(
                 Collections.nCopies(40, new StoryEvent(50, 100, List.of(2), StoryEvent.Kind.BACKGROUND_FAULT, GLITCH)));

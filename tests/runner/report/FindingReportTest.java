@@ -81,7 +81,15 @@ class FindingReportTest {
         var end = StoryEvent.at(2, List.of(), StoryEvent.Kind.FINDING, "found");
         String diagram =
                 new SequenceDiagram(new Story(List.of(1, 2), "UTC", 0, List.of(event, event, end))).asMermaid();
-        assertThat(diagram, containsString("n2->>n1: 00:00:00.001 2#215; a#59;#10;#96;#96;#96;#60;b#62;\n"));
+        assertThat(diagram, containsString("n2->>n1: 00:00:00.001 2× a#59;#10;#96;#96;#96;#60;b#62;\n"));
+    }
+
+    @Test
+    void aDiagramShowsOnlyTheReadablePartsOfAMessage() {
+        var event = StoryEvent.at(1, List.of(2, 1), StoryEvent.Kind.MESSAGE, "9 bytes: \\00\\8fvote\\0d\\0a");
+        var end = StoryEvent.at(2, List.of(), StoryEvent.Kind.FINDING, "found");
+        String diagram = new SequenceDiagram(new Story(List.of(1, 2), "UTC", 0, List.of(event, end))).asMermaid();
+        assertThat(diagram, containsString(" 9 bytes: ·vote·\n"));
     }
 
     @Test

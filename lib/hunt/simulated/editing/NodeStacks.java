@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import probe.NativeStacks;
 import simulation.kernel.Kernel;
 import simulation.kernel.Lifecycle;
@@ -20,6 +21,9 @@ final class NodeStacks implements SwitchListener, Lifecycle {
             Map.of(4, "SIGILL", 6, "SIGABRT", 7, "SIGBUS", 8, "SIGFPE", 11, "SIGSEGV");
     /** These handle such signals all the time, and print a stack of their own if one is fatal. */
     private static final Set<String> MANAGED_RUNTIMES = Set.of("java", "dotnet");
+
+    /** Without a caller, these waits say nothing: the idle threads of each runtime have them. */
+    private static final Pattern IDLE = Pattern.compile("futex|sleep|epoll");
 
     private static final int SIGNAL_BITS = 0x7f;
     private static final int CRASH_FRAMES = 8;
@@ -87,8 +91,9 @@ final class NodeStacks implements SwitchListener, Lifecycle {
                 for (SimThread thread : process.threads()) {
                     List<String> frames = stacks.withSourceLines(thread.tracee(), WAIT_FRAMES);
                     String state = ThreadReport.state(thread);
-                    if (frames.isEmpty()) others.merge(state, 1, Integer::sum);
-                    else inOwnCode.merge(state + ", at " + String.join(" < ", frames), 1, Integer::sum);
+                    if (!frames.isEmpty())
+                        inOwnCode.merge(state + ", at " + String.join(" < ", frames), 1, Integer::sum);
+                    else if (!IDLE.matcher(state).find()) others.merge(state, 1, Integer::sum);
                 }
             inOwnCode.putAll(others);
             inOwnCode.entrySet().stream()
