@@ -3,6 +3,7 @@ package hunt.shrinking;
 import static hunt.runs.RunLog.LostChange.kindsOf;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.mapping;
+import static java.util.stream.Collectors.toList;
 import static java.util.stream.Collectors.toSet;
 
 import com.google.common.collect.Maps;
@@ -14,6 +15,7 @@ import hunt.runs.Run;
 import hunt.runs.RunLog.LostChange;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -83,7 +85,8 @@ public record MissingSyncs(FailedRun failed, SeededTrials trials, List<LostChang
         List<String> kinds = new ArrayList<>(kindsOf(lost));
         if (kinds.isEmpty() || !passesWith(kinds)) return Optional.empty();
         // on ext4, the sync of any file also keeps the names before it. A folder's sync does so on each file system
-        List<List<String>> dataFirst = List.of(youngestFirst(LostChange::isData), youngestFirst(it -> !it.isData()));
+        List<List<String>> dataFirst =
+                List.of(inOrderOfDropping(LostChange::isData), inOrderOfDropping(it -> !it.isData()));
         if (!Reduction.run(dataFirst, group -> dropsFrom(kinds, group), trials::isOver)) return Optional.empty();
         List<LostChange> decisive =
                 lost.stream().filter(it -> kinds.contains(it.kind())).toList();
@@ -92,11 +95,17 @@ public record MissingSyncs(FailedRun failed, SeededTrials trials, List<LostChang
                 .or(() -> confirmed(decisive.stream().map(LostChange::widened).toList()));
     }
 
-    /** A later change's sync may keep an earlier one by chance, so the kind with the oldest change is dropped last. */
-    private List<String> youngestFirst(Predicate<LostChange> selected) {
-        return kindsOf(lost.stream()
-                        .filter(selected)
-                        .sorted(Comparator.comparingLong(it -> it.atMs() - it.lostMs()))
+    /**
+     * A later change's sync may keep an earlier one by chance, so the target with the oldest change is dropped last.
+     * Within a target, the latest code stays: a buffer may fill up anywhere, but the sync belongs after its last flush.
+     */
+    private List<String> inOrderOfDropping(Predicate<LostChange> selected) {
+        Map<String, List<LostChange>> byTarget = lost.stream()
+                .filter(selected)
+                .sorted(Comparator.comparingLong(it -> it.atMs() - it.lostMs()))
+                .collect(groupingBy(LostChange::target, LinkedHashMap::new, toList()));
+        return kindsOf(byTarget.values().stream()
+                        .flatMap(changes -> changes.reversed().stream())
                         .toList())
                 .reversed();
     }

@@ -73,6 +73,15 @@ class MissingSyncsTest {
     }
 
     @Test
+    void theLastFlushOfABufferedFileIsTheCause() {
+        List<LostChange> lost = Stream.of("save_key", "save_value", "finish")
+                .map(code -> new LostChange(10, 50, "n1", "data of draft", "write", "draft", true, List.of(code)))
+                .toList();
+        assertThat(
+                causeAndFix(lost, kinds -> !kinds.isEmpty()).getFirst(), is("cause: unsynced data of draft in finish"));
+    }
+
+    @Test
     void aCauseNamesNeitherImportPathsNorOffsets() {
         List<String> callers = List.of("example.org/store/wal.(*Log).add", "store+0x1f40", "main.serve");
         List<LostChange> lost = List.of(new LostChange(10, 50, "n1", "data of log", "write", "log", true, callers));

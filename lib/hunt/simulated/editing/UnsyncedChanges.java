@@ -171,6 +171,7 @@ final class UnsyncedChanges implements DiskObserver {
             Map<List<String>, Change> byCode =
                     changesOf(change.disk).row(change.isData() ? "inode " + change.toSync : ofName(change.path));
             if (change.isDurable()) byCode.clear();
+            byCode.remove(callers.get()); // the latest change goes last
             byCode.put(callers.get(), change.by(callers.get()));
         }
         if (!isToBeSynced(change, callers)) return;
