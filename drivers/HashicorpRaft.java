@@ -20,6 +20,7 @@ public class HashicorpRaft extends ExampleStore.WithMemberChanges {
                 "--trailing-logs=" + node.choose("trailing-logs", 32, 2, 10_240),
                 "--max-append-entries=" + node.choose("max-append-entries", 64, 2),
                 "--pre-vote=" + node.choose("pre-vote", "true", "false")));
+        if (node.choose("reads", "log", "verify-leader").equals("verify-leader")) line.add("--verify-reads");
         members.forEach(id -> line.add("--peer=" + id + "=" + node.peer(id, "peer")));
         return line;
     }

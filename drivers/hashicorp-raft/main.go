@@ -27,6 +27,7 @@ type options struct {
 	listen    string
 	peers     addressBook
 	bootstrap bool
+	verifies  bool
 }
 
 func main() {
@@ -44,6 +45,7 @@ func parseOptions() options {
 	flag.StringVar(&opts.listen, "listen", "", "HOST:PORT for clients")
 	flag.Func("peer", "ID=HOST:PORT, once for each node, including this one", opts.peers.add)
 	flag.BoolVar(&opts.bootstrap, "bootstrap", false, "found a cluster of the peers, unless the folder has a log")
+	flag.BoolVar(&opts.verifies, "verify-reads", false, "confirm a read by VerifyLeader, and not through the log")
 	flag.DurationVar(&config.ElectionTimeout, "election-timeout", 200*time.Millisecond, "silence before an election")
 	flag.Uint64Var(&config.SnapshotThreshold, "snapshot-threshold", config.SnapshotThreshold, "entries per snapshot")
 	flag.Uint64Var(&config.TrailingLogs, "trailing-logs", config.TrailingLogs, "entries kept after a snapshot")
@@ -70,7 +72,7 @@ func run(opts options) error {
 	if err != nil {
 		return err
 	}
-	front := &server{id: opts.raft.LocalID, raft: node, table: table}
+	front := &server{id: opts.raft.LocalID, raft: node, table: table, verifiesReads: opts.verifies}
 	return front.service().ServeUntilStopped(opts.listen)
 }
 

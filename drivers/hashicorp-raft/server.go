@@ -3,6 +3,7 @@ package main
 import (
 	"errors"
 	"strconv"
+	"sync/atomic"
 	"time"
 
 	"github.com/hashicorp/raft"
@@ -18,15 +19,23 @@ type server struct {
 	id    raft.ServerID
 	raft  *raft.Raft
 	table *store.Table
+	// verifiesReads selects readVerified in place of a read through the log.
+	verifiesReads bool
+	// caughtUpTerm is the latest term in which this node has led, and has applied all entries of earlier terms.
+	caughtUpTerm atomic.Uint64
 }
 
 func (s *server) service() store.Service {
+	get := s.replicate
+	if s.verifiesReads {
+		get = s.readVerified
+	}
 	return store.Service{
 		Table:       s.table,
 		Write:       s.replicate,
 		HadNoEffect: hadNoEffect,
 		Handlers: map[string]store.Handler{
-			"get":           s.replicate,
+			"get":           get,
 			"status":        s.status,
 			"snapshot":      s.snapshot,
 			"transfer":      s.transfer,
@@ -41,13 +50,33 @@ func hadNoEffect(err error) bool {
 	return err == raft.ErrNotLeader || err == raft.ErrLeadershipTransferInProgress || err == raft.ErrEnqueueTimeout
 }
 
-// replicate sends a request through the log. Reads go this way too, which makes them linearizable without leases.
+// replicate sends a request through the log. That makes a read linearizable without leases.
 func (s *server) replicate(request []string) ([]string, error) {
 	future := s.raft.ApplyLog(raft.Log{Data: store.EncodeWords(request), Extensions: []byte(s.id)}, enqueueTimeout)
 	if err := future.Error(); err != nil {
 		return nil, err
 	}
 	return future.Response().([]string), nil
+}
+
+// readVerified reads the table of a leader that a majority still follows. A write is acknowledged only once it is in
+// that table, so no index needs awaiting after the first barrier of a term.
+func (s *server) readVerified(request []string) ([]string, error) {
+	term := s.raft.CurrentTerm()
+	if s.caughtUpTerm.Load() != term {
+		if err := s.raft.Barrier(enqueueTimeout).Error(); err != nil {
+			return nil, err
+		}
+		s.caughtUpTerm.Store(term)
+	}
+	row := s.table.Get(request[1])
+	if err := s.raft.VerifyLeader().Error(); err != nil {
+		return nil, err
+	}
+	if s.raft.CurrentTerm() != term {
+		return nil, raft.ErrNotLeader
+	}
+	return row, nil
 }
 
 // status returns the leader, its term and the index of the last applied write. Only the leader names the term: the

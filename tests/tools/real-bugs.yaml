@@ -337,6 +337,16 @@ bugs:
       check: 'settled\.none-is-open|committed\.are-read|rolled-back\.are-not|seen\.whole-and-once'
 
   # The store on hashicorp/raft was written with these reports known.
+  hashicorp-raft-stale-verify:
+    product: hashicorp-raft
+    summary: VerifyLeader counts an answer that was under way before the call, so a read is stale.
+    affected: 1.7.3
+    report: no report found
+    symptom:
+      check: 'history\..*'
+      text: 'stale read'
+      steps: 'reads=verify-leader'
+
   hashicorp-raft-695:
     product: hashicorp-raft
     summary: A heartbeat raises the term beside the main thread, and a deposed leader appends in the new term.
