@@ -26,6 +26,7 @@ import search.ScheduleStep;
  */
 public record Reproduction(Occurrence occurrence, Script script, Rate rate, List<String> remarks, List<String> cause) {
     private static final int MAX_STEPS_SHOWN = 12;
+    private static final int MAX_STEPS_IN_A_REPORT = 40;
     private static final int MAX_WAITS_SHOWN = 2;
     private static final int MAX_STEP_CHARS = 200;
 
@@ -44,9 +45,9 @@ public record Reproduction(Occurrence occurrence, Script script, Rate rate, List
         return new Reproduction(occurrence, script, rate, remarks, both);
     }
 
-    /** The steps, one to a line, after the settings that are not defaults. */
+    /** The last steps, one to a line, after the settings that are not defaults. */
     List<String> summary(int stepsBefore) {
-        return summary(stepsBefore, Integer.MAX_VALUE);
+        return summary(stepsBefore, MAX_STEPS_IN_A_REPORT);
     }
 
     private List<String> summary(int stepsBefore, int maxSteps) {
@@ -108,7 +109,7 @@ public record Reproduction(Occurrence occurrence, Script script, Rate rate, List
         return Stream.concat(cause.stream(), statuses).toList();
     }
 
-    /** The summary with only the last steps, for the console. */
+    /** The summary with fewer steps, for the console. */
     List<String> shortSummary(int stepsBefore) {
         return summary(stepsBefore, MAX_STEPS_SHOWN);
     }

@@ -60,6 +60,15 @@ class BackgroundStepsTest {
     }
 
     @Test
+    void aReportHasOnlyTheLastStepsOfAnUnshrunkRun() {
+        Script script = Script.parse(steps("round; " + "cut 1; ".repeat(200) + "kill 2"));
+        var occurrence = new Occurrence(RacyRuns.LOSS, "c1", script, Story.OF_CRASH_STATE, 0, 0, Map.of(), Map.of());
+        List<String> lines = Reproduction.of(occurrence).summary(0);
+        assertThat(lines, hasItem("  (162 earlier lines, with cut, are in the case)"));
+        assertThat(lines, hasItem("  kill 2"));
+    }
+
+    @Test
     void aStoryKeepsADistantKillBesideManyNearGlitches() {
         List<StoryEvent> events = new ArrayList<>(
                 Collections.nCopies(40, new StoryEvent(50, 100, List.of(2), StoryEvent.Kind.BACKGROUND_FAULT, GLITCH)));
