@@ -9,7 +9,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 
-/** What the nodes keep logging during a stall. Healthy rounds may have such lines, too, but not in a loop. */
+/** Finds the log lines that nodes repeat during a stall, also those that healthy rounds have logged. */
 final class RepeatedLines {
     private static final int SECONDS = 20;
     private static final int LEAST_REPEATS = 3;

@@ -43,7 +43,7 @@ public record RunLog(
             List<Activity> activities, List<LostChange> lostChanges, List<String> crash, List<String> waits) {}
 
     /**
-     * The last change of a file's data, or of a name, by one piece of code that a power loss has undone.
+     * A change that a power loss has undone: the last one that these callers made to a file's data, or to a name.
      *
      * @param target such as "data of wal-#", which is the same in each run
      * @param callers the innermost first

@@ -38,7 +38,7 @@ final class UnsyncedChanges implements DiskObserver {
     private final Kernel kernel;
     private final Function<String, String> nameOfNode;
     private final NativeStacks stacks = NativeStacks.ofSimulation();
-    /** The latest change by each code, for a text that identifies a file's data or a name. */
+    /** The latest changes. A row identifies a file's data or a name, and a column the callers. */
     private final Map<FollowedDisk, Table<String, List<String>, Change>> latest = new LinkedHashMap<>();
 
     private final List<Change> awaitingSync = new ArrayList<>();
@@ -53,20 +53,9 @@ final class UnsyncedChanges implements DiskObserver {
      * @param toSync the inode whose sync makes it durable: the file for data, and the folder for a name
      */
     private record Change(
-            FollowedDisk disk,
-            SimNode node,
-            long atNanos,
-            String call,
-            String path,
-            Optional<Long> file,
-            long toSync,
-            List<String> callers) {
+            FollowedDisk disk, SimNode node, long atNanos, String call, String path, Optional<Long> file, long toSync) {
         boolean isData() {
             return file.equals(Optional.of(toSync));
-        }
-
-        Change by(List<String> code) {
-            return new Change(disk, node, atNanos, call, path, file, toSync, code);
         }
 
         boolean isDurable() {
@@ -150,7 +139,7 @@ final class UnsyncedChanges implements DiskObserver {
                     FileOp.Exchange _ -> Optional.of(disk.visible().nameOf(path).folder());
             default -> Optional.empty();
         };
-        return toSync.map(inode -> new Change(disk, thread.node(), kernel.now(), call, path, file, inode, List.of()));
+        return toSync.map(inode -> new Change(disk, thread.node(), kernel.now(), call, path, file, inode));
     }
 
     private List<String> callersOf(SimThread thread) {
@@ -172,7 +161,7 @@ final class UnsyncedChanges implements DiskObserver {
                     changesOf(change.disk).row(change.isData() ? "inode " + change.toSync : ofName(change.path));
             if (change.isDurable()) byCode.clear();
             byCode.remove(callers.get()); // the latest change goes last
-            byCode.put(callers.get(), change.by(callers.get()));
+            byCode.put(callers.get(), change);
         }
         if (!isToBeSynced(change, callers)) return;
         awaitingSync.removeIf(it -> it.disk == change.disk && it.toSync == change.toSync);
@@ -192,7 +181,8 @@ final class UnsyncedChanges implements DiskObserver {
     @Override
     public void beforePowerLoss(FollowedDisk disk) {
         awaitingSync.removeIf(it -> it.disk == disk);
-        for (Change change : changesOf(disk).values())
+        for (var cell : changesOf(disk).cellSet()) {
+            Change change = cell.getValue();
             if (!change.isDurable())
                 lost.add(new LostChange(
                         StoryTime.millis(change.atNanos),
@@ -202,7 +192,8 @@ final class UnsyncedChanges implements DiskObserver {
                         change.call,
                         change.path,
                         change.isData(),
-                        change.callers));
+                        cell.getColumnKey()));
+        }
         latest.remove(disk);
     }
 }
