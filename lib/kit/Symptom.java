@@ -27,6 +27,8 @@ public record Symptom(
         @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
         String calls) {
     public static final Symptom NONE = of("");
+    /** Comes before the callers in {@link #calls}. */
+    public static final String IN_CODE = " in ";
 
     public Symptom(String anomaly, String key, String node, String cause, Family family) {
         this(anomaly, key, node, cause, family, "");
@@ -68,6 +70,11 @@ public record Symptom(
 
     public Symptom withCalls(String signature) {
         return new Symptom(anomaly, key, node, cause, family, signature);
+    }
+
+    /** Whether its calls end with their callers. Otherwise they fit any code that makes such calls on such a file. */
+    public boolean namesCode() {
+        return calls.contains(IN_CODE);
     }
 
     public Symptom in(Family related) {

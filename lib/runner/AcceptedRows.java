@@ -59,6 +59,11 @@ record AcceptedRows(Repository repository, Options options, PrintStream out) imp
                     .findFirst();
         }
 
+        String withAnomalies(String condition) {
+            return Stream.concat(Stream.of(condition), line("anomaly", Symptom::anomaly))
+                    .collect(Collectors.joining("\n"));
+        }
+
         /** The lines that tie a row to the symptoms; none if the answers themselves can be listed. */
         List<String> symptomLines() {
             boolean varies =
@@ -157,7 +162,12 @@ record AcceptedRows(Repository repository, Options options, PrintStream out) imp
                         && !s.symptomLines().isEmpty()
                         && rows.stream().noneMatch(entry -> entry.got().isEmpty());
                 Optional<String> cause = s.causeLine();
-                if (cause.isPresent()) {
+                if (cause.isPresent() && !s.symptoms().stream().allMatch(Symptom::namesCode)) {
+                    // other code may make the same calls, so only the symptoms that were seen are excused
+                    if (!s.isNew()) continue;
+                    lines.addAll(row(id, s, s.withAnomalies(cause.get()), true));
+                    added++;
+                } else if (cause.isPresent()) {
                     // one cause has many symptoms, so its row is about each check
                     if (!s.isNew() || !causes.add(Ledger.inAnyCheck(id) + cause.get())) continue;
                     lines.addAll(row(Ledger.inAnyCheck(id), s, cause.get(), true));

@@ -9,6 +9,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A new server shows many red checks at once; once they are accepted, only what is new is red. */
 @Tag("long")
@@ -189,6 +191,19 @@ class AcceptedRowsTest {
         assertThat(repository.run().verdicts().get("001_new"), is("XFAIL"));
         repository.with("001_new", "//CLAUSES 7", check.formatted("torn write of index"));
         assertThat(repository.run().verdicts().get("001_new"), is("FAIL"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"unsynced data of log in append, XFAIL", "unsynced data of log, FAIL"})
+    void anAcceptedCauseExcusesOtherSymptomsOnlyIfItNamesItsCode(String calls, String verdict) throws Exception {
+        String check = """
+            c.check("it.recovers", kit.Symptom.of("%s").withCalls("%s").shownBy("it is wrong"), nullValue());
+            """;
+        repository.with("001_new", "//CLAUSES 7", check.formatted("lost write", calls));
+        repository.run("--accept");
+        assertThat(repository.run().verdicts().get("001_new"), is("XFAIL"));
+        repository.with("001_new", "//CLAUSES 7", check.formatted("invented value", calls));
+        assertThat(repository.run().verdicts().get("001_new"), is(verdict));
     }
 
     @Test

@@ -7,6 +7,7 @@ import hunt.finding.Edits;
 import hunt.finding.StoryEvent;
 import hunt.steps.StepSyntax;
 import java.util.List;
+import kit.Symptom;
 import org.apache.commons.lang3.StringUtils;
 import probe.NativeStacks;
 import search.ScheduleStep;
@@ -57,8 +58,6 @@ public record RunLog(
             String path,
             boolean isData,
             List<String> callers) {
-        private static final String PLACE = " in ";
-
         public static String targetOf(String path, boolean isData) {
             return (isData ? "data of " : "name ") + FilePattern.of(path);
         }
@@ -76,12 +75,12 @@ public record RunLog(
                     .filter(NativeStacks::hasSymbol)
                     .map(function -> function.substring(function.lastIndexOf('/') + 1))
                     .toList();
-            return named.isEmpty() ? target : target + PLACE + String.join(" < ", named);
+            return named.isEmpty() ? target : target + Symptom.IN_CODE + String.join(" < ", named);
         }
 
         /** Whether the kind is about this target, from any code. */
         public static boolean isAbout(String kind, String target) {
-            return kind.equals(target) || kind.startsWith(target + PLACE);
+            return kind.equals(target) || kind.startsWith(target + Symptom.IN_CODE);
         }
 
         public String kind() {
