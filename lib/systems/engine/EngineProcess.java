@@ -94,7 +94,7 @@ public final class EngineProcess implements AutoCloseable {
         }
     }
 
-    boolean isOpen() {
+    public boolean isOpen() {
         return open;
     }
 

@@ -54,6 +54,7 @@ final class ImageCheck {
                 host.load(image, location);
                 List<Violation> ending = session.violationsOf(() -> recover(session));
                 if (violations.isEmpty()) add(ending, 0);
+                if (!tested.contains(Clause.OPENS) && host.isRunning() && !session.isOpen()) openAgain(session);
                 hasOnlySignals = violations.isEmpty();
                 List<Violation> signals = host.takeSignals();
                 if (ending.isEmpty()) add(signals, 0);
@@ -79,11 +80,7 @@ final class ImageCheck {
     private void recover(Session session) throws IOException {
         Map<Integer, String> contents = session.open();
         tested.add(Clause.OPENS);
-        Set<Promise> seen = Sets.newIdentityHashSet();
-        for (int i = 0; i < promises.size(); i++) {
-            Promise promise = promises.get(i);
-            if (seen.add(promise)) add(session.violationsOf(() -> tested.addAll(promise.check(contents))), i);
-        }
+        checkPromises(session, contents);
         if (violations.isEmpty() && session.verify()) tested.add(Clause.INTEGRITY);
         if (violations.isEmpty() && depth == Depth.WRITE) {
             SerialHistory recovered = promises.getFirst().history().recovered(contents);
@@ -91,6 +88,20 @@ final class ImageCheck {
             writeAndReopen(session, recovered);
         }
         session.close();
+    }
+
+    /** A failed opening may have changed the files. The next one may fail, too, but must not yield wrong data. */
+    private void openAgain(Session session) {
+        session.openingFailed();
+        var _ = session.violationsOf(() -> checkPromises(session, session.open()));
+    }
+
+    private void checkPromises(Session session, Map<Integer, String> contents) {
+        Set<Promise> seen = Sets.newIdentityHashSet();
+        for (int i = 0; i < promises.size(); i++) {
+            Promise promise = promises.get(i);
+            if (seen.add(promise)) add(session.violationsOf(() -> tested.addAll(promise.check(contents))), i);
+        }
     }
 
     /** Returns the contents with some keys read again, since a get may use an index or filter that a scan does not. */

@@ -32,6 +32,7 @@ final class Session {
     private final Store store;
     private final Place place;
     private boolean justOpened;
+    private String remark = "";
 
     Session(Library library, Host host, EngineProcess process, Store store, Place place) {
         this.library = library;
@@ -49,6 +50,15 @@ final class Session {
         if (process.features().has("scan")) process.require("scan", it -> values.putAll(it.scan(ALL_KEYS)));
         else for (int key = 0; key < store.usedKeys(); key++) values.put(key, get(key));
         return values;
+    }
+
+    boolean isOpen() {
+        return process.isOpen();
+    }
+
+    /** The texts of further violations say so. */
+    void openingFailed() {
+        remark = "\n  in a further opening, after the first had failed";
     }
 
     String get(int key) throws IOException {
@@ -137,6 +147,6 @@ final class Session {
 
     private Violation violation(String check, Symptom symptom, String text) {
         String settings = "\n  settings: " + store.choices.chosen();
-        return new Violation(check, symptom.onNode(NODE).shownBy(text + settings));
+        return new Violation(check, symptom.onNode(NODE).shownBy(text + remark + settings));
     }
 }

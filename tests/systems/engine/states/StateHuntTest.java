@@ -267,6 +267,19 @@ class StateHuntTest {
     }
 
     @Test
+    void aKnownFailureToOpenHidesNoLossInTheNextOpening() throws IOException {
+        writeDriver("failed-opening-drops-data", "");
+        Files.writeString(driver.resolveSibling("store.ledger.yaml"), """
+            target: store.yaml
+            rows:
+              - {check: 999/recovery.opens, clause: E1, seen: It refuses., since: "1", reproduce: hunt, sometimes: true}
+            """);
+        assertThat(
+                replay(WRITES + "crash-state kill", Verdict.FAIL).reason(),
+                containsString("recovery.keeps-synced-writes"));
+    }
+
+    @Test
     void aMisspeltSettingIsReportedBeforeTheSearch() throws IOException {
         writeDriver("none", "");
         assertThat(run("--choose writer=1", Verdict.ERROR).reason(), containsString("no setting 'writer'"));

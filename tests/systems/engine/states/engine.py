@@ -41,6 +41,10 @@ class Engine:
             raise RuntimeError("the file is marked as obsolete")
         if self.trait == "recovery-throws-and-leaks-a-lock" and os.path.exists(self.file):
             self.lock_by_inode()
+        if self.trait == "failed-opening-drops-data" and self.crashed and os.path.exists(self.file):
+            os.unlink(self.file)
+            OPENING.remove(folder)
+            raise RuntimeError("a temporary file is in the way")
         if self.crashed:
             self.recover()
         self.entries = self.load() if os.path.exists(self.file) else {}
