@@ -1,6 +1,8 @@
 package fault;
 
 import cluster.LossyDisk;
+import com.google.common.collect.Multimaps;
+import crash.cause.FilePattern;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
@@ -8,7 +10,10 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import kit.NoWitness;
@@ -21,6 +26,11 @@ import kit.Unchecked;
  */
 public record DiskDamage(LossyDisk disk, Type type, long seed) implements DiskFault {
     private static final int MAX_SCANNED_BYTES = 8 << 20;
+    /** In the other cases, all files are equally likely. */
+    private static final int LATEST_PERCENT = 75;
+
+    private static final Comparator<Path> BY_NUMBERS =
+            Comparator.comparingInt((Path file) -> file.toString().length()).thenComparing(Comparator.naturalOrder());
 
     public enum Type {
         FLIP_BIT,
@@ -54,12 +64,21 @@ public record DiskDamage(LossyDisk disk, Type type, long seed) implements DiskFa
                 .sorted()
                 .toList());
         Collections.shuffle(files, random);
+        if (random.nextInt(100) < LATEST_PERCENT) files.sort(Comparator.comparing(supersededIn(files)::contains));
         for (Path file : files) {
             int[] used = nonZeroOffsets(file);
             if (used.length > 0)
                 return DiskFile.shortName(file) + damage(file, used[random.nextInt(used.length)], random);
         }
         throw nothingToDamage();
+    }
+
+    /** Of files whose names differ only in their numbers, such as snapshots, a start often reads only the last. */
+    static Set<Path> supersededIn(List<Path> files) {
+        Set<Path> superseded = new HashSet<>(files);
+        for (List<Path> series : Multimaps.asMap(Multimaps.index(files, it -> FilePattern.of(it.toString())))
+                .values()) superseded.remove(Collections.max(series, BY_NUMBERS));
+        return superseded;
     }
 
     /** Logs are preallocated, and damage to their zeros would go unnoticed. */

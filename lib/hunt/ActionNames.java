@@ -12,6 +12,7 @@ import search.ScheduleStep;
 public final class ActionNames {
     public static final String REPLACE_MEMBER = "replace-member";
     public static final String RESIZE_CLUSTER = "resize-cluster";
+    public static final String ABANDON_REMOVAL = "abandon-removal";
 
     private static final Set<String> RESERVED =
             Set.of("wait", "await", "idle", "silence", "recover", "optional", "round", "settings", "standard");
@@ -28,6 +29,6 @@ public final class ActionNames {
     }
 
     public static boolean changesMembers(String name) {
-        return name.equals(REPLACE_MEMBER) || name.equals(RESIZE_CLUSTER);
+        return name.equals(REPLACE_MEMBER) || name.equals(RESIZE_CLUSTER) || name.equals(ABANDON_REMOVAL);
     }
 }

@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
@@ -123,6 +124,10 @@ public final class Round implements LoadControl {
         return !target.isEmbedded()
                 && choices.fixedOrFirst("client-pace", Simulator.isInside() ? PACES.reversed() : PACES)
                         .equals(LEAN);
+    }
+
+    void offerClients(LeanClients clients) {
+        runner.control().clients = Optional.of(clients);
     }
 
     void placeTurnsOf(LeanClients clients) {

@@ -3,10 +3,12 @@ package search;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -27,6 +29,7 @@ public final class Choices {
     private final Map<String, List<String>> offered = new TreeMap<>();
 
     private final Map<String, String> defaults = new TreeMap<>();
+    private final Set<String> avoided = new HashSet<>();
 
     private Choices(Map<String, String> fixed, OptionalLong seed, int turn) {
         this.fixed = Map.copyOf(fixed);
@@ -56,6 +59,12 @@ public final class Choices {
         return c.context().find(Choices.class).isPresent();
     }
 
+    /** The first value takes the turns of these settings, each such as {@code nodes=1}. Returns this object. */
+    public synchronized Choices avoiding(Set<String> settings) {
+        avoided.addAll(settings);
+        return this;
+    }
+
     /** One of the values. A value that is listed twice is twice as likely. */
     @SafeVarargs
     public final <T> T choose(String name, T... values) {
@@ -78,7 +87,9 @@ public final class Choices {
     public synchronized <T> T rotate(String name, List<T> values) {
         List<String> words = declare(name, values);
         defaults.putIfAbsent(name, words.getFirst());
-        String word = chosen.computeIfAbsent(name, _ -> fixed.getOrDefault(name, words.get(turn % words.size())));
+        String inTurn = words.get(turn % words.size());
+        String drawn = avoided.contains(name + "=" + inTurn) ? words.getFirst() : inTurn;
+        String word = chosen.computeIfAbsent(name, _ -> fixed.getOrDefault(name, drawn));
         requireOffered(name, word);
         return values.get(words.indexOf(word));
     }

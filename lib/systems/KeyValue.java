@@ -1,5 +1,7 @@
 package systems;
 
+import systems.kv.SingleNodeTrial;
+import java.util.function.Supplier;
 import kit.DriverCopy;
 import cluster.ClusterBuilder;
 import cluster.LossyDisks;
@@ -72,17 +74,19 @@ public final class KeyValue extends ClusterBuilder<KeyValue> {
         if (topology.hasSingleLeader()) wanted.nodes(setup.choices().rotate("nodes", huntedSizes(c, topology.nodes())));
         if (setup.links() && wanted.ids.size() > 1) wanted.links();
         var restores = new AtomicInteger();
-        return (setup.lossyDisks() ? wanted.onLossyDisks() : wanted).start().huntTarget(backup ->
+        Supplier<Target> start = () -> (setup.lossyDisks() ? wanted.onLossyDisks() : wanted).start().huntTarget(backup ->
             cluster(c).named(setup.name() + "-restored" + restores.incrementAndGet()).anyTopology()
                 .nodes(wanted.ids.size()).restoredFrom(backup).start());
+        boolean drewOne = wanted.ids.size() == 1 && huntedSizes(c, topology.nodes()).size() > 1
+            && !setup.choices().isFixed("nodes", "1");
+        return drewOne && c.options().driver().isPresent() ? new SingleNodeTrial(c).start(start) : start.get();
     }
 
-    /** A driver need not support a single node. */
     private static List<Integer> huntedSizes(Case c, int nodes) {
         if (nodes != Topology.USUAL_NODES || c.options().nodesGiven().isPresent() || c.options().on().isPresent())
             return List.of(c.options().nodesOr(nodes));
         return Stream.of(3, 3, 1, 5, 3, 5, 3)
-            .filter(size -> size == 3 || (size == 1 ? c.options().driver().isEmpty()  : size <= c.options().maxNodes())).toList();
+            .filter(size -> size <= 3 || size <= c.options().maxNodes()).toList();
     }
 
     /** Those of these numbers of nodes that the server, {@code --on} and {@code --at} allow; all, if none is. */

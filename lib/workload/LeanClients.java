@@ -106,6 +106,18 @@ public final class LeanClients {
         writers.ifPresent(group -> begin(group, node, onEnd));
     }
 
+    /** Whether the checks of the round can take many further writes at once. Those of one hot key cannot. */
+    public boolean takeBacklog() {
+        return runner.load() != LoadShape.HOT_KEY
+                && writers.filter(group -> !group.spec.hasEnough.getAsBoolean()).isPresent();
+    }
+
+    /** As {@link #write}, however many turns are pending at that node. */
+    public void addToBacklog(int node, Runnable onEnd) {
+        RunningGroup<?> group = writers.orElseThrow();
+        group.beginTurn(group.spec.nodes.indexOf(node) + 1, runner.newDice(), _ -> onEnd.run());
+    }
+
     public void read(int node) {
         readers.ifPresent(group -> begin(group, node, _ -> {}));
     }

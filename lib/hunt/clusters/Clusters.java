@@ -7,6 +7,7 @@ import deploy.AssertionFiles;
 import deploy.Deployment;
 import deploy.LoopbackOnly;
 import fault.CrashPointTries;
+import hunt.RefusedSetting;
 import hunt.Round;
 import hunt.Target;
 import hunt.coverage.Coverage;
@@ -53,6 +54,7 @@ public final class Clusters {
     public final Probes probes;
     public final CrashPointTries crashPoints = new CrashPointTries();
     private final Set<String> healthyTemplates = new HashSet<>();
+    private final Set<String> refusedSettings = new HashSet<>();
     private final Map<String, Supplier<Script>> probedScripts = new HashMap<>();
     private Optional<ClusterRun> previous = Optional.empty();
     private volatile Optional<HuntedCluster> running = Optional.empty();
@@ -88,12 +90,17 @@ public final class Clusters {
         while (true) {
             previous.ifPresent(run -> run.files().deleteIfSpent());
             Map<String, String> possible = noDisks.isEmpty() ? fixed : DiskSetting.onRealDisk(fixed);
-            var run = new ClusterRun(c, "c" + ++started, settings.apply(possible), coverage, findings, replayed);
+            Choices drawn = settings.apply(possible).avoiding(refusedSettings);
+            var run = new ClusterRun(c, "c" + ++started, drawn, coverage, findings, replayed);
             previous = Optional.of(run);
             try {
                 useOnce(run, possible, replayed.map(Script::hasFailpoints).orElse(true), work);
                 if (replayed.isEmpty()) missingFaults.forEach(c::untested);
                 return run;
+            } catch (RefusedSetting e) {
+                run.files().clusterEnded();
+                refusedSettings.add(e.setting);
+                coverage.leaveOut(e.setting, e.getMessage());
             } catch (Skipped | SetupError | UsageError e) {
                 // the next cluster may have the same names, and must not meet this one's data
                 if (served && !(e instanceof SetupError)) run.files().clusterEnded();

@@ -155,6 +155,10 @@ public final class Coverage {
         leftOut.keySet().removeAll(faults.keySet());
     }
 
+    public synchronized void leaveOut(String name, String reason) {
+        leftOut.put(name, reason);
+    }
+
     public synchronized boolean isOfLibrary() {
         return embedded;
     }
@@ -207,11 +211,7 @@ public final class Coverage {
     }
 
     private String situationsReached() {
-        List<String> missed = situations.keySet().stream()
-                .filter(name -> situations.get(name) == 0)
-                .toList();
-        return (situations.size() - missed.size()) + " of " + situations.size()
-                + (missed.isEmpty() ? "" : "; not seen: " + String.join(", ", missed));
+        return situations.values().stream().filter(count -> count > 0).count() + " of " + situations.size();
     }
 
     public synchronized void addUndecidedOf(Coverage replay) {
@@ -361,7 +361,7 @@ public final class Coverage {
 
     private List<String> neverReached() {
         List<String> all = new ArrayList<>();
-        for (Map<String, Long> counts : List.of(faults, requests.served(), requests.checked()))
+        for (Map<String, Long> counts : List.of(faults, requests.served(), requests.checked(), situations))
             counts.keySet().stream().filter(name -> counts.get(name) == 0).forEach(all::add);
         all.addAll(settings(false));
         assertions.keySet().stream()

@@ -48,6 +48,7 @@ final class Awaits {
         switch (step.arguments().getLast()) {
             case "write" -> write();
             case "writes" -> writes(step.number(0));
+            case "clients" -> backlog(step.number(0), step.number(3));
             case "actions" -> until(longestMs(), cluster.actions::areDone);
             case "failpoint" ->
                 until(
@@ -131,6 +132,12 @@ final class Awaits {
         cluster.placement.ifPresent(it -> it.aimAtWrites(wanted));
         long limitMs = cluster.target.showsWrites() ? longestMs() : (long) count * UNSEEN_WRITE_MS;
         until(Demand.MANY_WRITES, limitMs, () -> requests.writes() >= wanted);
+    }
+
+    private void backlog(int count, int clients) {
+        cluster.releaseClients();
+        Backlog.of(cluster, count, clients)
+                .ifPresentOrElse(backlog -> until(longestMs(), backlog::advance), () -> writes(count));
     }
 
     /** Once the majority is gone, the other nodes have nothing more to write. */

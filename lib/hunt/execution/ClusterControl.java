@@ -31,11 +31,13 @@ public final class ClusterControl implements Injector.Listener, AutoCloseable {
     final Wakeup wakeup = new Wakeup();
     /** Present during the steps of a lean round. */
     Optional<Placement> placement = Optional.empty();
+    /** The clients of the current round, if its workloads run on a runner. */
+    public Optional<LeanClients> clients = Optional.empty();
     /** Whether a node is held at an event, so that nothing may delay the next step. */
     boolean atEvent;
     /** Whether clients hold their writes back. */
     volatile boolean idle;
-    /** Whether nothing may be sent to the cluster, not even a read or a status poll. */
+    /** Whether nothing may be sent to the cluster, not even a read. Only a wait for a leader polls the status. */
     volatile boolean silent;
 
     public volatile Optional<SignalCheck> signals = Optional.empty();
@@ -64,6 +66,7 @@ public final class ClusterControl implements Injector.Listener, AutoCloseable {
         releaseClients();
         placement.ifPresent(Placement::end);
         placement = Optional.empty();
+        clients = Optional.empty();
     }
 
     private ClusterState state() {
@@ -77,6 +80,8 @@ public final class ClusterControl implements Injector.Listener, AutoCloseable {
                 recoveries.starting(),
                 recoveries.behind(),
                 actions.running(),
+                idle,
+                silent,
                 atEvent);
     }
 

@@ -10,6 +10,8 @@ import java.util.Set;
  * @param starting the nodes that were restarted, and have not served since
  * @param behind the nodes that have not caught up since their last fault
  * @param actions the actions that are running
+ * @param idle whether clients hold their writes back
+ * @param silent whether they send nothing at all
  * @param atEvent whether a trigger holds a node at an event
  */
 public record ClusterState(
@@ -22,6 +24,8 @@ public record ClusterState(
         Set<Integer> starting,
         Set<Integer> behind,
         Set<String> actions,
+        boolean idle,
+        boolean silent,
         boolean atEvent) {
     public boolean isLeaderless() {
         return disabled.contains(leader);

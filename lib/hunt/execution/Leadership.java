@@ -61,7 +61,7 @@ final class Leadership implements AutoCloseable {
             threads.name("status-" + id).start(() -> {
                 while (!closed) {
                     long from = System.nanoTime();
-                    if (!silent.getAsBoolean()) ask(target, id);
+                    if (urgent || !silent.getAsBoolean()) ask(target, id);
                     if (onRequest) onPolled.run();
                     requests.get(id).await(pauseNanos(System.nanoTime() - from));
                 }
@@ -89,7 +89,7 @@ final class Leadership implements AutoCloseable {
         request(nodes.get(turns++ % nodes.size()));
     }
 
-    /** Polls more often during a wait for a status. */
+    /** Polls more often during a wait for a status, even in a silence. */
     boolean urgently(BooleanSupplier wait) {
         urgent = true;
         if (!onRequest) ids.forEach(this::request);

@@ -217,8 +217,8 @@ final class Placement {
         boolean trickles = ++ticks % TICKS_PER_TRICKLE == 0;
         boolean isFirst = ++ticksOfWait == 1;
         List<Integer> healthy = healthy(cluster.deployment.ids());
-        if (cluster.silent || healthy.isEmpty()) return;
-        boolean isServed = hasLeader() && last.served;
+        if ((cluster.silent && demand != Demand.LEADER) || healthy.isEmpty()) return;
+        boolean isServed = hasLeader() && last.served && !cluster.silent;
         boolean seeksLeader = demand == Demand.LEADER || (demand.needsWrites() && ticks % 2 == 0) || trickles;
         if (!isServed && seeksLeader && !isFirst) leadership.requestNextOf(healthy);
         if ((demand == Demand.CATCH_UP && ticksOfWait % 2 == 1) || trickles)

@@ -341,8 +341,21 @@ public final class StepRunner implements AutoCloseable {
             if (node.returns() || (node.runs() && !node.isReady())) node.awaitReady();
             return;
         }
+        boolean startsAgain = !servesAfterDamage(id) && !node.runs();
+        coverage.requests.checked("starts after a failed one", startsAgain ? 1 : 0);
+        if (!startsAgain) return;
+        // a failed start may have changed the files, so that the next one takes them for whole
+        node.launch();
+        node.mayCrash();
+        var _ = servesAfterDamage(id);
+    }
+
+    private boolean servesAfterDamage(int id) {
+        BreakableNode node = deployment.node(id);
         awaits.until(START_AFTER_DAMAGE.toMillis(), () -> !node.runs() || node.isReady());
-        c.trail().note("node " + id + (node.isReady() ? " serves" : " refuses to serve") + " after its damage");
+        boolean serves = node.isReady();
+        c.trail().note("node " + id + (serves ? " serves" : " refuses to serve") + " after its damage");
+        return serves;
     }
 
     /** Until their first request has ended, clients look like a workload that records none. */

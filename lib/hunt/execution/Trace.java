@@ -23,6 +23,9 @@ public final class Trace {
     /** The expectations that were tested. */
     public final Set<Expectation> expectations = EnumSet.noneOf(Expectation.class);
 
+    /** The most writes of a backlog that began together. */
+    public int mostWritesAtOnce;
+
     public boolean hadSilence;
     /** Whether an action was aimed at a node that a fault kept out of the cluster. It need not have succeeded. */
     public boolean hadActionOnAbsentNode;
@@ -48,6 +51,31 @@ public final class Trace {
 
     public boolean showsSnapshotTransfer() {
         return snapshotSent;
+    }
+
+    /** Whether all nodes were down, had stopped after different writes, and did not return together. */
+    public boolean showsReturnsInTurn() {
+        List<Hit> restarts = hits.stream().filter(Hit::restarts).toList();
+        return restarts.stream().anyMatch(Hit::leftNoNode)
+                && restarts.stream()
+                                .map(hit -> hit.before().writes())
+                                .distinct()
+                                .count()
+                        > 1
+                && restarts.stream()
+                                .map(hit -> hit.after().disabled())
+                                .distinct()
+                                .count()
+                        > 2;
+    }
+
+    /** How often one kind of fault has hit the same nodes. */
+    public long mostRepeatsOfAFault() {
+        return hits.stream()
+                .mapToLong(hit ->
+                        count(it -> it.kind().equals(hit.kind()) && it.nodes().equals(hit.nodes())))
+                .max()
+                .orElse(0);
     }
 
     public long count(Predicate<Hit> wanted) {

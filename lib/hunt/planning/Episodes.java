@@ -31,6 +31,10 @@ record Episodes(StepWriter out, Dice dice) {
         return new DenseEpisodes(out, dice);
     }
 
+    ExtremeEpisodes extreme() {
+        return new ExtremeEpisodes(out, dice);
+    }
+
     /** Measures the failover time. */
     void calibration() {
         boolean failsOver = out.scene.failsOver();
@@ -340,11 +344,22 @@ record Episodes(StepWriter out, Dice dice) {
         single(oneOf(Role.ALL, Role.LEADER));
     }
 
-    /** A node learns of a new member only as it catches up, and then has to form a majority with it. */
-    void missesMemberChange() {
+    /** A leader begins a change that it cannot commit, or whose end it does not see. */
+    void memberChangeAbandoned() {
+        out.add("await catch-up");
+        boolean isCutOffFirst = !out.mainFaultIs(Trait.RESTARTS) && dice.chance(60);
+        if (isCutOffFirst) out.faultNow(out.mainFault(), Role.LEADER);
+        out.faultNow(ActionNames.ABANDON_REMOVAL, Role.FOLLOWER);
+        out.briefPause();
+        if (!isCutOffFirst) out.faultNow(out.mainFault(), Role.LEADER);
+        out.add("await write", "recover", "await catch-up");
+    }
+
+    /** A node learns of new members only as it catches up, and then has to form a majority with them. */
+    void missesMemberChange(String action) {
         out.add("await catch-up");
         out.fault(out.mainFault(), Role.FOLLOWER);
-        out.fault(ActionNames.REPLACE_MEMBER, Role.FOLLOWER);
+        out.fault(action, Role.FOLLOWER);
         out.add("await actions");
         outrunLog();
         out.add("recover", "await catch-up");

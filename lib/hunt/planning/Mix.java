@@ -26,6 +26,7 @@ final class Mix {
     private static final int KEEP_PERCENT = 60;
     private static final int FAILING_DISK_PERCENT = 50;
     private static final int ENDS_WITH_CLOCK_PERCENT = 60;
+    private static final int DEAR_RETURNS_PERCENT = 50;
 
     private final Dice dice;
     private final Swarm swarm;
@@ -93,22 +94,27 @@ final class Mix {
         List<Episode> episodes = new ArrayList<>();
         pending.forEach(opening -> episodes.add(opening.situation().episode(dice, all, opening.kinds())));
         Scene scene = forRound(all);
-        Scene subset = subset(scene);
         boolean dear = startCost == StartCost.HIGH && scene.has(Trait.RESTARTS);
         int drawnFaults = dear ? ROUND_FAULTS.getFirst() : dice.oneOf(ROUND_FAULTS);
         long end = faults + (hasCostlyChecks ? LONG_ROUND_FAULTS : drawnFaults);
-        while (faults < end) {
-            episodes.add(draw(scene, subset));
-            faults += episodes.getLast().faults();
+        // few faults restart such a node at all, so they often go to the episode in which the order of starts matters
+        if (dear && Situation.NODES_RETURN_IN_TURN.isPossibleIn(scene) && dice.chance(DEAR_RETURNS_PERCENT)) {
+            episodes.add(planned(Situation.NODES_RETURN_IN_TURN, scene));
+            scene = scene.without(FaultTraits.named(Trait.RESTARTS));
         }
+        Scene subset = subset(scene);
+        while (faults < end) episodes.add(draw(scene, subset));
         // a restart resets the timers that a clock step has upset, so the checks should often come first
-        if (Situation.CLOCK_STEP_AT_CRASH.isPossibleIn(all) && dice.chance(ENDS_WITH_CLOCK_PERCENT)) {
-            Situation last = Situation.CLOCK_STEP_AT_CRASH;
-            Scene withCrashes = forFamily(last.family(), all.in(scene.style()));
-            episodes.add(last.episode(dice, withCrashes, swarm.forEpisode(withCrashes, last)));
-            faults += episodes.getLast().faults();
-        }
+        if (Situation.CLOCK_STEP_AT_CRASH.isPossibleIn(all) && dice.chance(ENDS_WITH_CLOCK_PERCENT))
+            episodes.add(planned(Situation.CLOCK_STEP_AT_CRASH, all.in(scene.style())));
         return episodes;
+    }
+
+    private Episode planned(Situation situation, Scene scene) {
+        Scene used = forFamily(situation.family(), scene);
+        Episode episode = situation.episode(dice, used, swarm.forEpisode(used, situation));
+        faults += episode.faults();
+        return episode;
     }
 
     /** Is told of each episode that has run. */
@@ -138,8 +144,7 @@ final class Mix {
         Family family = families.draw(possible).orElseThrow();
         Situation situation =
                 situations.draw(family.possibleIn(forFamily(family, scene))).orElseThrow();
-        Scene used = forFamily(family, situation.isPossibleIn(forFamily(family, subset)) ? subset : scene);
-        return situation.episode(dice, used, swarm.forEpisode(used, situation));
+        return planned(situation, situation.isPossibleIn(forFamily(family, subset)) ? subset : scene);
     }
 
     private static Scene forFamily(Family family, Scene scene) {

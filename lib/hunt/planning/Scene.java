@@ -1,5 +1,7 @@
 package hunt.planning;
 
+import com.google.common.collect.Range;
+import com.google.common.primitives.Ints;
 import fault.kinds.FaultKind;
 import fault.kinds.Trait;
 import hunt.Target;
@@ -19,6 +21,7 @@ public record Scene(Target target, List<String> names, Pace pace, Style style) {
     static final String CLOCK_STEP = "clock-step";
     static final String HOLD = "sim.hold";
     static final String SKIP_TIME = "sim.skip-time";
+    private static final Range<Integer> THRESHOLDS = Range.closed(8, 500);
 
     public Scene(Target target, List<String> names, Pace pace) {
         this(target, names, pace, Style.REAL_TIME);
@@ -52,6 +55,14 @@ public record Scene(Target target, List<String> names, Pace pace, Style style) {
 
     boolean allowsLeakSeries() {
         return hasPeers() && target.deployment().site().isLocal() && allowsManyFaults();
+    }
+
+    /** The drawn settings that may count entries or requests, as far as an episode can exceed them. */
+    List<Integer> thresholds() {
+        return target.deployment().choices().chosen().values().stream()
+                .map(Ints::tryParse)
+                .filter(value -> value != null && THRESHOLDS.contains(value))
+                .toList();
     }
 
     List<String> faults(Predicate<FaultKind> trait) {

@@ -138,6 +138,35 @@ public enum Situation {
             FaultTraits::losesPowerAtOnce,
             Episodes::allAtOnce,
             some(hit -> hit.leftNoNode() && hit.kind().has(Trait.LOSES_POWER))),
+    POWER_LOST_AFTER_LAST_WRITE(
+            3,
+            _ -> true,
+            FaultTraits::losesPowerAtOnce,
+            episodes -> episodes.extreme().powerLossAfterLastWrite(),
+            some(hit -> hit.leftNoNode()
+                    && hit.kind().has(Trait.LOSES_POWER)
+                    && hit.before().idle())),
+    NODES_RETURN_IN_TURN(
+            3,
+            Scene::failsOver,
+            Trait.ENDS_PROCESS_AT_ONCE,
+            episodes -> episodes.extreme().nodesReturnInTurn(),
+            Trace::showsReturnsInTurn),
+    TERMS_WITHOUT_REQUESTS(
+            2,
+            Scene::failsOver,
+            Trait.SILENCES_NODE,
+            episodes -> episodes.extreme().termsWithoutRequests(),
+            trace -> trace.count(hit -> hit.deposedLeader()
+                            && hit.before().silent()
+                            && hit.after().silent())
+                    >= 2),
+    BACKLOG_OF_MANY_CLIENTS(
+            2,
+            scene -> scene.target().showsWrites(),
+            Trait.SILENCES_NODE,
+            episodes -> episodes.extreme().backlog(),
+            trace -> trace.mostWritesAtOnce >= ExtremeEpisodes.MANY_CLIENTS && !trace.hits.isEmpty()),
     SLOW_DISKS_LOSE_POWER(
             2,
             scene -> scene.has(FaultTraits::slowsDisk),
@@ -213,9 +242,26 @@ public enum Situation {
             3,
             scene -> scene.hasFiveNodes() && scene.names().contains(ActionNames.REPLACE_MEMBER),
             Trait.SILENCES_NODE,
-            Episodes::missesMemberChange,
+            episodes -> episodes.missesMemberChange(ActionNames.REPLACE_MEMBER),
             some(hit -> hit.kind().has(Trait.SILENCES_NODE)
                     && hit.after().memberChanges() > hit.before().memberChanges())),
+    SEVERAL_MEMBER_CHANGES_MISSED(
+            2,
+            scene -> scene.names().contains(ActionNames.RESIZE_CLUSTER),
+            Trait.SILENCES_NODE,
+            episodes -> episodes.missesMemberChange(ActionNames.RESIZE_CLUSTER),
+            trace -> trace.count(hit -> hit.kind().has(Trait.SILENCES_NODE)
+                                    && !hit.before().actions().contains(ActionNames.RESIZE_CLUSTER)
+                                    && hit.after().memberChanges()
+                                            > hit.before().memberChanges())
+                            > 0
+                    && trace.actions.contains(ActionNames.RESIZE_CLUSTER)),
+    MEMBER_CHANGE_ABANDONED(
+            2,
+            scene -> scene.failsOver() && scene.names().contains(ActionNames.ABANDON_REMOVAL),
+            Trait.SILENCES_NODE,
+            Episodes::memberChangeAbandoned,
+            some(hit -> hit.isOnLeader() && hit.after().actions().contains(ActionNames.ABANDON_REMOVAL))),
     CLOCK_STEP_AT_CRASH(
             2,
             scene -> scene.names().contains(Scene.CLOCK_STEP),
@@ -242,6 +288,12 @@ public enum Situation {
             Trait.ENDS_PROCESS_AT_ONCE,
             Episodes::repeatedFault,
             trace -> trace.expectations.contains(Expectation.NO_LEAK) && trace.count(Hit::restarts) > 0),
+    ONE_NODE_WORN(
+            3,
+            scene -> scene.failsOver() && scene.allowsManyFaults(),
+            Trait.SILENCES_NODE.and(Trait.RESTARTS.negate()),
+            episodes -> episodes.extreme().oneNodeWorn(),
+            trace -> trace.mostRepeatsOfAFault() >= ExtremeEpisodes.MANY_REPEATS),
     FAULT_STORM(
             6,
             Scene::allowsManyFaults,
@@ -306,11 +358,11 @@ public enum Situation {
 
     /** The groups among which a {@link Mix} shares a hunt. */
     enum Family {
-        /** Elections, crashes and catch-ups. */
+        /** Elections, crashes, catch-ups and backlogs. */
         BASIC,
         /** Each episode tries other functions. */
         SWEEP,
-        /** Changes of members, and checks for stalls and leaks. */
+        /** Whole changes of members, and checks for stalls and leaks. */
         SLOW,
         /** Only a simulation has these. */
         DENSE;
@@ -366,7 +418,8 @@ public enum Situation {
         return switch (this) {
             case FAILPOINT, INSIDE_ACTION -> Family.SWEEP;
             case ACTION_RETRIED, MEMBER_REPLACED, QUORUM_RESIZED, MEMBER_CHANGE_MISSED -> Family.SLOW;
-            case SILENT_CLIENTS, REPEATED_FAULT, REPEATED_RESTART -> Family.SLOW;
+            case SEVERAL_MEMBER_CHANGES_MISSED -> Family.SLOW;
+            case SILENT_CLIENTS, REPEATED_FAULT, REPEATED_RESTART, ONE_NODE_WORN -> Family.SLOW;
             case FAULT_STORM, LEADERS_IN_TURN, SHORT_TERMS, RIVAL_CANDIDATES, LATE_MESSAGES -> Family.DENSE;
             case FAULT_AT_EVENT, CRASH_IN_BARE_QUORUM, LEADER_LOST_IN_MEMBER_CHANGE, TIME_SKIPPED -> Family.DENSE;
             default -> Family.BASIC;

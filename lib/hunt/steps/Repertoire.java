@@ -34,8 +34,12 @@ public record Repertoire(List<String> names, Map<String, String> leftOut) {
     public static final String LIVE_CRASHES = "live-crashes";
 
     public static final Set<String> PHASES = Set.of(CRASH_STATES, LIVE_CRASHES);
-    private static final Set<String> OPTIONAL_ACTIONS =
-            Set.of("compact", "transfer-leader", ActionNames.REPLACE_MEMBER, ActionNames.RESIZE_CLUSTER);
+    private static final Set<String> OPTIONAL_ACTIONS = Set.of(
+            "compact",
+            "transfer-leader",
+            ActionNames.REPLACE_MEMBER,
+            ActionNames.RESIZE_CLUSTER,
+            ActionNames.ABANDON_REMOVAL);
 
     /** Takes the names of {@code --faults}, or the server's fault model if there are none. */
     public static Repertoire of(Target target, List<String> asked) {

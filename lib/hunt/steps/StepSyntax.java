@@ -18,6 +18,8 @@ import search.ScheduleStep;
 
 /** Rejects handwritten steps that make no sense, before anything is broken. */
 public record StepSyntax(Target target) {
+    private static final String FROM_CLIENTS = "( from [1-9]\\d{0,2} clients)?";
+
     public static boolean isInBackground(ScheduleStep step) {
         return FaultTraits.isInBackground(OptionalSteps.unwrap(step).name());
     }
@@ -84,8 +86,8 @@ public record StepSyntax(Target target) {
             case "await" ->
                 require(
                         step,
-                        rest.matches("write|leader|actions|crash|failpoint|catch-up|\\d{1,8} writes"),
-                        "await write|leader|actions|crash|failpoint|catch-up|N writes");
+                        rest.matches("write|leader|actions|crash|failpoint|catch-up|\\d{1,8} writes" + FROM_CLIENTS),
+                        "await write|leader|actions|crash|failpoint|catch-up|N writes [from 1 to 999 clients]");
             case Trigger.STEP ->
                 requireWithNodes(step, namesNodes(Trigger.parse(step).node()), "sim.when EVENT NODE ...");
             case "idle", "silence" -> require(step, rest.isEmpty(), step.name());

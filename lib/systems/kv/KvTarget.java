@@ -39,6 +39,7 @@ final class KvTarget implements Target {
     private final Optional<VoterAgreement> voterAgreement;
     private final Map<Integer, OptionalInt> claimedTerms = new ConcurrentHashMap<>();
     private volatile boolean hasBegunMemberChange;
+    private volatile Round currentRound;
 
     KvTarget(KvCluster cluster, Driver driver, LeaderSampler sampler, KvBackups backups) {
         this.backups = backups;
@@ -51,23 +52,26 @@ final class KvTarget implements Target {
         revisions = new RevisionWorkloads(cluster.c, nodes, access);
         voterAgreement = driver.reconfiguration().map(voters -> new VoterAgreement(voters, nodes));
         actions = new TreeMap<>(driver.actions());
-        if (cluster.deployment().site().isLocal())
-            driver.reconfiguration().ifPresent(voters -> {
-                actions.put(
-                        ActionNames.REPLACE_MEMBER, UnavailableAction.below(3, nodes.size(), replacement(voters, 1)));
-                if (cluster.deployment().faultModel().includes(ActionNames.REPLACE_MEMBER, true))
-                    actions.putIfAbsent(
-                            ActionNames.RESIZE_CLUSTER,
-                            UnavailableAction.below(5, nodes.size(), replacement(voters, 2)));
-            });
+        if (cluster.deployment().site().isLocal()) driver.reconfiguration().ifPresent(this::addMemberChanges);
     }
 
-    private AdminAction replacement(Reconfiguration voters, int count) {
+    private void addMemberChanges(Reconfiguration voters) {
+        int nodes = cluster.ids().size();
+        actions.put(ActionNames.REPLACE_MEMBER, UnavailableAction.below(3, nodes, replacement(voters, 1)));
+        if (!cluster.deployment().faultModel().includes(ActionNames.REPLACE_MEMBER, true)) return;
+        actions.putIfAbsent(ActionNames.RESIZE_CLUSTER, UnavailableAction.below(5, nodes, replacement(voters, 2)));
+        var removal = new AbandonedRemoval(
+                replacement(voters, 1), node -> voterAgreement.orElseThrow().awaitWithout(node, currentRound));
+        actions.putIfAbsent(ActionNames.ABANDON_REMOVAL, UnavailableAction.below(3, nodes, removal));
+    }
+
+    private MemberReplacement replacement(Reconfiguration voters, int count) {
         return new MemberReplacement(cluster, voters, count, () -> hasBegunMemberChange = true);
     }
 
     @Override
     public void run(Round round) throws Exception {
+        currentRound = round;
         List<Workload> workloads = new ArrayList<>(List.of(keys.in(round)));
         workloads.addAll(revisions.in(round));
         backups.in(round, access).ifPresent(workloads::add);

@@ -15,7 +15,7 @@ import kit.Unchecked;
 record MemberReplacement(KvCluster cluster, Reconfiguration voters, int count, Runnable onBegin)
         implements AdminAction {
     private static final Duration RETRY = Duration.ofMillis(100);
-    /** The time in which writes and faults meet the smaller cluster. */
+    /** The time in which writes and faults meet each smaller cluster. */
     private static final Duration WITH_SMALLER_QUORUM = Duration.ofMillis(700);
 
     @FunctionalInterface
@@ -41,8 +41,10 @@ record MemberReplacement(KvCluster cluster, Reconfiguration voters, int count, R
         List<Integer> taken = nodesTaken(node);
         List<Integer> others = new ArrayList<>(cluster.ids());
         others.removeAll(taken);
-        taken.forEach(id -> remove(id, others));
-        if (count > 1) Unchecked.run(() -> Thread.sleep(WITH_SMALLER_QUORUM));
+        for (int id : taken) {
+            remove(id, others);
+            if (count > 1) Unchecked.run(() -> Thread.sleep(WITH_SMALLER_QUORUM));
+        }
         taken.forEach(id -> add(id, others));
     }
 

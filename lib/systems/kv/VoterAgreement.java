@@ -2,6 +2,7 @@ package systems.kv;
 
 import cluster.Wait;
 import cluster.Wait.Seen;
+import com.google.common.base.Suppliers;
 import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Multiset;
 import hunt.Round;
@@ -11,7 +12,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Supplier;
+import kit.Patience;
 import kit.SetupError;
+import kit.Unchecked;
 import kit.verdict.KitFailure;
 import kit.verdict.RequestOutcome;
 
@@ -62,6 +66,22 @@ final class VoterAgreement {
         round.checked(EVIDENCE, lists.size());
         if (intact.equals(nodes))
             round.requireEvidence(EVIDENCE, "members were changed, but no node has listed the voters: " + lastRefusal);
+    }
+
+    /** Waits during the round's faults until the other nodes agree. Returns false if they do not, even once healed. */
+    boolean awaitWithout(int node, Round round) {
+        List<Integer> others = nodes.stream().filter(id -> id != node).toList();
+        refusals.clear();
+        Supplier<Patience> afterHeal = Suppliers.memoize(() -> Patience.of(round.recoveryLimit()));
+        return Unchecked.get(() -> {
+            while (!round.isHealing() || !afterHeal.get().isOver()) {
+                lists.clear();
+                for (int other : others) ask(other);
+                if (compare(others).value().isPresent()) return true;
+                Thread.sleep(POLL);
+            }
+            return false;
+        });
     }
 
     private Seen<Boolean> compare(List<Integer> intact) {

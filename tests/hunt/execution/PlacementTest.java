@@ -16,7 +16,9 @@ import hunt.coverage.Pace;
 import hunt.steps.TakenStep;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -161,6 +163,20 @@ class PlacementTest {
             placement.waitBegins(Demand.WRITE);
             for (int tick = 0; tick < 8; tick++) awaitTick(placement.advance(Demand.WRITE));
             expect("write 2", "write 3");
+        });
+    }
+
+    @Test
+    void aBacklogKeepsItsNumberOfWritesInFlightAtAFaultyLeader() {
+        run(() -> {
+            inject("pause 1");
+            cluster.clients = Optional.of(clients);
+            Backlog backlog = Backlog.of(cluster, 50, 40).orElseThrow();
+            assertThat(backlog.advance() || backlog.advance(), is(false));
+            expect(Collections.nCopies(40, "write 1").toArray(String[]::new));
+            answers.countDown();
+            while (!backlog.advance()) cluster.wakeup.await(TimeUnit.MINUTES.toNanos(1));
+            expect(Collections.nCopies(10, "write 1").toArray(String[]::new));
         });
     }
 

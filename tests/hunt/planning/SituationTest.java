@@ -2,6 +2,7 @@ package hunt.planning;
 
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.contains;
+import static org.hamcrest.Matchers.greaterThan;
 import static org.hamcrest.Matchers.is;
 
 import fault.kinds.FaultKinds;
@@ -106,6 +107,35 @@ class SituationTest {
                         .filter(it -> it.isWitnessedBy(trace))
                         .toList()));
         assertThat(seen.toString(), is(expected));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "NODES_RETURN_IN_TURN, 1, kill 3; await write; kill 2; kill 1; recover 3; recover 2, true",
+        "NODES_RETURN_IN_TURN, 1, kill 3; await write; kill 2; kill 1, false",
+        "TERMS_WITHOUT_REQUESTS, 2, silence; kill leader; await leader; recover, true",
+        "TERMS_WITHOUT_REQUESTS, 2, idle; kill leader; await leader; recover, false",
+        "ONE_NODE_WORN, 16, kill 3; recover, true",
+        "ONE_NODE_WORN, 8, kill 3; recover; kill 2; recover, false"
+    })
+    void anExtremeCountsOnlyIfItIsReached(Situation situation, int times, String steps, boolean counts) {
+        List<Boolean> seen = new ArrayList<>();
+        run(0, (steps + "; ").repeat(times) + "recover", new Pace(), it -> seen.add(situation.isWitnessedBy(it)));
+        assertThat(seen, contains(counts));
+    }
+
+    @Test
+    void aBacklogExceedsADrawnThreshold() {
+        List<Integer> writes = new ArrayList<>();
+        hunt.run("--choose snapshot-entries=300", c -> {
+            var target = new FakeReplicas(c, 3, FakeReplicas.Defect.NONE);
+            var _ = target.deployment().choices().choose("snapshot-entries", 10, 300);
+            var out = new StepWriter(new Dice(1), new Scene(target, List.of("kill"), new Pace()), "kill");
+            Situation.BACKLOG_OF_MANY_CLIENTS.provoke(out).stream()
+                    .filter(step -> step.arguments().contains("clients"))
+                    .forEach(step -> writes.add(step.number(0)));
+        });
+        assertThat(writes.getFirst(), greaterThan(300));
     }
 
     @ParameterizedTest

@@ -65,7 +65,8 @@ class CauseOfAFindingTest {
         assertThat(
                 titlesIn(hunt(SINGLE, "mixed::no-log-sync:no-draft-sync", SEARCH_ON_UNSHRUNK)),
                 containsInAnyOrder(
-                        containsString("(unsynced data of v.log in"), containsString("(unsynced data of draft in")));
+                        containsString("(unsynced data of v.log in put < append_value < store_value"),
+                        containsString("(unsynced data of draft in put < publish_value < store_value")));
     }
 
     @Test
@@ -78,7 +79,9 @@ class CauseOfAFindingTest {
     @Test
     void oneMissingSyncWithThreeSymptomsIsOneFinding() throws IOException {
         Path folder = hunt(SINGLE, "files::no-draft-sync:repairs", SEARCH_ON);
-        assertThat(titlesIn(folder), contains(containsString("(unsynced data of draft in")));
+        assertThat(
+                titlesIn(folder),
+                contains(containsString("(unsynced data of draft in put < publish_value < store_value")));
         assertThat(Files.readString(folder.resolve("finding.md")), containsString("also shows as"));
     }
 
@@ -92,7 +95,9 @@ class CauseOfAFindingTest {
         Files.writeString(project.resolve("defect"), "mixed::no-draft-sync:no-log-sync");
         ChildProcess.Said other = search("--shrink-minutes", "0");
         assertThat(other.text(), other.exitCode(), is(1));
-        assertThat(titlesIn(latest()), contains(containsString("(unsynced data of v.log in")));
+        assertThat(
+                titlesIn(latest()),
+                contains(containsString("(unsynced data of v.log in put < append_value < store_value")));
     }
 
     @Test

@@ -6,23 +6,32 @@ import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.greaterThan;
 import static org.hamcrest.Matchers.is;
 
+import deploy.Deployment;
+import hunt.AdminAction;
 import hunt.Hunt;
 import hunt.Idle;
 import hunt.MemoryCluster;
+import hunt.Round;
 import hunt.SimpleTarget;
+import hunt.Target;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
+import kit.Case;
 import kit.Result;
 import kit.TestCase;
 import kit.Verdict;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @Tag("long")
 class VoterAgreementTest {
@@ -76,6 +85,66 @@ class VoterAgreementTest {
         List<Result.CheckResult> failed = run(() -> STALE).checksWith(Verdict.FAIL);
         assertThat(failed.stream().map(Result.CheckResult::id).toList(), contains("999/cluster.voters-agree-in-time"));
         assertThat(failed.toString(), containsString("{1=[1, 2, 3], 2=[1, 2, 3], 3=[2, 3]}"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2, true", "1000000, false"})
+    void anOpenRemovalIsRetriedOnlyOnceTheOthersAgree(int staleAnswers, boolean agree) {
+        var questions = new AtomicInteger();
+        var lists = new Lists(() -> ALL, () -> questions.incrementAndGet() > staleAnswers ? ALL : STALE);
+        var agreement = new VoterAgreement(lists, List.of(1, 2, 3));
+        List<Boolean> seen = new CopyOnWriteArrayList<>();
+        TestCase.run(
+                folder,
+                List.of("--time-scale", "0.02", "--seed", "1"),
+                Idle.replaying(
+                        c -> Hunt.run(c, _ -> new Removing(c, MemoryCluster.start(c, 3), agreement, seen)),
+                        "round",
+                        "remove 1"));
+        assertThat(seen.getFirst(), is(agree));
+    }
+
+    /** Its action takes the node over, so that the heal waits for it. */
+    private static final class Removing implements Target, AdminAction {
+        private final Case c;
+        private final Deployment deployment;
+        private final VoterAgreement agreement;
+        private final List<Boolean> seen;
+        private volatile Round round;
+
+        Removing(Case c, Deployment deployment, VoterAgreement agreement, List<Boolean> seen) {
+            this.c = c;
+            this.deployment = deployment;
+            this.agreement = agreement;
+            this.seen = seen;
+        }
+
+        @Override
+        public void run(Round next) {
+            round = next;
+            round.applyFaults();
+            c.check("round.has-run", round.name(), is("r1"));
+        }
+
+        @Override
+        public Deployment deployment() {
+            return deployment;
+        }
+
+        @Override
+        public Map<String, AdminAction> actions() {
+            return Map.of("remove", this);
+        }
+
+        @Override
+        public void perform(int node, int leader) {
+            seen.add(agreement.awaitWithout(node, round));
+        }
+
+        @Override
+        public boolean takesNodeOver() {
+            return true;
+        }
     }
 
     @Test
