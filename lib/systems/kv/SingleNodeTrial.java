@@ -3,6 +3,7 @@ package systems.kv;
 import hunt.RefusedSetting;
 import hunt.Target;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import kit.Case;
@@ -13,6 +14,7 @@ import org.apache.commons.lang3.StringUtils;
 
 /** Starts a cluster of one node with a driver, which need not support that size. */
 public final class SingleNodeTrial extends WaitObserver {
+    private static final String SETTING = "nodes=1";
     /** A node that waits for peers must not cost the hunt a whole start timeout. */
     private static final Duration LIMIT = Duration.ofSeconds(15);
 
@@ -28,13 +30,16 @@ public final class SingleNodeTrial extends WaitObserver {
         try {
             observe(() -> target.set(cluster.get()));
         } catch (Exception e) {
-            throw new RefusedSetting("nodes=1", StringUtils.substringBefore(e.getMessage(), "\n"));
+            throw new RefusedSetting(
+                    SETTING, StringUtils.substringBefore(Objects.toString(e.getMessage(), e.toString()), "\n"));
         }
+        if (target.get().deployment().faultModel().redundancy().maxDown() < Integer.MAX_VALUE)
+            throw new RefusedSetting(SETTING, "its fault model relies on copies on other nodes");
         return target.get();
     }
 
     @Override
     protected void polled(String condition) {
-        if (patience.isOver()) throw new SetupError("a single node did not get so far that " + condition);
+        if (patience.isOver()) throw new SetupError("it did not serve in time");
     }
 }
