@@ -16,12 +16,9 @@ record ExtremeEpisodes(StepWriter out, Dice dice) {
 
     /** A later write often syncs what the one before it has left unsynced, so none follows. */
     void powerLossAfterLastWrite() {
-        out.times(2, 3, () -> {
-            out.add("await write", "idle");
-            out.add("wait " + out.failoverMs / 10); // writes that are in flight end
-            out.faultNow(out.mainFault(), Role.ALL);
-            out.add("recover");
-        });
+        out.add("await write", "idle");
+        out.add("wait " + out.failoverMs / 10); // writes that are in flight end
+        out.faultNow(out.mainFault(), Role.ALL);
     }
 
     /** Nodes stop one after the other, and so have logs of different lengths. They return singly, in any order. */

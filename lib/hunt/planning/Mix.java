@@ -26,6 +26,7 @@ final class Mix {
     private static final int KEEP_PERCENT = 60;
     private static final int FAILING_DISK_PERCENT = 50;
     private static final int ENDS_WITH_CLOCK_PERCENT = 60;
+    private static final int LAST_WRITE_PERCENT = 50;
     private static final int DEAR_RETURNS_PERCENT = 50;
 
     private final Dice dice;
@@ -104,6 +105,10 @@ final class Mix {
         }
         Scene subset = subset(scene);
         while (faults < end) episodes.add(draw(scene, subset));
+        // each sync may cover for a missing one before it, so few other episodes show a lost last write
+        Situation lastWrite = Situation.POWER_LOST_AFTER_LAST_WRITE;
+        if (!dear && lastWrite.isPossibleIn(scene) && dice.chance(LAST_WRITE_PERCENT))
+            episodes.add(planned(lastWrite, scene));
         // a restart resets the timers that a clock step has upset, so the checks should often come first
         if (Situation.CLOCK_STEP_AT_CRASH.isPossibleIn(all) && dice.chance(ENDS_WITH_CLOCK_PERCENT))
             episodes.add(planned(Situation.CLOCK_STEP_AT_CRASH, all.in(scene.style())));

@@ -139,7 +139,7 @@ public enum Situation {
             Episodes::allAtOnce,
             some(hit -> hit.leftNoNode() && hit.kind().has(Trait.LOSES_POWER))),
     POWER_LOST_AFTER_LAST_WRITE(
-            3,
+            1,
             _ -> true,
             FaultTraits::losesPowerAtOnce,
             episodes -> episodes.extreme().powerLossAfterLastWrite(),
@@ -162,7 +162,7 @@ public enum Situation {
                             && hit.after().silent())
                     >= 2),
     BACKLOG_OF_MANY_CLIENTS(
-            2,
+            1,
             scene -> scene.target().showsWrites(),
             Trait.SILENCES_NODE,
             episodes -> episodes.extreme().backlog(),
