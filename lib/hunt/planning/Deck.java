@@ -31,6 +31,11 @@ final class Deck<T> {
         return Optional.of(drawn);
     }
 
+    /** Returns a card that was drawn, but not played. */
+    void putBack(T card) {
+        cards.add(card);
+    }
+
     private void deal(T card) {
         cards.addAll(Collections.nCopies(copies.applyAsInt(card), card));
     }

@@ -38,6 +38,11 @@ final class Mix {
     /** The openings of the current round that have not run. */
     private final Deque<Opening> pending = new ArrayDeque<>();
 
+    /** All episodes of the current round that have not run. */
+    private final Deque<Episode> waiting = new ArrayDeque<>();
+    /** Those of its episodes that came from the deck. */
+    private final List<Episode> drawn = new ArrayList<>();
+
     private long faults;
     private boolean hasCostlyChecks;
 
@@ -90,6 +95,9 @@ final class Mix {
 
     /** The episodes of the next round, in their order. It may end before the last one. */
     List<Episode> nextRound(Scene all) {
+        waiting.stream().filter(drawn::contains).forEach(it -> situations.putBack(it.situation()));
+        waiting.clear();
+        drawn.clear();
         pending.clear();
         pending.addAll(openingsLeft(all));
         List<Episode> episodes = new ArrayList<>();
@@ -104,7 +112,8 @@ final class Mix {
             scene = scene.without(FaultTraits.named(Trait.RESTARTS));
         }
         Scene subset = subset(scene);
-        while (faults < end) episodes.add(draw(scene, subset));
+        while (faults < end) drawn.add(draw(scene, subset));
+        episodes.addAll(drawn);
         // each sync may cover for a missing one before it, so few other episodes show a lost last write
         Situation lastWrite = Situation.POWER_LOST_AFTER_LAST_WRITE;
         if (!dear && lastWrite.isPossibleIn(scene) && dice.chance(LAST_WRITE_PERCENT))
@@ -112,6 +121,7 @@ final class Mix {
         // a restart resets the timers that a clock step has upset, so the checks should often come first
         if (Situation.CLOCK_STEP_AT_CRASH.isPossibleIn(all) && dice.chance(ENDS_WITH_CLOCK_PERCENT))
             episodes.add(planned(Situation.CLOCK_STEP_AT_CRASH, all.in(scene.style())));
+        waiting.addAll(episodes);
         return episodes;
     }
 
@@ -124,6 +134,7 @@ final class Mix {
 
     /** Is told of each episode that has run. */
     void episodeEnded() {
+        waiting.pollFirst();
         if (!pending.isEmpty()) opened.add(pending.pop());
     }
 

@@ -289,7 +289,7 @@ public enum Situation {
             Episodes::repeatedFault,
             trace -> trace.expectations.contains(Expectation.NO_LEAK) && trace.count(Hit::restarts) > 0),
     ONE_NODE_WORN(
-            3,
+            1,
             scene -> scene.failsOver() && scene.allowsManyFaults(),
             Trait.SILENCES_NODE.and(Trait.RESTARTS.negate()),
             episodes -> episodes.extreme().oneNodeWorn(),
