@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import kit.Repository;
 import kit.Symptom;
+import kit.verdict.Blame;
 import org.apache.commons.lang3.StringUtils;
 
 /** The words with which the console and both reports begin a finding. */
@@ -21,6 +22,7 @@ public record FirstScreen(CaseOutcome outcome, SavedFinding finding) {
         Symptom symptom = finding.signature().symptom();
         if (!symptom.calls().isEmpty() && !symptom.calls().startsWith(symptom.anomaly()))
             plain = symptom.anomaly() + ": " + plain;
+        if (check().equals(Blame.CRASHED) && plain.startsWith("code ")) plain = "a node exited with " + plain;
         return StringUtils.abbreviate(StringUtils.defaultIfBlank(plain, check()), "…", MAX_TITLE_CHARS);
     }
 

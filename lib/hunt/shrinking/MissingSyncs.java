@@ -152,8 +152,14 @@ public record MissingSyncs(FailedRun failed, SeededTrials trials, List<LostChang
             lines.add("  %s  %s %s `%s`; undone by the power loss at %s"
                     .formatted(story.clock(it.atMs()), it.node(), it.call(), it.path(), story.clock(it.lostMs())));
         LostChange last = changes.getLast();
-        lines.add("fix: an fsync of %s`%s` after that %s, before the node's next message or change of another file"
-                .formatted(last.isData() ? "" : "the folder of ", last.path(), last.call()));
+        boolean hasOtherFiles =
+                last.isData() && changes.stream().anyMatch(it -> !it.path().equals(last.path()));
+        lines.add("fix: an fsync of %s`%s`%s after that %s, before the node's next message or change of another file"
+                .formatted(
+                        last.isData() ? "" : "the folder of ",
+                        last.path(),
+                        hasOtherFiles ? " and of each such file" : "",
+                        last.call()));
         return lines;
     }
 }

@@ -191,6 +191,10 @@ public final class SimProcess extends Attachments {
         return status;
     }
 
+    public boolean wasKilled() {
+        return hasEnded && status == ProcessTree.SIGKILL;
+    }
+
     void markEnded(int waitStatus) {
         hasEnded = true;
         status = waitStatus;

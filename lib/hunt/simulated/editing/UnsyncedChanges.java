@@ -21,7 +21,6 @@ import java.util.stream.Stream;
 import probe.NativeStacks;
 import simulation.kernel.Call;
 import simulation.kernel.Kernel;
-import simulation.kernel.SimNode;
 import simulation.kernel.SimThread;
 import simulation.kernel.Sys;
 import simulation.socket.SocketCalls;
@@ -49,11 +48,24 @@ final class UnsyncedChanges implements DiskObserver {
     /**
      * One operation.
      *
+     * @param calls the number of system calls that its thread had made then
      * @param file the inode whose data it changes, or that it gives a name
      * @param toSync the inode whose sync makes it durable: the file for data, and the folder for a name
      */
     private record Change(
-            FollowedDisk disk, SimNode node, long atNanos, String call, String path, Optional<Long> file, long toSync) {
+            FollowedDisk disk,
+            SimThread thread,
+            long calls,
+            long atNanos,
+            String call,
+            String path,
+            Optional<Long> file,
+            long toSync) {
+        /** Otherwise the sync may be there already, as the next call of a thread that is held or was killed. */
+        boolean couldHaveSynced() {
+            return thread.calls() > calls && !thread.process().wasKilled();
+        }
+
         boolean isData() {
             return file.equals(Optional.of(toSync));
         }
@@ -93,10 +105,11 @@ final class UnsyncedChanges implements DiskObserver {
 
     private void syncBeforeMessage(Call call) throws IOException {
         if (awaitingSync.isEmpty() || SocketCalls.socketOf(call) == null) return;
-        for (Change change : List.copyOf(awaitingSync)) if (change.node == call.node()) sync(change);
+        for (Change change : List.copyOf(awaitingSync)) if (change.thread.node() == call.node()) sync(change);
     }
 
     private void sync(Change change) throws IOException {
+        if (!change.couldHaveSynced()) return;
         awaitingSync.remove(change);
         change.disk.syncUnnoticed(change.toSync);
     }
@@ -139,7 +152,7 @@ final class UnsyncedChanges implements DiskObserver {
                     FileOp.Exchange _ -> Optional.of(disk.visible().nameOf(path).folder());
             default -> Optional.empty();
         };
-        return toSync.map(inode -> new Change(disk, thread.node(), kernel.now(), call, path, file, inode));
+        return toSync.map(inode -> new Change(disk, thread, thread.calls(), kernel.now(), call, path, file, inode));
     }
 
     private List<String> callersOf(SimThread thread) {
@@ -187,7 +200,7 @@ final class UnsyncedChanges implements DiskObserver {
                 lost.add(new LostChange(
                         StoryTime.millis(change.atNanos),
                         StoryTime.millis(kernel.now()),
-                        nameOfNode.apply(change.node.name()),
+                        nameOfNode.apply(change.thread.node().name()),
                         LostChange.targetOf(change.path, change.isData()),
                         change.call,
                         change.path,

@@ -29,10 +29,12 @@ class ObservationsTest {
     private RunEditor editor;
 
     private Programs.Run run(Edits edits, String... arguments) {
+        return runProgram("observed", edits, arguments);
+    }
+
+    private Programs.Run runProgram(String name, Edits edits, String... arguments) {
         List<String> command = new ArrayList<>(List.of(
-                "env",
-                Simulator.NODE_VARIABLE + "=a",
-                Programs.compile("observed").toString()));
+                "env", Simulator.NODE_VARIABLE + "=a", Programs.compile(name).toString()));
         command.addAll(List.of(arguments));
         return Programs.simulate(Simulation.of(command).seed(1).install(kernel -> {
             editor = new RunEditor(kernel);
@@ -70,6 +72,17 @@ class ObservationsTest {
     })
     void anAddedSyncKeepsWhatWasChangedBeforeAMessage(String kind, String left) {
         assertThat(run(Edits.NONE.syncing(List.of(kind))).successfulOutput().strip(), is(left));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"exits, 1", "spins, 0", "killed, 0"})
+    void noSyncIsAddedForAWriterThatCouldNotHaveMadeIt(String fate, String size) {
+        Edits syncing = Edits.NONE.syncing(List.of("data of log"));
+        assertThat(
+                runProgram("interrupted_writer", syncing, fate)
+                        .successfulOutput()
+                        .strip(),
+                is(size));
     }
 
     @Test
