@@ -1,7 +1,8 @@
 package fault;
 
+import static java.util.stream.Collectors.groupingBy;
+
 import cluster.LossyDisk;
-import com.google.common.collect.Multimaps;
 import crash.cause.FilePattern;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -13,6 +14,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
@@ -76,8 +78,8 @@ public record DiskDamage(LossyDisk disk, Type type, long seed) implements DiskFa
     /** Of files whose names differ only in their numbers, such as snapshots, a start often reads only the last. */
     static Set<Path> supersededIn(List<Path> files) {
         Set<Path> superseded = new HashSet<>(files);
-        for (List<Path> series : Multimaps.asMap(Multimaps.index(files, it -> FilePattern.of(it.toString())))
-                .values()) superseded.remove(Collections.max(series, BY_NUMBERS));
+        Map<String, List<Path>> series = files.stream().collect(groupingBy(it -> FilePattern.of(it.toString())));
+        series.values().forEach(some -> superseded.remove(Collections.max(some, BY_NUMBERS)));
         return superseded;
     }
 

@@ -39,6 +39,10 @@ public record Hit(FaultKind kind, List<Integer> nodes, ClusterState before, Clus
                 && before.disabled().isEmpty();
     }
 
+    public boolean missedMemberChange() {
+        return kind.has(Trait.SILENCES_NODE) && after.memberChanges() > before.memberChanges();
+    }
+
     public boolean leftNoNode() {
         return after.disabled().size() == after.size();
     }

@@ -111,13 +111,13 @@ final class Mix {
             episodes.add(planned(Situation.NODES_RETURN_IN_TURN, scene));
             scene = scene.without(FaultTraits.named(Trait.RESTARTS));
         }
+        // few other episodes show a lost last write. It comes first, since its restarts would hide what they break
+        Situation lastWrite = Situation.POWER_LOST_AFTER_LAST_WRITE;
+        if (scene.style().simulated() && !dear && lastWrite.isPossibleIn(scene) && dice.chance(LAST_WRITE_PERCENT))
+            episodes.add(planned(lastWrite, scene));
         Scene subset = subset(scene);
         while (faults < end) drawn.add(draw(scene, subset));
         episodes.addAll(drawn);
-        // each sync may cover for a missing one before it, so few other episodes show a lost last write
-        Situation lastWrite = Situation.POWER_LOST_AFTER_LAST_WRITE;
-        if (!dear && lastWrite.isPossibleIn(scene) && dice.chance(LAST_WRITE_PERCENT))
-            episodes.add(planned(lastWrite, scene));
         // a restart resets the timers that a clock step has upset, so the checks should often come first
         if (Situation.CLOCK_STEP_AT_CRASH.isPossibleIn(all) && dice.chance(ENDS_WITH_CLOCK_PERCENT))
             episodes.add(planned(Situation.CLOCK_STEP_AT_CRASH, all.in(scene.style())));

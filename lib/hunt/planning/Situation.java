@@ -243,19 +243,13 @@ public enum Situation {
             scene -> scene.hasFiveNodes() && scene.names().contains(ActionNames.REPLACE_MEMBER),
             Trait.SILENCES_NODE,
             episodes -> episodes.missesMemberChange(ActionNames.REPLACE_MEMBER),
-            some(hit -> hit.kind().has(Trait.SILENCES_NODE)
-                    && hit.after().memberChanges() > hit.before().memberChanges())),
+            some(Hit::missedMemberChange)),
     SEVERAL_MEMBER_CHANGES_MISSED(
             2,
             scene -> scene.names().contains(ActionNames.RESIZE_CLUSTER),
             Trait.SILENCES_NODE,
             episodes -> episodes.missesMemberChange(ActionNames.RESIZE_CLUSTER),
-            trace -> trace.count(hit -> hit.kind().has(Trait.SILENCES_NODE)
-                                    && !hit.before().actions().contains(ActionNames.RESIZE_CLUSTER)
-                                    && hit.after().memberChanges()
-                                            > hit.before().memberChanges())
-                            > 0
-                    && trace.actions.contains(ActionNames.RESIZE_CLUSTER)),
+            trace -> trace.count(Hit::missedMemberChange) > 0 && trace.actions.contains(ActionNames.RESIZE_CLUSTER)),
     MEMBER_CHANGE_ABANDONED(
             2,
             scene -> scene.failsOver() && scene.names().contains(ActionNames.ABANDON_REMOVAL),
