@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import kit.Verdict;
+import kit.verdict.Blame;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import runner.RunResult;
@@ -60,6 +61,16 @@ class FindingReportTest {
         Files.writeString(file, Files.readString(file).replaceFirst("001/it.runs", title));
         String first = markdown(SavedFinding.read(file)).lines().findFirst().orElseThrow();
         assertThat(first, allOf(containsString("panic: … index"), endsWith("…")));
+    }
+
+    @Test
+    void theTitleOfAnExitSaysThatANodeExited() throws IOException {
+        save("");
+        Path file = folder.resolve("finding.json");
+        String check = "001/" + Blame.CRASHED;
+        String text = Files.readString(file).replace("001/it.runs", check);
+        Files.writeString(file, text.replaceFirst(check, check + " (code 1: crc error)"));
+        assertThat(markdown(SavedFinding.read(file)), startsWith("# mine (v2): a node exited with code 1: crc error"));
     }
 
     @Test
