@@ -25,6 +25,7 @@ public final class Caller<C> {
     private long callNanos;
     private boolean timedOut;
     private boolean failed;
+    private boolean isInBacklog;
 
     Caller(RunningGroup<C> group, int number, Dice dice) {
         this.group = group;
@@ -76,11 +77,19 @@ public final class Caller<C> {
         return ended;
     }
 
+    /** Its connection is closed afterwards, since so many idle ones could exhaust the server's limit. */
+    boolean takeTurnInBacklog() throws Exception {
+        isInBacklog = true;
+        boolean served = takeTurn();
+        disconnect();
+        return served;
+    }
+
     private C connected() throws Exception {
         synchronized (this) {
             if (connection != null) return connection;
         }
-        C opened = connector.connect(node);
+        C opened = isInBacklog ? connector.connectForBacklog(node) : connector.connect(node);
         synchronized (this) {
             connection = opened;
             if (timedOut) throw new TimeoutException();

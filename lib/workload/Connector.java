@@ -13,6 +13,11 @@ public interface Connector<C> {
     /** An exception rejects the operation that needed the connection. */
     C connect(int node) throws Exception;
 
+    /** As {@link #connect}, for one of many clients that are meant to dial at once. */
+    default C connectForBacklog(int node) throws Exception {
+        return connect(node);
+    }
+
     /** The limit of one operation with its connect, before {@code --time-scale}. It stretches on a starved machine. */
     default Duration timeout() {
         return DEFAULT_TIMEOUT;

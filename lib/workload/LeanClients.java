@@ -113,9 +113,9 @@ public final class LeanClients {
     }
 
     /** As {@link #write}, however many turns are pending at that node. */
-    public void addToBacklog(int node, Runnable onEnd) {
+    public void addToBacklog(int node, Consumer<Boolean> onEnd) {
         RunningGroup<?> group = writers.orElseThrow();
-        group.beginTurn(group.spec.nodes.indexOf(node) + 1, runner.newDice(), _ -> onEnd.run());
+        group.beginTurnInBacklog(group.spec.nodes.indexOf(node) + 1, runner.newDice(), onEnd);
     }
 
     public void read(int node) {

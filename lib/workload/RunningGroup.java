@@ -9,6 +9,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import kit.ClientThreads;
 import kit.SetupError;
+import org.apache.commons.lang3.function.FailablePredicate;
 import search.Dice;
 
 /** The clients of a {@link ClientGroup} in a runner, and the evidence that they work. */
@@ -49,9 +50,17 @@ final class RunningGroup<C> {
 
     /** Begins a turn on a connection of its own. The listener learns whether no operation threw. */
     void beginTurn(int number, Dice dice, Consumer<Boolean> onEnd) {
+        begin(number, dice, Caller::takeTurn, onEnd);
+    }
+
+    void beginTurnInBacklog(int number, Dice dice, Consumer<Boolean> onEnd) {
+        begin(number, dice, Caller::takeTurnInBacklog, onEnd);
+    }
+
+    private void begin(int number, Dice dice, FailablePredicate<Caller<C>, Exception> turn, Consumer<Boolean> onEnd) {
         runner.spawn(clientName(number), () -> {
             var served = new AtomicBoolean();
-            withCaller(number, dice, caller -> served.set(caller.takeTurn()));
+            withCaller(number, dice, caller -> served.set(turn.test(caller)));
             onEnd.accept(served.get());
         });
     }

@@ -12,6 +12,7 @@ final class Backlog {
     private final int writes;
     private final int atOnce;
     private final AtomicInteger ended = new AtomicInteger();
+    private final AtomicInteger served = new AtomicInteger();
     private int begun;
 
     private Backlog(ClusterControl cluster, LeanClients clients, int node, int writes, int atOnce) {
@@ -39,11 +40,13 @@ final class Backlog {
         int due = Math.min(writes, ended.get() + atOnce) - begun;
         for (int i = 0; i < due; i++) clients.addToBacklog(node, this::writeEnded);
         begun += due;
-        cluster.trace().mostWritesAtOnce = Math.max(cluster.trace().mostWritesAtOnce, due);
-        return ended.get() == writes;
+        boolean isOver = ended.get() == writes;
+        cluster.trace().largestBacklog = Math.max(cluster.trace().largestBacklog, Math.min(atOnce, served.get()));
+        return isOver;
     }
 
-    private void writeEnded() {
+    private void writeEnded(boolean wasServed) {
+        if (wasServed) served.incrementAndGet();
         ended.incrementAndGet();
         cluster.wakeup.signal();
     }

@@ -23,8 +23,8 @@ public final class Trace {
     /** The expectations that were tested. */
     public final Set<Expectation> expectations = EnumSet.noneOf(Expectation.class);
 
-    /** The most writes of a backlog that began together. */
-    public int mostWritesAtOnce;
+    /** The clients of a backlog, as far as so many of its writes were acknowledged. */
+    public int largestBacklog;
 
     public boolean hadSilence;
     /** Whether an action was aimed at a node that a fault kept out of the cluster. It need not have succeeded. */

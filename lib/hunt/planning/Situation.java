@@ -166,7 +166,7 @@ public enum Situation {
             scene -> scene.target().showsWrites(),
             Trait.SILENCES_NODE,
             episodes -> episodes.extreme().backlog(),
-            trace -> trace.mostWritesAtOnce >= ExtremeEpisodes.MANY_CLIENTS && !trace.hits.isEmpty()),
+            trace -> trace.largestBacklog >= ExtremeEpisodes.MANY_CLIENTS && !trace.hits.isEmpty()),
     SLOW_DISKS_LOSE_POWER(
             2,
             scene -> scene.has(FaultTraits::slowsDisk),

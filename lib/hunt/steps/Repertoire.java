@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import kit.Skipped;
+import kit.UsageError;
 import kit.simulated.Simulator;
 
 /**
@@ -47,6 +48,9 @@ public record Repertoire(List<String> names, Map<String, String> leftOut) {
         FaultModel model = deployment.faultModel();
         Stream<String> ofModel = Stream.concat(model.added().stream(), model.removed().stream())
                 .filter(name -> !OPTIONAL_ACTIONS.contains(name));
+        for (String name : asked)
+            if (OPTIONAL_ACTIONS.contains(name) && !target.actions().containsKey(name))
+                throw new UsageError("--faults " + name + ": this server's driver does not offer that action");
         Stream.concat(named(asked).stream(), ofModel)
                 .filter(name -> !name.equals(STANDARD) && !target.actions().containsKey(name))
                 .forEach(FaultKinds::named);

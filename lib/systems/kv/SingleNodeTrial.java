@@ -15,6 +15,7 @@ import org.apache.commons.lang3.StringUtils;
 /** Starts a cluster of one node with a driver, which need not support that size. */
 public final class SingleNodeTrial extends WaitObserver {
     private static final String SETTING = "nodes=1";
+    private static final int MAX_REASON_CHARS = 200;
     /** A node that waits for peers must not cost the hunt a whole start timeout. */
     private static final Duration LIMIT = Duration.ofSeconds(15);
 
@@ -31,7 +32,10 @@ public final class SingleNodeTrial extends WaitObserver {
             observe(() -> target.set(cluster.get()));
         } catch (Exception e) {
             throw new RefusedSetting(
-                    SETTING, StringUtils.substringBefore(Objects.toString(e.getMessage(), e.toString()), "\n"));
+                    SETTING,
+                    StringUtils.abbreviate(
+                            StringUtils.normalizeSpace(Objects.toString(e.getMessage(), e.toString())),
+                            MAX_REASON_CHARS));
         }
         if (target.get().deployment().faultModel().redundancy().maxDown() < Integer.MAX_VALUE)
             throw new RefusedSetting(SETTING, "its fault model relies on copies on other nodes");

@@ -164,7 +164,8 @@ final class Clients<C extends AnyClient> implements AutoCloseable {
         }
     }
 
-    private C connected() throws Exception {
+    /** A new client, however many others are connecting. */
+    C connected() throws Exception {
         if (!process.isAlive()) throw new IOException("its process is gone");
         C client = connect.call();
         synchronized (idle) {

@@ -12,6 +12,11 @@ record PooledConnector<C extends AnyClient>(Map<Integer, Clients<C>> pools) impl
     }
 
     @Override
+    public C connectForBacklog(int node) throws Exception {
+        return pools.get(node).connected();
+    }
+
+    @Override
     public boolean isOpen(C client) {
         return client.isConnected();
     }
