@@ -34,6 +34,7 @@ import kit.Result;
 import kit.SimulationOptions;
 import kit.TextFile;
 import kit.Unchecked;
+import kit.Workspace;
 import kit.cli.CommandText;
 import kit.cli.FailureText;
 import kit.text.Json;
@@ -117,10 +118,16 @@ record FoundCase(
                                 StringUtils.substringBefore(it.first().failure().counterexample(), "\n")));
         Occurrence occurrence = reproduction.occurrence();
         List<String> blocked = occurrence.finding().failure().kind() == FailureKind.LIVENESS
-                ? Stacks.blockedThreads(c.workspace().file("nodes"), occurrence.cluster())
+                ? Stacks.blockedThreads(logFolder(), occurrence.cluster())
                 : List.of();
         return Streams.concat(reproduction.diagnosis().stream(), blocked.stream(), symptoms)
                 .toList();
+    }
+
+    /** A simulated run leaves only the masked copies of its logs, beside the result. */
+    private Path logFolder() {
+        Workspace workspace = c.workspace();
+        return simulates() ? workspace.caseFolder().resolve(Workspace.NODES) : workspace.file(Workspace.NODES);
     }
 
     private int stepsAtFirst() {

@@ -172,7 +172,7 @@ class PlacementTest {
             inject("pause 1");
             cluster.clients = Optional.of(clients);
             Backlog backlog = Backlog.of(cluster, 50, 40).orElseThrow();
-            assertThat(backlog.advance() || backlog.advance(), is(false));
+            for (int poll = 0; poll < 2; poll++) assertThat(backlog.advance(), is(false));
             expect(Collections.nCopies(40, "write 1").toArray(String[]::new));
             answers.countDown();
             while (!backlog.advance()) cluster.wakeup.await(TimeUnit.MINUTES.toNanos(1));
