@@ -74,7 +74,8 @@ public final class KeyValue extends ClusterBuilder<KeyValue> {
         if (topology.hasSingleLeader()) wanted.nodes(setup.choices().rotate("nodes", huntedSizes(c, topology.nodes())));
         if (setup.links() && wanted.ids.size() > 1) wanted.links();
         var restores = new AtomicInteger();
-        Supplier<Target> start = () -> (setup.lossyDisks() ? wanted.onLossyDisks() : wanted).start().huntTarget(backup ->
+        if (setup.lossyDisks()) wanted.onLossyDisks();
+        Supplier<Target> start = () -> wanted.start().huntTarget(backup ->
             cluster(c).named(setup.name() + "-restored" + restores.incrementAndGet()).anyTopology()
                 .nodes(wanted.ids.size()).restoredFrom(backup).start());
         boolean drewOne = wanted.ids.size() == 1 && huntedSizes(c, topology.nodes()).size() > 1
