@@ -12,6 +12,18 @@ rows:
     kind: bug
     reproduce: sudo python3 docs/discoveries/sqlite-truncated-block/truncated_block.py
     sometimes: true
+  - check: 802/values.were-written
+    clause: E9
+    calls: unsynced name store.db-journal before acknowledgement
+    anomaly: damaged value
+    fault: torn-write
+    settings: {journal-mode: delete, page-size: [512, 1024]}
+    seen: "The same bug, where the power loss comes just after the commit that truncates the file."
+    since: 3.54.1.0
+    releases: "<=3.54.1.0"
+    kind: bug
+    reproduce: sudo python3 docs/discoveries/sqlite-truncated-block/truncated_block.py
+    sometimes: true
   - check: 802/*
     clause: E7, E8
     calls: ["recovery from unsynced store.db-journal"]
