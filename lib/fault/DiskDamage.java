@@ -75,7 +75,7 @@ public record DiskDamage(LossyDisk disk, Type type, long seed) implements DiskFa
         throw nothingToDamage();
     }
 
-    /** Of files whose names differ only in their numbers, such as snapshots, a start often reads only the last. */
+    /** Returns all but the last file of each numbered series, such as snapshots. A start often skips those. */
     static Set<Path> supersededIn(List<Path> files) {
         Set<Path> superseded = new HashSet<>(files);
         Map<String, List<Path>> series = files.stream().collect(groupingBy(it -> FilePattern.of(it.toString())));

@@ -162,15 +162,12 @@ record AcceptedRows(Repository repository, Options options, PrintStream out) imp
                         && !s.symptomLines().isEmpty()
                         && rows.stream().noneMatch(entry -> entry.got().isEmpty());
                 Optional<String> cause = s.causeLine();
-                if (cause.isPresent() && !s.symptoms().stream().allMatch(Symptom::namesCode)) {
-                    // other code may make the same calls, so only the symptoms that were seen are excused
-                    if (!s.isNew()) continue;
-                    lines.addAll(row(id, s, s.withAnomalies(cause.get()), true));
-                    added++;
-                } else if (cause.isPresent()) {
-                    // one cause has many symptoms, so its row is about each check
-                    if (!s.isNew() || !causes.add(Ledger.inAnyCheck(id) + cause.get())) continue;
-                    lines.addAll(row(Ledger.inAnyCheck(id), s, cause.get(), true));
+                if (cause.isPresent()) {
+                    // one cause has many symptoms. But without its callers, other code may make the same calls
+                    boolean namesCode = s.symptoms().stream().allMatch(Symptom::namesCode);
+                    String check = namesCode ? Ledger.inAnyCheck(id) : id;
+                    if (!s.isNew() || !causes.add(check + cause.get())) continue;
+                    lines.addAll(row(check, s, namesCode ? cause.get() : s.withAnomalies(cause.get()), true));
                     added++;
                 } else if (!rows.isEmpty() && !needsOwnRow(rows) && !hasNewSymptom) {
                     if (complete(lines, rows.getFirst(), s)) changed++;

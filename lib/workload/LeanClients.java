@@ -107,7 +107,7 @@ public final class LeanClients {
     }
 
     /** Whether the checks of the round can take many further writes at once. Those of one hot key cannot. */
-    public boolean takeBacklog() {
+    public boolean canTakeBacklog() {
         return runner.load() != LoadShape.HOT_KEY
                 && writers.filter(group -> !group.spec.hasEnough.getAsBoolean()).isPresent();
     }

@@ -26,7 +26,7 @@ final class Backlog {
     /** It goes to the leader, even if that has a fault. Empty if the round's clients cannot send it. */
     static Optional<Backlog> of(ClusterControl cluster, int writes, int atOnce) {
         return cluster.clients
-                .filter(LeanClients::takeBacklog)
+                .filter(LeanClients::canTakeBacklog)
                 .flatMap(clients -> clients.nodes().stream()
                         .filter(node -> cluster.target.hasLeader()
                                 ? node == cluster.leadership.leader()

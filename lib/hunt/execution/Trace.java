@@ -6,6 +6,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import kit.simulated.SkippedTime;
@@ -23,7 +24,7 @@ public final class Trace {
     /** The expectations that were tested. */
     public final Set<Expectation> expectations = EnumSet.noneOf(Expectation.class);
 
-    /** The clients of a backlog, as far as so many of its writes were acknowledged. */
+    /** The most clients of one backlog. It is at most the number of that backlog's acknowledged writes. */
     public int largestBacklog;
 
     public boolean hadSilence;
@@ -55,18 +56,13 @@ public final class Trace {
 
     /** Whether all nodes were down, had stopped after different writes, and did not return together. */
     public boolean showsReturnsInTurn() {
-        List<Hit> restarts = hits.stream().filter(Hit::restarts).toList();
-        return restarts.stream().anyMatch(Hit::leftNoNode)
-                && restarts.stream()
-                                .map(hit -> hit.before().writes())
-                                .distinct()
-                                .count()
-                        > 1
-                && restarts.stream()
-                                .map(hit -> hit.after().disabled())
-                                .distinct()
-                                .count()
-                        > 2;
+        return count(hit -> hit.restarts() && hit.leftNoNode()) > 0
+                && distinctAmongRestarts(hit -> hit.before().writes()) > 1
+                && distinctAmongRestarts(hit -> hit.after().disabled()) > 2;
+    }
+
+    private long distinctAmongRestarts(Function<Hit, ?> part) {
+        return hits.stream().filter(Hit::restarts).map(part).distinct().count();
     }
 
     /** How often one kind of fault has hit the same nodes. */

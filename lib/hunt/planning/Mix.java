@@ -106,12 +106,12 @@ final class Mix {
         boolean dear = startCost == StartCost.HIGH && scene.has(Trait.RESTARTS);
         int drawnFaults = dear ? ROUND_FAULTS.getFirst() : dice.oneOf(ROUND_FAULTS);
         long end = faults + (hasCostlyChecks ? LONG_ROUND_FAULTS : drawnFaults);
-        // few faults restart such a node at all, so they often go to the episode in which the order of starts matters
+        // dear restarts are rare, so a round often spends them on the episode that varies the order of starts
         if (dear && Situation.NODES_RETURN_IN_TURN.isPossibleIn(scene) && dice.chance(DEAR_RETURNS_PERCENT)) {
             episodes.add(planned(Situation.NODES_RETURN_IN_TURN, scene));
             scene = scene.without(FaultTraits.named(Trait.RESTARTS));
         }
-        // few other episodes show a lost last write. It comes first, since its restarts would hide what they break
+        // this episode comes first, since its restarts would repair what earlier ones broke in memory
         Situation lastWrite = Situation.POWER_LOST_AFTER_LAST_WRITE;
         if (scene.style().simulated() && !dear && lastWrite.isPossibleIn(scene) && dice.chance(LAST_WRITE_PERCENT))
             episodes.add(planned(lastWrite, scene));
