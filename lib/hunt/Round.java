@@ -126,11 +126,9 @@ public final class Round implements LoadControl {
                         .equals(LEAN);
     }
 
-    void offerClients(LeanClients clients) {
+    void offerClients(LeanClients clients, boolean placesTheirTurns) {
         runner.control().clients = Optional.of(clients);
-    }
-
-    void placeTurnsOf(LeanClients clients) {
+        if (!placesTheirTurns) return;
         boolean buildsBacklogs = !target.hasLeader()
                 || choices.choose("leader-backlog", "on", "off").equals("on");
         runner.control().placeTurnsOf(clients, load(), buildsBacklogs, seed());

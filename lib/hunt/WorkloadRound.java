@@ -80,8 +80,7 @@ public final class WorkloadRound {
 
     private void exercise(Runnable faults) throws Exception {
         boolean isLean = keepsHistory && round.filter(Round::isLean).isPresent();
-        round.ifPresent(it -> it.offerClients(LeanClients.of(runner)));
-        if (isLean) round.orElseThrow().placeTurnsOf(LeanClients.of(runner));
+        round.ifPresent(it -> it.offerClients(LeanClients.of(runner), isLean));
         for (Workload workload : workloads) workload.clients().forEach(runner::start);
         if (keepsHistory
                 && !isLean

@@ -8,8 +8,10 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import search.Dice;
@@ -35,12 +37,11 @@ final class Mix {
     private final Deck<Situation> situations;
     private final StartCost startCost;
     private final Set<Opening> opened = new HashSet<>();
-    /** The openings of the current round that have not run. */
-    private final Deque<Opening> pending = new ArrayDeque<>();
-
-    /** All episodes of the current round that have not run. */
+    /** The episodes of the current round that have not run. */
     private final Deque<Episode> waiting = new ArrayDeque<>();
-    /** Those of its episodes that came from the deck. */
+    /** Those of its episodes that are openings. */
+    private final Map<Episode, Opening> openings = new IdentityHashMap<>();
+    /** Those that came from the deck. */
     private final List<Episode> drawn = new ArrayList<>();
 
     private long faults;
@@ -98,10 +99,12 @@ final class Mix {
         waiting.stream().filter(drawn::contains).forEach(it -> situations.putBack(it.situation()));
         waiting.clear();
         drawn.clear();
-        pending.clear();
-        pending.addAll(openingsLeft(all));
+        openings.clear();
         List<Episode> episodes = new ArrayList<>();
-        pending.forEach(opening -> episodes.add(opening.situation().episode(dice, all, opening.kinds())));
+        for (Opening opening : openingsLeft(all)) {
+            episodes.add(opening.situation().episode(dice, all, opening.kinds()));
+            openings.put(episodes.getLast(), opening);
+        }
         Scene scene = forRound(all);
         boolean dear = startCost == StartCost.HIGH && scene.has(Trait.RESTARTS);
         int drawnFaults = dear ? ROUND_FAULTS.getFirst() : dice.oneOf(ROUND_FAULTS);
@@ -134,8 +137,7 @@ final class Mix {
 
     /** Is told of each episode that has run. */
     void episodeEnded() {
-        waiting.pollFirst();
-        if (!pending.isEmpty()) opened.add(pending.pop());
+        Optional.ofNullable(openings.get(waiting.pollFirst())).ifPresent(opened::add);
     }
 
     /** A restart clears what is wrong in memory, and a failing disk excuses crashes, so some rounds do without. */
