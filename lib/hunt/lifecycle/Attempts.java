@@ -33,6 +33,7 @@ public final class Attempts {
     private int ended;
     private int passed;
     private boolean ranOutOfTime;
+    private boolean passedWithKnownFinding;
 
     /** The first run takes place even if the time is over. */
     Attempts(GivenSteps steps, Optional<KeptFinding> kept, Coverage coverage, BooleanSupplier isOver) {
@@ -79,6 +80,7 @@ public final class Attempts {
     public void add(List<Finding> found, boolean hasPassed) {
         ended++;
         findings.addAll(found);
+        passedWithKnownFinding |= hasPassed && !found.isEmpty();
         if (hasPassed && !isDecided()) coverage.attemptsPassed.set(++passed / runsPerAttempt);
     }
 
@@ -100,6 +102,10 @@ public final class Attempts {
 
     int passes() {
         return passed / runsPerAttempt;
+    }
+
+    boolean passedWithKnownFinding() {
+        return passedWithKnownFinding;
     }
 
     boolean ranOutOfTime() {

@@ -37,7 +37,13 @@ public record GivenSteps(Script script, int attempts, boolean needsPasses, Optio
             c.untested("only " + coverage.attemptsBegun
                     + " attempts fit into the time limit: lower --runs, or raise --timeout");
         else if (made.gap().isPresent()) c.untested(made.gap().get());
-        else recurrence.ifPresent(it -> it.afterPasses(made.passes(), "--runs").reportTo(c));
+        else recurrence.ifPresent(it -> report(it.afterPasses(made.passes(), "--runs"), made, c));
+    }
+
+    private static void report(Recurrence.Decision decision, Attempts made, Case c) {
+        if (decision.outcome() == Recurrence.Outcome.GONE && made.passedWithKnownFinding())
+            c.announce("the attempts failed only as the ledger lists, and that may be this finding");
+        else decision.reportTo(c);
     }
 
     private static long spentMs(Case c) {

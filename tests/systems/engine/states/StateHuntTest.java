@@ -5,6 +5,7 @@ import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.greaterThan;
 import static org.hamcrest.Matchers.is;
+import static org.hamcrest.Matchers.not;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -245,7 +246,13 @@ class StateHuntTest {
                 reproduce: casebook hunt
                 sometimes: true
             """);
-        replay(WRITES + "crash-state power-loss", Verdict.XFAIL);
+        Replay saved =
+                Replay.on("store.yaml").reproduced(10, 10).steps((WRITES + "crash-state power-loss").split("; "));
+        String notes = run("--runs 1", Verdict.XFAIL, saved.of(StateHuntTest::hunt))
+                .notes()
+                .toString();
+        assertThat(notes, containsString("failed only as the ledger lists"));
+        assertThat(notes, not(containsString("is gone")));
     }
 
     @ParameterizedTest
