@@ -10,6 +10,8 @@ public abstract class WaitObserver {
 
     protected void allows(Duration limit) {}
 
+    protected void progressed() {}
+
     /** Observes the waits of this work. */
     protected final void observe(Case.Work work) throws Exception {
         ScopedValue.where(CURRENT, this).call(() -> {
@@ -21,6 +23,11 @@ public abstract class WaitObserver {
     /** A check calls this before it waits for a time that the case has chosen. */
     public static void allow(Duration limit) {
         if (CURRENT.isBound()) CURRENT.get().allows(limit);
+    }
+
+    /** A check calls this when its allowed time begins anew. It must do so only a bounded number of times. */
+    public static void progress() {
+        if (CURRENT.isBound()) CURRENT.get().progressed();
     }
 
     /** A wait calls this before each poll. */

@@ -93,6 +93,11 @@ public final class Watchdog extends WaitObserver {
         deadline = Patience.of(scaled(DEADLINE).plus(planned).plus(limit).minusMillis(nowMs() - beganMs));
     }
 
+    @Override
+    protected synchronized void progressed() {
+        deadline = Patience.of(scaled(DEADLINE).plus(planned).plus(longestCheck));
+    }
+
     private synchronized void check() {
         if (hasOverrun()) return;
         if (deadline.isOver()) {

@@ -27,7 +27,7 @@ final class Polling {
         this.longestPause = longestPause;
         this.condition = condition;
         this.limit = limit;
-        restart();
+        patience = Patience.of(limit);
     }
 
     /** For a wait that follows one in vain, and so needs no short pauses. */
@@ -38,6 +38,7 @@ final class Polling {
 
     /** Begins the time anew, after some progress. */
     void restart() {
+        WaitObserver.progress();
         patience = Patience.of(limit);
     }
 

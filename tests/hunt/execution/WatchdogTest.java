@@ -11,6 +11,7 @@ import kit.Case;
 import kit.Result;
 import kit.TestCase;
 import kit.Verdict;
+import kit.WaitObserver;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -33,6 +34,19 @@ class WatchdogTest {
         Result result = watch(c -> {
             long dueNanos = System.nanoTime() + Duration.ofSeconds(1).toNanos();
             c.checkWithin(Duration.ofMinutes(1), "it.comes", () -> System.nanoTime() - dueNanos > 0, is(true));
+        });
+        assertThat(result.reason(), result.verdict(), is(Verdict.PASS));
+    }
+
+    @Test
+    void theTimeOfACheckBeginsAnewWithItsProgress() {
+        Result result = watch(c -> {
+            WaitObserver.allow(Duration.ofMillis(500));
+            for (int i = 0; i < 30; i++) {
+                Thread.sleep(50);
+                WaitObserver.progress();
+            }
+            c.check("it.holds", true, is(true));
         });
         assertThat(result.reason(), result.verdict(), is(Verdict.PASS));
     }
