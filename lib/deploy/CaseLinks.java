@@ -80,7 +80,8 @@ final class CaseLinks implements AutoCloseable {
     synchronized Links links() {
         if (links == null)
             throw new NoWitness(
-                    "there is nothing to cut: give a node of a service the address of another by n.peer(2) or n.to(…)");
+                    "there is nothing to cut: no node was given the address of another, as by {NAME} in YAML, or"
+                            + " n.peer(2) or n.to(…) in Java");
         return links;
     }
 
