@@ -18,6 +18,7 @@ import trace.clock.ClockSetting;
 public final class NodeClock {
     private final Supplier<ClockControl> control;
     private ClockSetting setting = ClockSetting.RIGHT;
+    private long furthestAheadNanos;
 
     /** The control is created at the first use, when the node has its machine. */
     NodeClock(Supplier<ClockControl> control) {
@@ -31,6 +32,7 @@ public final class NodeClock {
     public synchronized ClockSetting set(ClockSetting next) {
         ClockSetting before = setting;
         setting = next;
+        furthestAheadNanos = Math.max(furthestAheadNanos, next.ahead());
         control.get().set(next);
         return before;
     }
@@ -39,6 +41,25 @@ public final class NodeClock {
     public synchronized Duration step(Duration time) {
         set(new ClockSetting(setting.since(), setting.ahead() + time.toNanos(), setting.gain()));
         return Duration.ofNanos(setting.ahead());
+    }
+
+    /** Steps these clocks forwards to the furthest that any of them has been ahead. Returns whether one has moved. */
+    public static boolean advanceToLatest(List<NodeClock> clocks) {
+        long latest =
+                clocks.stream().mapToLong(NodeClock::furthestAheadNanos).max().orElse(0);
+        boolean hasMoved = false;
+        for (NodeClock clock : clocks) hasMoved |= clock.advanceTo(latest);
+        return hasMoved;
+    }
+
+    private synchronized long furthestAheadNanos() {
+        return furthestAheadNanos;
+    }
+
+    private synchronized boolean advanceTo(long aheadNanos) {
+        if (setting.ahead() == aheadNanos) return false;
+        step(Duration.ofNanos(aheadNanos - setting.ahead()));
+        return true;
     }
 
     /** Ends the watch over the processes of a node that will not start again. */

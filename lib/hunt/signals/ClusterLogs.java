@@ -21,6 +21,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import kit.TextFile;
 import kit.simulated.LogTimes;
 import kit.simulated.Simulator;
 import kit.text.Secrets;
@@ -94,7 +95,7 @@ public final class ClusterLogs implements AutoCloseable {
 
     /** A line is masked before it is cut, since half a secret would not be recognised later. */
     private static String cut(String line) {
-        return StringUtils.abbreviate(Secrets.mask(line), MAX_LINE_CHARS);
+        return StringUtils.abbreviate(Secrets.mask(TextFile.plain(line)), MAX_LINE_CHARS);
     }
 
     private void add(StoryEvent event) {

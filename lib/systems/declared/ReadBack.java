@@ -50,7 +50,7 @@ final class ReadBack {
     }
 
     private ValueChecks read(Round round, boolean mayCarryOver) {
-        WaitObserver.allow(delay.plus(grace));
+        WaitObserver.allow(delay.multipliedBy(2).plus(grace));
         FaultTimes faults = values.faultTimes();
         long beginNanos = System.nanoTime();
         Comparison first = values.compare(faults);
@@ -58,13 +58,22 @@ final class ReadBack {
         boolean carriesOver = mayCarryOver && first.failed.isEmpty() && !first.isSettled();
         Comparison inTime = carriesOver ? first : values.settle(first, delay, faults);
         Comparison atLast = carriesOver ? first : values.settleLate(inTime, grace, faults);
+        Optional<Comparison> byClocks = carriesOver ? Optional.empty() : values.settleByClocks(atLast, delay, faults);
         carrying = carriesOver
                 ? carrying.or(() -> Optional.of(Patience.of(delay.multipliedBy(DELAYS_PER_WAIT))))
                 : Optional.empty();
         round.count("read", false, beginNanos, atLast.failed.isEmpty());
         if (carriesOver || atLast.isSettled()) countEvidence(round, atLast);
         return new ValueChecks(
-                values.requests, values.log.format, faults, inTime, atLast, delay, delay.plus(grace), carriesOver);
+                values.requests,
+                values.log.format,
+                faults,
+                inTime,
+                byClocks.orElse(atLast),
+                delay,
+                delay.plus(grace),
+                carriesOver,
+                byClocks.isPresent());
     }
 
     private void countEvidence(Round round, Comparison read) {

@@ -2,6 +2,7 @@ package systems.declared;
 
 import cluster.LossyDisks;
 import cluster.Node;
+import cluster.NodeClock;
 import cluster.Wait;
 import cluster.Wait.Seen;
 import com.google.common.collect.Maps;
@@ -166,6 +167,14 @@ final class SystemCluster {
                 .forEach(node -> deployment.node(node.id()).process().judged());
         LossyDisks.settle(c);
         c.served();
+    }
+
+    /** Bundled servers keep the machine's clock. */
+    List<NodeClock> clocks() {
+        return members.stream()
+                .filter(node -> node.service().bundled.isEmpty())
+                .map(node -> deployment.node(node.id()).process().clock())
+                .toList();
     }
 
     Member member(int id) {

@@ -20,6 +20,7 @@ import systems.declared.ValueLog.Value;
  * @param inTime the last comparison within the declared delay
  * @param atLast the last one after a further wait, which tells late values from lost ones
  * @param carriesOver whether a later read decides about the values that are still outstanding
+ * @param waitedForClocks whether the values settled only once the clocks had been set forwards
  */
 record ValueChecks(
         ValueRequests requests,
@@ -29,7 +30,8 @@ record ValueChecks(
         Comparison atLast,
         Duration delay,
         Duration waited,
-        boolean carriesOver) {
+        boolean carriesOver,
+        boolean waitedForClocks) {
 
     void recordIn(Case c) {
         boolean isComplete = atLast.failed.isEmpty() && !atLast.hasWrongData();
@@ -128,6 +130,11 @@ record ValueChecks(
 
     private List<Counterexample> late() {
         if (inTime.isSettled()) return List.of();
+        if (waitedForClocks)
+            return List.of(Symptom.of("values wait for a clock")
+                    .shownBy("values wait for a clock: " + inTime + ".\n  That lasted " + waited.toSeconds()
+                            + " s, and ended once all clocks were set to the latest time that a node had seen."
+                            + "\n  If the system needs synchronized clocks, write faults: {without: [clock-step]}"));
         if (!inTime.failed.isEmpty())
             return List.of(Symptom.of("late read")
                     .shownBy("late read: after " + delay.toSeconds() + " s, " + inTime + "; " + faults.last()));

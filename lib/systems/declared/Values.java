@@ -1,7 +1,9 @@
 package systems.declared;
 
+import cluster.NodeClock;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import kit.Case;
@@ -62,6 +64,13 @@ final class Values {
     /** As {@link #settle}, after that has waited in vain. */
     Comparison settleLate(Comparison last, Duration limit, FaultTimes faults) {
         return settle(last, new Polling(READ_BACK, limit).rarely(), faults);
+    }
+
+    /** Values may wait for a time that a clock has shown before it was set back. Empty unless that settles them. */
+    Optional<Comparison> settleByClocks(Comparison last, Duration limit, FaultTimes faults) {
+        if (last.isSettled() || last.hasWrongData() || !NodeClock.advanceToLatest(cluster.clocks()))
+            return Optional.empty();
+        return Optional.of(settle(last, limit, faults)).filter(Comparison::isSettled);
     }
 
     private Comparison settle(Comparison first, Polling polling, FaultTimes faults) {

@@ -1,6 +1,7 @@
 package systems.declared;
 
 import static org.hamcrest.MatcherAssert.assertThat;
+import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.stringContainsInOrder;
 import static systems.declared.SystemFolder.KILL;
 import static systems.declared.SystemFolder.PYTHON;
@@ -10,6 +11,7 @@ import static systems.declared.SystemFolder.assertVerdict;
 import static systems.declared.SystemFolder.store;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import kit.Result;
 import kit.Verdict;
@@ -61,6 +63,13 @@ class GenericChecksTest {
     }
 
     @Test
+    void theReportShowsAColouredLogLineAsPlainText() throws IOException {
+        assertVerdict(user.replay(store("exits") + WRITE + READ, KILL), Verdict.FAIL);
+        String report = Files.readString(user.folder().resolve("runs/999_test/finding.json"));
+        assertThat(report, containsString("ERROR giving up"));
+    }
+
+    @Test
     void aServerThatStopsTakingWritesFails() throws IOException {
         Result result = user.replay(store("rejects-later") + WRITE + READ, "await write; kill 1", "--time-scale=0.25");
         assertVerdict(result, Verdict.FAIL, "a write is acknowledged after the faults");
@@ -72,6 +81,20 @@ class GenericChecksTest {
         assertVerdict(
                 user.replay(store("is-late") + WRITE + READ.replace("1", "3"), steps), Verdict.FAIL, "late value");
         assertVerdict(user.replay(store("is-slow") + WRITE + READ.replace("1", "3"), steps), Verdict.PASS);
+    }
+
+    @Test
+    void onlyValuesThatALaterClockBringsBackAreSaidToWaitForIt() throws IOException {
+        String steps = "clock-step 1 4000; await write; clock-step 1 -4000; await write";
+        assertVerdict(
+                user.replay(store("waits-for-clock") + WRITE + READ, steps),
+                Verdict.FAIL,
+                "values.appear-in-time",
+                "values wait for a clock");
+        assertVerdict(
+                user.replay(store("loses-first") + WRITE + READ, steps + "; kill 1"),
+                Verdict.FAIL,
+                "lost value after a kill");
     }
 
     @Test

@@ -5,12 +5,14 @@ import itertools
 import json
 import os
 import sys
+import time
 import urllib.parse
 
 host, port = sys.argv[1].split(":")
 path, defect = sys.argv[2:4]
 ODD_TEXT = "a b'c\"d$(exit 1)&e=/;--"
 reads = itertools.count()
+written_at = {}
 mark = f"{path}.{port}.started"
 restarted = os.path.exists(mark)
 with open(mark, "a") as file:
@@ -20,6 +22,7 @@ open(path, "a").close()
 with open(path) as file:
     old = [line[1:-1] for line in file if line[0] == "+"]
 if restarted and defect == "exits":
+    print("\033[31mERROR\033[0m giving up")
     sys.exit(3)
 
 
@@ -28,6 +31,8 @@ def values():
         lines = file.read().split()
     deleted = set() if restarted and defect == "forgets-deletes" else {line[1:] for line in lines if line[0] == "-"}
     found = [line[1:] for line in lines if line[0] == "+" and line[1:] not in deleted]
+    if defect == "waits-for-clock":
+        return [value for value in found if written_at.get(value, 0) <= time.time()]
     if not restarted:
         return found
     if defect == "loses-first" or next(reads) < {"is-late": 27, "is-slow": 4}.get(defect, 0):
@@ -59,6 +64,7 @@ class Store(http.server.BaseHTTPRequestHandler):
             return self.reply(200 if query["id"] == [ODD_TEXT] == [json.loads(body)["id"]] else 400, "")
         if defect == "rejects" or (restarted and defect == "rejects-later"):
             return self.reply(400, "no")
+        written_at[body] = time.time()
         self.append("+" + body)
         self.reply(201, "stored")
 
