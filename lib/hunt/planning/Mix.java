@@ -40,7 +40,7 @@ final class Mix {
     /** The episodes of the current round that have not run. */
     private final Deque<Episode> waiting = new ArrayDeque<>();
     /** Those of its episodes that are openings. */
-    private final Map<Episode, Opening> openings = new IdentityHashMap<>();
+    private final IdentityHashMap<Episode, Opening> openings = new IdentityHashMap<>();
     /** Those that came from the deck. */
     private final List<Episode> drawn = new ArrayList<>();
 
