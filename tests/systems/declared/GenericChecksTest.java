@@ -2,6 +2,7 @@ package systems.declared;
 
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.containsString;
+import static org.hamcrest.Matchers.not;
 import static org.hamcrest.Matchers.stringContainsInOrder;
 import static systems.declared.SystemFolder.KILL;
 import static systems.declared.SystemFolder.PYTHON;
@@ -67,6 +68,7 @@ class GenericChecksTest {
         assertVerdict(user.replay(store("exits") + WRITE + READ, KILL), Verdict.FAIL);
         String report = Files.readString(user.folder().resolve("runs/999_test/finding.json"));
         assertThat(report, containsString("ERROR giving up"));
+        assertThat(report, not(containsString("[31m")));
     }
 
     @Test
