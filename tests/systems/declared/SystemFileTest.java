@@ -2,6 +2,7 @@ package systems.declared;
 
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.contains;
+import static org.hamcrest.Matchers.containsInAnyOrder;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.empty;
 import static org.hamcrest.Matchers.is;
@@ -16,8 +17,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import kit.Leftovers;
 import kit.Repository;
 import kit.text.Json;
 import org.apache.commons.lang3.StringUtils;
@@ -62,6 +66,22 @@ class SystemFileTest {
     void aMistakeNamesItsLine(String line, String message) {
         var error = assertThrows(IOException.class, () -> read(START + line + "\n" + WRITE + READ));
         assertThat(error.getMessage(), containsString(message));
+    }
+
+    @Test
+    void eachExampleIsValidAndListed() throws IOException {
+        Path docs = Repository.find().root().resolve("docs");
+        List<String> listed = Pattern.compile("examples/systems/[\\w-]+\\.yaml")
+                .matcher(Files.readString(docs.resolve("results/campaign.md")))
+                .results()
+                .map(MatchResult::group)
+                .toList();
+        for (String example : listed) assertThat(example, new SystemFile(docs.resolve(example)).values.isPresent());
+        String[] files = Leftovers.entries(docs.resolve("examples/systems")).stream()
+                .map(file -> docs.relativize(file).toString())
+                .filter(name -> name.endsWith(".yaml"))
+                .toArray(String[]::new);
+        assertThat(listed, containsInAnyOrder(files));
     }
 
     @Test
