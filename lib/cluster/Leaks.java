@@ -4,6 +4,7 @@ import static org.hamcrest.Matchers.empty;
 
 import com.google.common.base.Suppliers;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,6 +19,8 @@ import kit.Leftovers;
 import kit.Skipped;
 import kit.Unchecked;
 import kit.os.OperatingSystem;
+import kit.simulated.SimulatedProcesses;
+import kit.simulated.Simulator;
 import org.apache.commons.lang3.function.FailableToLongFunction;
 
 /** Finds what requests leave behind in the processes of a node and in its folder (docs/reference/runner.md#leaks). */
@@ -153,11 +156,19 @@ public final class Leaks {
                 .map(count -> node + " has " + count.getValue() + " " + count.getKey());
     }
 
-    /** The folders of a node are named after it: n1, n1-tmp. */
     static Stream<String> temporary(Case c, Node node) {
-        return Leftovers.entries(c.workspace().dataFolder()).stream()
-                .filter(top -> (top.getFileName() + "-").startsWith(node.id() + "-"))
+        Path data = c.workspace().dataFolder();
+        // a working directory mirrors the user's folders, and the time of a run must not depend on their entries
+        if (Simulator.isInside()) return SimulatedProcesses.temporaryFiles(data, node.id());
+        return temporaryFiles(data, node.id());
+    }
+
+    /** The folders of a node are named after it: n1, n1-tmp. */
+    public static Stream<String> temporaryFiles(Path data, String nodeId) {
+        return Leftovers.entries(data).stream()
+                .filter(top -> (top.getFileName() + "-").startsWith(nodeId + "-"))
                 .flatMap(top -> Leftovers.below(top).stream().map(f -> top.getFileName() + "/" + f))
-                .filter(TEMPORARY);
+                .filter(TEMPORARY)
+                .sorted();
     }
 }

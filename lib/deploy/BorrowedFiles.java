@@ -69,6 +69,8 @@ public final class BorrowedFiles {
     /** Adds those entries whose names are still free. */
     private void include(Path from, Path to) throws IOException {
         for (Path entry : Leftovers.entries(from)) {
+            // a hunt creates it between two runs, which must find the same working directory
+            if (entry.endsWith(HuntOptions.CORPUS)) continue;
             Path own = to.resolve(entry.getFileName());
             if (Files.isDirectory(own, NOFOLLOW_LINKS)) {
                 if (isCopied(entry)) fill(entry, own);
@@ -110,7 +112,7 @@ public final class BorrowedFiles {
     /** Whether it is a small file or folder without code. */
     private boolean isSmall(Path entry) {
         // Casebook's own files
-        if (entry.endsWith("runs") || entry.endsWith(HuntOptions.CORPUS) || parent.startsWith(entry)) return false;
+        if (entry.endsWith("runs") || parent.startsWith(entry)) return false;
         if (Files.isRegularFile(entry, NOFOLLOW_LINKS))
             return !FileKinds.isCode(entry) && entry.toFile().length() <= MAX_COPIED_BYTES;
         List<Path> found = new ArrayList<>(List.of(entry));

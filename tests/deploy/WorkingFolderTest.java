@@ -64,6 +64,13 @@ class WorkingFolderTest {
     }
 
     @Test
+    void theCorpusOfAHuntIsNotListed() throws IOException {
+        write("project/hunt-corpus/v1/explored.json", "{}");
+        write("project/start.sh", "ls");
+        assertThat(run("sh start.sh"), is("start.sh"));
+    }
+
+    @Test
     void aHiddenDataFolderIsEmpty() throws IOException {
         write("project/.data/bank.db", "old");
         assertThat(run("cd .data; echo new >>$(echo bank).db; cat *"), is("new"));

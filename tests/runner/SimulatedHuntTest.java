@@ -7,6 +7,7 @@ import static org.hamcrest.Matchers.containsString;
 import com.fasterxml.jackson.databind.JsonNode;
 import hunt.finding.SavedFinding;
 import hunt.simulated.site.SavedRun;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -16,6 +17,7 @@ import kit.Result;
 import kit.text.Json;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Simulated hunts of one run each, on an idle process whose workload is faked. */
 @Tag("long")
@@ -100,14 +102,15 @@ class SimulatedHuntTest {
     }
 
     @Test
-    void aSimulatedRunFindsALeak() throws Exception {
+    void aSimulatedRunFindsLeaks() throws Exception {
         String body = """
-            String server = "import os, signal\\nkept = []\\n"
-                    + "signal.signal(signal.SIGCONT, lambda *_: kept.append(open(os.devnull)))\\n"
+            String server = "import os, signal, sys\\nkept = []\\n"
+                    + "def leak(*_): kept.append(open(os.devnull)); os.mknod(f'{sys.argv[1]}/{len(kept)}.tmp')\\n"
+                    + "signal.signal(signal.SIGCONT, leak)\\n"
                     + "print('up', flush=True)\\nwhile True: signal.pause()";
             hunt.Replay.on("reference").steps("expect no-leak pause 1").of(_ -> hunt.Hunt.run(c, _ -> {
                 var leaking = systems.service.Service.of(c).onLoopback()
-                        .command(_ -> java.util.List.of("python3", "-c", server))
+                        .command(n -> java.util.List.of("python3", "-c", server, n.folder().toString()))
                         .ready(node -> node.process().logTail().contains("up")).start();
                 return hunt.SimpleTarget.of(leaking, round -> {
                     try (var writer = java.util.concurrent.Executors.newSingleThreadScheduledExecutor()) {
@@ -123,7 +126,26 @@ class SimulatedHuntTest {
             var ended = repository.run("--simulate", "--no-probes", "--time-scale", "0.1");
             assertThat(ended.output(), ended.verdicts(), is(Map.of(NAME, "FAIL")));
             assertThat(ended.output(), containsString("descriptors of all nodes"));
+            String findings = Files.readString(repository.root.resolve("runs/latest/" + NAME + "/hunt.json"));
+            assertThat(findings, containsString("temporary files of all nodes"));
         }
+    }
+
+    @Test
+    void aCheckForLeaksDoesNotDependOnTheFoldersBesideTheProject(@TempDir Path home) throws IOException {
+        var user = new UserFolder(Files.createDirectory(home.resolve("project")));
+        user.copy("docs/examples", "notes.yaml", "notes.py");
+        Files.writeString(user.path().resolve("steps.json"), """
+            {"seed": 1, "nodes": 1, "steps": ["round", "expect no-leak pause 1"]}\
+            """);
+        String before = traceOfTheSteps(user);
+        Files.createDirectory(home.resolve("another-project"));
+        assertThat(traceOfTheSteps(user), is(before));
+    }
+
+    private static String traceOfTheSteps(UserFolder user) throws IOException {
+        user.run("hunt --driver notes.yaml --simulate --no-probes --schedule steps.json --runs 1 --seed 1", 0);
+        return SavedRun.read(user.path().resolve("runs/latest/881_system_hunt")).trace();
     }
 
     @Test

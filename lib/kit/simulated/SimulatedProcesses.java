@@ -2,9 +2,12 @@ package kit.simulated;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Asks the simulator about a process. Each answer would take dozens of system calls otherwise. */
 public final class SimulatedProcesses {
+    public static final String TEMPORARY_FILES = "temporary-files";
+
     private SimulatedProcesses() {}
 
     /** As {@code ProcessTable.state}. */
@@ -19,6 +22,11 @@ public final class SimulatedProcesses {
 
     public static List<Path> filesOpenForWriting(long pid) {
         return Simulator.ask("process written " + pid).lines().map(Path::of).toList();
+    }
+
+    /** The temporary files of a node, below the folder of all nodes. */
+    public static Stream<String> temporaryFiles(Path data, String node) {
+        return Simulator.ask(TEMPORARY_FILES + " " + node + " " + data).lines();
     }
 
     /** Sends KILL, STOP or CONT if the process {@link #isAlone}, and returns whether it did. */

@@ -1,19 +1,23 @@
 package hunt.simulated.site;
 
+import cluster.Leaks;
 import deploy.BorrowedFiles;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.stream.Collectors;
 import kit.Repository;
 import kit.TextFile;
 import kit.Together;
 import kit.Unchecked;
 import kit.simulated.Preparation;
 import kit.simulated.SimulatedOnce;
+import kit.simulated.SimulatedProcesses;
 import kit.text.ResultFile;
 import simulation.kernel.Kernel;
+import simulation.machine.Sandbox;
 
 /** Answers the case's requests for a {@link Preparation}, and keeps the results of {@link SimulatedOnce}. */
 final class OuterWork implements AutoCloseable {
@@ -40,6 +44,11 @@ final class OuterWork implements AutoCloseable {
                 Preparation.SERVICE, (_, type, json) -> replies.computeIfAbsent(type + json, _ -> prepare(type, json)));
         kernel.serve(SimulatedOnce.SERVICE, (_, key, value) -> once(kernel, key, value));
         kernel.serve(BorrowedFiles.SERVICE, new BorrowingService(kernel));
+        kernel.serve(
+                SimulatedProcesses.TEMPORARY_FILES,
+                (_, node, data) -> Leaks.temporaryFiles(
+                                kernel.get(Sandbox.class).outerPath(Path.of(data)), node)
+                        .collect(Collectors.joining("\n")));
     }
 
     /** Whether the current simulation has begun work that is not cached. */
