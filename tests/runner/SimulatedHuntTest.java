@@ -126,8 +126,8 @@ class SimulatedHuntTest {
             var ended = repository.run("--simulate", "--no-probes", "--time-scale", "0.1");
             assertThat(ended.output(), ended.verdicts(), is(Map.of(NAME, "FAIL")));
             assertThat(ended.output(), containsString("descriptors of all nodes"));
-            String findings = Files.readString(repository.root.resolve("runs/latest/" + NAME + "/hunt.json"));
-            assertThat(findings, containsString("temporary files of all nodes"));
+            String log = Files.readString(repository.root.resolve("runs/latest/" + NAME + "/case.log"));
+            assertThat(log, containsString("temporary files of all nodes"));
         }
     }
 
