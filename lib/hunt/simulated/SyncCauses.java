@@ -93,7 +93,7 @@ final class SyncCauses {
     List<Run> diagnose(Run run) {
         if (!suspects(run)) return List.of(run);
         FailedRun failed = failureOf(run).orElseThrow();
-        c.progress("looking for a missing fsync in " + run.name());
+        c.progress(run.name() + " has failed with " + titleOf(failed) + "; looking for a missing fsync");
         List<Run> named = new ArrayList<>();
         spent.start();
         try {
