@@ -44,6 +44,7 @@ final class EntryPreemptions implements Interference, EntryListener {
     private final SimNode node;
     private final HostedProbe probe;
     private final long longestNanos;
+    private final HoldBudget budget;
     /** The functions that do not rest, each with the number of calls that still pass. */
     private final Map<String, Integer> awaited = new LinkedHashMap<>();
 
@@ -64,6 +65,7 @@ final class EntryPreemptions implements Interference, EntryListener {
         this.node = node;
         this.probe = probe;
         this.longestNanos = longestNanos;
+        budget = new HoldBudget(kernel.now(), longestNanos);
         functionCount = functions.size();
         probe.reportEntriesTo(this);
         functions.forEach(this::arm);
@@ -142,7 +144,7 @@ final class EntryPreemptions implements Interference, EntryListener {
     private long drawAndRest(String function) {
         RandomGenerator random = randomOf(function);
         long limit = longestNanos >> random.nextInt(MAX_HALVINGS);
-        long nanos = random.nextLong(limit / 2, limit);
+        long nanos = budget.grant(kernel.now(), random.nextLong(limit / 2, limit));
         double factor = restFactors.merge(function, 1.0, (earlier, _) -> earlier * REST_GROWTH);
         double rest = factor * random.nextLong(functionCount * (2 * REST_NANOS + nanos));
         awaited.remove(function);
