@@ -152,6 +152,17 @@ final class Placement {
         for (int i = writesAtOnce(); i > 0; i--) clients.write(leader, _ -> {});
     }
 
+    /** A follower behind a broken link forwards requests, whose answers are then late or lost. */
+    void afterPartition(Set<Integer> victims) {
+        List<Integer> followers = running(victims).stream()
+                .filter(node -> node != leadership.leader() && !cluster.injector.silences(node))
+                .toList();
+        if (followers.isEmpty() || !cluster.target.hasLeader()) return;
+        int node = dice.oneOf(followers);
+        read(node);
+        if (mayWrite()) clients.write(node, _ -> {});
+    }
+
     /** A paused or isolated node meets requests before it has heard from its peers. */
     void beforeRecovery() {
         List<Integer> victims = running(cluster.injector.victims());

@@ -305,6 +305,7 @@ public final class StepRunner implements AutoCloseable {
         placement.ifPresent(Placement::beforeFault);
         injector.inject(kind, steps, taken);
         placement.ifPresent(it -> it.afterFault(nodes));
+        if (kind.has(Trait.PARTITIONS)) placement.ifPresent(it -> it.afterPartition(injector.victims()));
     }
 
     private void perform(TakenStep taken) {

@@ -46,6 +46,10 @@ record Aims(StepWriter out, Dice dice, Style style) {
         await(NodeEvent.CALL, Role.ALL, NodeEvent.RARE, 1);
     }
 
+    void awaitRareEvent(NodeEvent event, Role role) {
+        await(event, role, NodeEvent.RARE, 1);
+    }
+
     /** Waits for one of the next few events of this kind. */
     void awaitEvent(NodeEvent event, Role role, int latest) {
         await(event, role, NodeEvent.ANY, dice.between(1, latest));

@@ -17,6 +17,13 @@ record DenseEpisodes(StepWriter out, Dice dice) {
     private static final int FURTHER_KINDS_PER_STORM = 2;
     private static final List<NodeEvent> STEPS_OF_A_WRITE =
             List.of(NodeEvent.WRITE, NodeEvent.BEFORE_SYNC, NodeEvent.BEFORE_SYNC, NodeEvent.SEND);
+    private static final List<NodeEvent> STEPS_OF_A_CATCH_UP = List.of(
+            NodeEvent.RECEIVE,
+            NodeEvent.RECEIVE,
+            NodeEvent.WRITE,
+            NodeEvent.WRITE,
+            NodeEvent.BEFORE_SYNC,
+            NodeEvent.SYNC);
 
     /** Any faults and actions in any order, for the bugs that no other episode describes. */
     void storm() {
@@ -164,6 +171,37 @@ record DenseEpisodes(StepWriter out, Dice dice) {
         }
     }
 
+    /** The leader stays, while a follower's requests are answered late. That tests their retries. */
+    void lateAnswers() {
+        out.add("await write");
+        out.times(3, 6, () -> {
+            String ends = dice.chance(70) ? Role.LEADER + " " + Role.FOLLOWER : Role.FOLLOWER + " " + Role.LEADER;
+            out.add(Scene.HOLD + " " + ends + " all");
+            out.times(1, 3, () -> {
+                out.add("await write");
+                out.add("wait " + Math.max(1, out.failoverMs * dice.between(5, 60) / 100));
+            });
+            out.add("recover");
+            out.briefPause();
+        });
+    }
+
+    /** A node that is far behind stays so if its catch-up is broken, so one absence serves for several attempts. */
+    void catchUpBrokenAtEvent() {
+        out.add("await write");
+        out.faultNow(dice.oneOf(out.scene.faults(Trait.SILENCES_NODE)), Role.FOLLOWER);
+        new Episodes(out).outrunLog();
+        out.times(2, 5, () -> {
+            out.add("recover");
+            NodeEvent event = dice.oneOf(STEPS_OF_A_CATCH_UP);
+            if (dice.chance(50)) out.aims().awaitRareEvent(event, Role.SAME);
+            else out.aims().awaitEvent(event, Role.SAME, 4);
+            out.faultNow(dice.oneOf(out.kinds.faults()), Role.SAME);
+            out.briefPause();
+        });
+        out.add("recover", "await catch-up");
+    }
+
     /** Votes, truncations and snapshots come only after a disturbance. A fault strikes in the middle of one. */
     void rareEvents() {
         out.times(2, 5, () -> {
@@ -216,5 +254,9 @@ record DenseEpisodes(StepWriter out, Dice dice) {
             out.add("recover");
         });
         out.add("await catch-up");
+        if (!out.scene.has(Trait.ENDS_PROCESS_AT_ONCE) || dice.chance(40)) return;
+        // a start takes the members from a snapshot and the log after it
+        if (out.scene.names().contains("compact") && dice.chance(50)) out.add("compact all", "await actions");
+        out.faultNow(dice.oneOf(out.scene.faults(Trait.ENDS_PROCESS_AT_ONCE)), Role.ALL);
     }
 }

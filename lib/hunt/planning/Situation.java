@@ -331,6 +331,18 @@ public enum Situation {
             Trait.SILENCES_NODE,
             episodes -> episodes.dense().lateMessages(),
             some(hit -> hit.kind().name().equals(Scene.HOLD) && hit.changedLeader())),
+    LATE_ANSWERS(
+            3,
+            scene -> scene.failsOver() && scene.names().contains(Scene.HOLD),
+            Trait.SILENCES_NODE,
+            episodes -> episodes.dense().lateAnswers(),
+            some(hit -> hit.kind().name().equals(Scene.HOLD) && !hit.changedLeader() && hit.writes() > 0)),
+    CATCH_UP_BROKEN_AT_EVENT(
+            4,
+            Scene::failsOver,
+            Trait.SILENCES_NODE.and(Trait.STRIKES_LATER.negate()),
+            episodes -> episodes.dense().catchUpBrokenAtEvent(),
+            some(hit -> hit.before().atEvent() && hit.isOnAnyOf(hit.before().behind()))),
     FAULT_AT_EVENT(
             6,
             Scene::canSilenceNode,
@@ -338,7 +350,7 @@ public enum Situation {
             episodes -> episodes.dense().rareEvents(),
             some(hit -> hit.before().atEvent())),
     LEADER_LOST_IN_MEMBER_CHANGE(
-            1,
+            3,
             scene -> scene.failsOver() && scene.names().stream().anyMatch(ActionNames::changesMembers),
             Trait.SILENCES_NODE,
             episodes -> episodes.dense().membersInStorm(),
@@ -416,6 +428,7 @@ public enum Situation {
             case SILENT_CLIENTS, REPEATED_FAULT, REPEATED_RESTART, ONE_NODE_WORN -> Family.SLOW;
             case FAULT_STORM, LEADERS_IN_TURN, SHORT_TERMS, RIVAL_CANDIDATES, LATE_MESSAGES -> Family.DENSE;
             case FAULT_AT_EVENT, CRASH_IN_BARE_QUORUM, LEADER_LOST_IN_MEMBER_CHANGE, TIME_SKIPPED -> Family.DENSE;
+            case LATE_ANSWERS, CATCH_UP_BROKEN_AT_EVENT -> Family.DENSE;
             default -> Family.BASIC;
         };
     }

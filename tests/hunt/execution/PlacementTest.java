@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -89,6 +90,17 @@ class PlacementTest {
             expect("write 1");
             inject("kill 1");
             placement.afterFault(List.of(1));
+            expect();
+        });
+    }
+
+    @Test
+    void aFollowerBehindABrokenLinkGetsRequestsUnlessItIsSilenced() {
+        run(() -> {
+            placement.afterPartition(Set.of(1, 2));
+            expect("read 2", "write 2");
+            inject("pause 2");
+            placement.afterPartition(Set.of(1, 2));
             expect();
         });
     }
