@@ -241,12 +241,13 @@ final class Placement {
             read(dice.oneOf(healthy));
     }
 
-    /** Reads the latest write at the nodes that may lack it. Returns whether there were any. */
+    /** Reads the latest write at the nodes that may lack it, and writes at restarted ones. Returns whether it has read. */
     private boolean followUp() {
         Set<Integer> stillStarting = cluster.recoveries.starting();
         Set<Integer> suspects = new TreeSet<>(starting);
         suspects.removeAll(stillStarting);
         starting = stillStarting;
+        if (mayWrite()) suspects.forEach(restarted -> clients.write(restarted, _ -> {}));
         if (knownLeader != leadership.leader()) {
             knownLeader = leadership.leader();
             suspects.add(knownLeader);

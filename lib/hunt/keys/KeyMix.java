@@ -50,7 +50,6 @@ final class KeyMix {
     private final AtomicInteger numbers = new AtomicInteger();
     private final AtomicLong paddedBytes = new AtomicLong();
     private final Rivals rivals = new Rivals();
-    private final OpenWrites openWrites = new OpenWrites();
     private final SharedKey register;
     private final SharedKey list = new SharedKey(Key.Use.LIST);
     private volatile String registerValue = "none";
@@ -126,14 +125,6 @@ final class KeyMix {
         Event<KeyOp, Answer> done = write(caller, number, "v" + number + (large ? "~" + largeBytes : ""));
         if (lean && done.ok()) latest = done.op().actions().keySet().stream().findFirst();
         if (large && done.ok()) paddedBytes.addAndGet(largeBytes);
-        if (lean && done.ok() && writes.contains(KeyOperation.DELETE))
-            openWrites.takeOverdue().ifPresent(key -> deleteIfApplied(caller, key));
-    }
-
-    /** The server may still be repeating that write, and the key would then come back. */
-    private void deleteIfApplied(Caller<Client> caller, Key key) {
-        Event<KeyOp.Get, Answer> read = caller.send(abilities.get(key, false));
-        if (read.ok() && read.result().value() != null) caller.send(new KeyOp.Delete(key));
     }
 
     private Event<KeyOp, Answer> write(Caller<Client> caller, int number, String value) {
@@ -143,7 +134,7 @@ final class KeyMix {
         Optional<KeyOperation> rival = rivals.next();
         if (rival.isPresent()) return send(caller, rival.get(), number, value);
         if (writes.isEmpty() || dice.chance(lean ? LEAN_UNIQUE_PERCENT : UNIQUE_PERCENT))
-            return setNew(caller, unique, value);
+            return add(caller, new KeyOp.Set(unique, value));
         KeyOperation operation = dice.oneOf(writes);
         if (!lean) return send(caller, operation, number, value);
         return rivals.inviteDuring(operation, () -> send(caller, operation, number, value));
@@ -174,11 +165,6 @@ final class KeyMix {
                 caller, key -> conditional ? new KeyOp.Cas(key, registerValue, value) : new KeyOp.Set(key, value));
         if (done.ok() && (!conditional || done.result().flag())) registerValue = value;
         return done;
-    }
-
-    private Event<KeyOp, Answer> setNew(Caller<Client> caller, Key key, String value) {
-        var set = new KeyOp.Set(key, value);
-        return lean ? openWrites.during(key, () -> add(caller, set)) : add(caller, set);
     }
 
     private Event<KeyOp, Answer> add(Caller<Client> caller, KeyOp write) {

@@ -18,6 +18,7 @@ record Episodes(StepWriter out, Dice dice) {
     private static final int MAX_SILENCE_MS = 10_000;
     private static final int MIN_DELAY_MS = 30;
     private static final int MAX_DELAY_MS = 200;
+    private static final int RESTART_PERCENT = 50;
 
     Episodes(StepWriter out) {
         this(out, out.dice);
@@ -53,10 +54,18 @@ record Episodes(StepWriter out, Dice dice) {
 
     /** Follows each episode. Some leave the next one a cluster that is still recovering. */
     void end() {
+        if (out.scene.style().simulated() && out.scene.has(Trait.ENDS_PROCESS_AT_ONCE) && dice.chance(RESTART_PERCENT))
+            restartLastVictim();
         if (out.steps().getLast().arguments().contains("catch-up")) return;
         if (!out.steps().getLast().equals(ScheduleStep.of("recover"))) out.add("recover");
         if (dice.chance(15)) out.add("await catch-up");
         else if (dice.chance(75)) out.add("await write");
+    }
+
+    /** A recovery may leave files that are wrong, and only the next start reads them. */
+    private void restartLastVictim() {
+        if (!out.steps().getLast().arguments().contains("catch-up")) out.add("recover", "await catch-up");
+        out.faultNow(dice.oneOf(out.scene.faults(Trait.ENDS_PROCESS_AT_ONCE)), Role.SAME);
     }
 
     void single() {
