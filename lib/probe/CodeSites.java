@@ -8,20 +8,20 @@ import com.github.icedland.iced.x86.Register;
 import com.github.icedland.iced.x86.dec.ByteArrayCodeReader;
 import com.github.icedland.iced.x86.dec.Decoder;
 import com.google.common.cache.CacheBuilder;
-import com.google.common.collect.Maps;
-import java.nio.file.Files;
+import com.google.common.io.MoreFiles;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
-import java.util.Arrays;
 import java.util.BitSet;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import kit.Unchecked;
@@ -34,6 +34,12 @@ public final class CodeSites {
     private static final Set<Integer> NO_ACCESS = Set.of(Mnemonic.LEA, Mnemonic.NOP);
 
     private final NavigableMap<Integer, Site> byOffset = new TreeMap<>();
+    /** A large program has more sites than fit into the heap, so a function is decoded only when it is needed. */
+    private final NavigableMap<Integer, Body> bodies = new TreeMap<>();
+
+    private final Set<Body> decoded = new HashSet<>();
+
+    private record Body(ElfImage.Entry entry, int end) {}
 
     /**
      * One instruction.
@@ -49,26 +55,84 @@ public final class CodeSites {
     }
 
     /** The sites of a file that a process has loaded. The bias turns their offsets into addresses. */
-    public record Loaded(NavigableMap<Integer, Site> sites, long bias, Function<Site, Optional<String>> source) {}
+    public static final class Loaded {
+        private final ElfImage image;
+        private final Path file;
+        private final long bias;
 
-    private CodeSites(ElfImage image, byte[] file) {
+        Loaded(AddressSpace.Mapping mapping, Path file) {
+            this.file = file;
+            image = mapping.image();
+            bias = mapping.region().bias();
+        }
+
+        public long bias() {
+            return bias;
+        }
+
+        /** In ascending order. This decodes the whole program. */
+        public Collection<Site> all() {
+            return code().all(this);
+        }
+
+        public Optional<Site> at(int offset) {
+            return code().from(offset, this).stream().findFirst().filter(site -> site.offset == offset);
+        }
+
+        /** The later sites of the function at this offset. */
+        public List<Site> after(int offset) {
+            return code().from(offset, this).stream()
+                    .filter(site -> site.offset > offset)
+                    .toList();
+        }
+
+        public Optional<String> sourceOf(Site site) {
+            return image.sourceAt(site.offset, file);
+        }
+
+        boolean hasSites() {
+            return code().hasSites(this);
+        }
+
+        private CodeSites code() {
+            return DECODED.computeIfAbsent(image, CodeSites::new);
+        }
+    }
+
+    private CodeSites(ElfImage image) {
         List<ElfImage.Entry> entries = List.copyOf(image.entriesBetween(0, Integer.MAX_VALUE));
         for (int i = 0; i < entries.size(); i++) {
             ElfImage.Entry entry = entries.get(i);
             int end = i + 1 < entries.size() ? entries.get(i + 1).offset() : image.codeEnd();
             if (NativeStacks.hasSymbol(entry.function()) && image.ownFunctions().containsKey(entry.function()))
-                addFunction(image, entry, Arrays.copyOfRange(file, entry.offset(), end));
+                bodies.put(entry.offset(), new Body(entry, end));
         }
     }
 
-    static Loaded of(AddressSpace.Mapping mapping, Path file) {
-        ElfImage image = mapping.image();
-        CodeSites code = DECODED.computeIfAbsent(
-                image, _ -> new CodeSites(image, Unchecked.get(() -> Files.readAllBytes(file))));
-        return new Loaded(
-                Maps.unmodifiableNavigableMap(code.byOffset),
-                mapping.region().bias(),
-                site -> image.sourceAt(site.offset(), file));
+    private synchronized Collection<Site> all(Loaded program) {
+        bodies.values().forEach(body -> decode(body, program));
+        return Collections.unmodifiableCollection(byOffset.values());
+    }
+
+    /** From this offset to the end of its function. */
+    private synchronized List<Site> from(int offset, Loaded program) {
+        Map.Entry<Integer, Body> around = bodies.floorEntry(offset);
+        if (around == null || offset >= around.getValue().end) return List.of();
+        decode(around.getValue(), program);
+        return List.copyOf(byOffset.subMap(offset, around.getValue().end).values());
+    }
+
+    private boolean hasSites(Loaded program) {
+        return bodies.keySet().stream().anyMatch(entry -> !from(entry, program).isEmpty());
+    }
+
+    private void decode(Body body, Loaded program) {
+        if (decoded.contains(body)) return;
+        byte[] code = Unchecked.get(() -> MoreFiles.asByteSource(program.file)
+                .slice(body.entry.offset(), body.end - body.entry.offset())
+                .read());
+        addFunction(program.image, body.entry, code);
+        decoded.add(body);
     }
 
     /** Follows the jumps from the entry, since a trap in a table between instructions would damage its data. */

@@ -68,8 +68,8 @@ public final class ProbeService {
         return new AddressSpace(program, new Catalog(images))
                 .scan().stream()
                         .filter(it -> !it.image().ownFunctions().isEmpty())
-                        .map(it -> CodeSites.of(it, images.fileOf(it.image())))
-                        .filter(loaded -> !loaded.sites().isEmpty())
+                        .map(it -> new CodeSites.Loaded(it, images.fileOf(it.image())))
+                        .filter(CodeSites.Loaded::hasSites)
                         .findFirst();
     }
 

@@ -42,7 +42,7 @@ public final class HoldStories {
 
     public HoldStories(Kernel kernel, SiteTraps traps) {
         traps.reportTo((_, site, code) -> reached(new Position(
-                site.place(), site.function(), () -> code.source().apply(site).orElse(site.function()))));
+                site.place(), site.function(), () -> code.sourceOf(site).orElse(site.function()))));
         JvmTraps jvms = kernel.get(JvmTraps.class);
         jvms.reportTo(site -> reached(new Position(site.place(), site.subject(), site::line)));
         kernel.get(Holds.class).onBegin((thread, hold) -> {

@@ -1,7 +1,6 @@
 package simulation.threads;
 
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -65,8 +64,10 @@ public final class SiteTraps implements Lifecycle, TraceListener {
         if (holds.isEmpty() && observer.isEmpty()) return;
         Program program = thread.process().program();
         Optional<Code> code = codeOf(program);
-        if (code.isEmpty() || holds.isEmpty()) return;
-        List<Site> drawn = draw(holds.get().plan, code.get().loaded.sites().values());
+        if (code.isEmpty()) return;
+        Collection<Site> sites = code.get().loaded.all(); // also for the observer, since the file may soon be gone
+        if (holds.isEmpty()) return;
+        List<Site> drawn = draw(holds.get().plan, sites);
         drawn.forEach(site -> code.get().armed.put(site, tracee -> preempt(tracee, site)));
         setTraps(program, drawn);
     }
@@ -81,21 +82,17 @@ public final class SiteTraps implements Lifecycle, TraceListener {
 
     /** The sites of the function that a thread is entering, after its first instruction. A probe's trap is there. */
     List<Site> sitesAhead(Tracee tracee, String function) throws IOException {
-        Optional<CodeSites.Loaded> loaded = codeOf(tracee.program()).map(Code::loaded);
-        List<Site> ahead = new ArrayList<>();
-        if (loaded.isEmpty()) return ahead;
-        int offset = (int) (tracee.get(Register.RIP) - loaded.get().bias());
-        for (Site site : loaded.get().sites().tailMap(offset, false).values()) {
-            if (!site.function().equals(function)) break;
-            ahead.add(site);
-        }
-        return ahead;
+        long address = tracee.get(Register.RIP);
+        return codeOf(tracee.program()).map(Code::loaded).stream()
+                .flatMap(loaded -> loaded.after((int) (address - loaded.bias())).stream())
+                .filter(site -> site.function().equals(function))
+                .toList();
     }
 
     /** Looks up the site's source line when that is asked for, which may be after the program's end. */
     Supplier<Optional<String>> sourceOf(Program program, Site site) {
         CodeSites.Loaded loaded = programs.get(program).loaded;
-        return () -> loaded.source().apply(site);
+        return () -> loaded.sourceOf(site);
     }
 
     private List<Site> draw(ThreadPlan given, Collection<Site> sites) {
@@ -113,8 +110,7 @@ public final class SiteTraps implements Lifecycle, TraceListener {
 
     /** Lets the observer see the next pass through each site of all processes. That does not change the run. */
     void observeAllSites() {
-        programs.forEach((program, code) -> Unchecked.run(
-                () -> setTraps(program, List.copyOf(code.loaded.sites().values()))));
+        programs.forEach((program, code) -> Unchecked.run(() -> setTraps(program, List.copyOf(code.loaded.all()))));
     }
 
     /** The sites are in ascending order. */
@@ -146,7 +142,7 @@ public final class SiteTraps implements Lifecycle, TraceListener {
         if (code == null) return false;
         long address = tracee.get(Register.RIP) - 1;
         long offset = address - code.loaded.bias();
-        Site site = offset == (int) offset ? code.loaded.sites().get((int) offset) : null;
+        Site site = offset == (int) offset ? code.loaded.at((int) offset).orElse(null) : null;
         if (site == null || (observer.isEmpty() && !code.armed.containsKey(site))) return false;
         program.memory().write(address, site.firstByte());
         tracee.set(Register.RIP, address);
