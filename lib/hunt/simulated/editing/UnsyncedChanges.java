@@ -5,6 +5,7 @@ import com.google.common.collect.Table;
 import com.google.common.collect.Tables;
 import crash.live.DiskObserver;
 import crash.live.FollowedDisk;
+import crash.record.Event;
 import disk.FileOp;
 import disk.Image;
 import hunt.runs.RunLog.LostChange;
@@ -123,6 +124,7 @@ final class UnsyncedChanges implements DiskObserver {
             if (earlier.disk == disk && !continues(op, earlier)) sync(earlier);
         if (op instanceof FileOp.Rename rename)
             changesOf(disk).row(ofName(rename.from())).clear();
+        if (call.equals(Event.STORE)) return; // it is noticed during a later call, whose callers have not made it
         Optional<SimThread> caller =
                 kernel.get(Disks.class).caller().filter(thread -> thread.node() != kernel.defaultNode());
         caller.ifPresent(thread -> changeBy(thread, disk, call, path, op).ifPresent(change -> add(change, thread)));
