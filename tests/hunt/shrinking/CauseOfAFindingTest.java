@@ -1,6 +1,7 @@
 package hunt.shrinking;
 
 import static org.hamcrest.MatcherAssert.assertThat;
+import static org.hamcrest.Matchers.both;
 import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.containsInAnyOrder;
 import static org.hamcrest.Matchers.containsString;
@@ -58,6 +59,13 @@ class CauseOfAFindingTest {
     void aCrashOrAStallHasItsSourceLine(String defect, String event) throws IOException {
         String report = Files.readString(hunt(SINGLE, "log:" + defect).resolve("finding.md"));
         assertThat(report, stringContainsInOrder(event, "at update_index (defective_store.c:"));
+    }
+
+    @Test
+    void aLostStoreToAMappingIsNotBlamedOnTheNextSystemCall() throws IOException {
+        assertThat(
+                titlesIn(hunt(SINGLE, "log::mapped", "--shrink-minutes", "0")),
+                contains(both(containsString("values.are-kept")).and(not(containsString("unsynced data")))));
     }
 
     @Test

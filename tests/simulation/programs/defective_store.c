@@ -12,6 +12,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/mman.h>
 #include <sys/random.h>
 #include <sys/sendfile.h>
 #include <sys/stat.h>
@@ -45,6 +46,17 @@ static void sync_folder(void) {
 FUNCTION append_value(const char *value) { put("v.log", O_APPEND, value, !has(":no-log-sync")); }
 
 FUNCTION append_late_value(const char *value) { put("v.log", O_APPEND, value, !has(":no-late-sync")); }
+
+// The log grows durably, but the value is stored in a mapping that is never synced.
+FUNCTION map_value(const char *value) {
+    int file = open("v.log", O_RDWR);
+    off_t start = lseek(file, 0, SEEK_END), end = start + strlen(value) + 2;
+    if (ftruncate(file, end) != 0 || fsync(file) != 0) abort();
+    char *log = mmap(NULL, end, PROT_READ | PROT_WRITE, MAP_SHARED, file, 0);
+    close(file);
+    log[start] = log[end - 1] = '\n';
+    memcpy(log + start + 1, value, strlen(value));
+}
 
 FUNCTION publish_value(const char *value) {
     static int count;
@@ -93,6 +105,7 @@ FUNCTION store_value(const char *value) {
     if (has(":first-after-restart") && restarted && count++ == 0) return;
     if (has(":clock") && is_late()) return;
     if (has(":late-values") && restarted) return append_late_value(value);
+    if (has(":mapped")) return map_value(value);
     static int turn;
     (has("log:") || (has("mixed:") && turn++ % 2) ? append_value : publish_value)(value);
 }
