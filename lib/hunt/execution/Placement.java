@@ -241,7 +241,7 @@ final class Placement {
             read(dice.oneOf(healthy));
     }
 
-    /** Reads the latest write at the nodes that may lack it, and writes at restarted ones. Returns whether it has read. */
+    /** Writes at restarted nodes. Reads the latest write at those that may lack it, and returns whether any do. */
     private boolean followUp() {
         Set<Integer> stillStarting = cluster.recoveries.starting();
         Set<Integer> suspects = new TreeSet<>(starting);
