@@ -76,14 +76,12 @@ public final class CodeSites {
         }
 
         public Optional<Site> at(int offset) {
-            return code().from(offset, this).stream().findFirst().filter(site -> site.offset == offset);
+            return code().at(offset, this);
         }
 
         /** The later sites of the function at this offset. */
         public List<Site> after(int offset) {
-            return code().from(offset, this).stream()
-                    .filter(site -> site.offset > offset)
-                    .toList();
+            return code().after(offset, this);
         }
 
         public Optional<String> sourceOf(Site site) {
@@ -114,16 +112,26 @@ public final class CodeSites {
         return Collections.unmodifiableCollection(byOffset.values());
     }
 
-    /** From this offset to the end of its function. */
-    private synchronized List<Site> from(int offset, Loaded program) {
-        Map.Entry<Integer, Body> around = bodies.floorEntry(offset);
-        if (around == null || offset >= around.getValue().end) return List.of();
-        decode(around.getValue(), program);
-        return List.copyOf(byOffset.subMap(offset, around.getValue().end).values());
+    private synchronized Optional<Site> at(int offset, Loaded program) {
+        return Optional.ofNullable(sitesOfFunctionAt(offset, program).get(offset));
     }
 
-    private boolean hasSites(Loaded program) {
-        return bodies.keySet().stream().anyMatch(entry -> !from(entry, program).isEmpty());
+    private synchronized List<Site> after(int offset, Loaded program) {
+        return List.copyOf(
+                sitesOfFunctionAt(offset, program).tailMap(offset, false).values());
+    }
+
+    private synchronized boolean hasSites(Loaded program) {
+        return bodies.keySet().stream()
+                .anyMatch(entry -> !sitesOfFunctionAt(entry, program).isEmpty());
+    }
+
+    /** Decodes the function that contains this offset, and returns a view of its sites. */
+    private NavigableMap<Integer, Site> sitesOfFunctionAt(int offset, Loaded program) {
+        Map.Entry<Integer, Body> around = bodies.floorEntry(offset);
+        if (around == null || offset >= around.getValue().end) return Collections.emptyNavigableMap();
+        decode(around.getValue(), program);
+        return byOffset.subMap(around.getKey(), true, around.getValue().end, false);
     }
 
     private void decode(Body body, Loaded program) {

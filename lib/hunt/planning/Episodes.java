@@ -56,7 +56,7 @@ record Episodes(StepWriter out, Dice dice) {
     void end() {
         if (out.scene.style().simulated() && out.scene.has(Trait.ENDS_PROCESS_AT_ONCE) && dice.chance(RESTART_PERCENT))
             restartLastVictim();
-        if (out.steps().getLast().arguments().contains("catch-up")) return;
+        if (endsWithCatchUp()) return;
         if (!out.steps().getLast().equals(ScheduleStep.of("recover"))) out.add("recover");
         if (dice.chance(15)) out.add("await catch-up");
         else if (dice.chance(75)) out.add("await write");
@@ -64,8 +64,12 @@ record Episodes(StepWriter out, Dice dice) {
 
     /** A recovery may leave files that are wrong, and only the next start reads them. */
     private void restartLastVictim() {
-        if (!out.steps().getLast().arguments().contains("catch-up")) out.add("recover", "await catch-up");
+        if (!endsWithCatchUp()) out.add("recover", "await catch-up");
         out.faultNow(dice.oneOf(out.scene.faults(Trait.ENDS_PROCESS_AT_ONCE)), Role.SAME);
+    }
+
+    private boolean endsWithCatchUp() {
+        return out.steps().getLast().arguments().contains("catch-up");
     }
 
     void single() {
