@@ -50,21 +50,21 @@ class ImpactTest {
         port, count, late = int(sys.argv[1]), int(sys.argv[2]), sys.argv[3] == 'late'
         workers, forks = set(), 0
         first_ended, held_by_first = os.pipe()
-        signal.signal(signal.SIGTERM, lambda *_: ([os.kill(pid, signal.SIGKILL) for pid in workers], sys.exit()))
+        awaited = [signal.SIGTERM, signal.SIGCHLD]  # a handler could run while the set of workers is out of date
+        signal.pthread_sigmask(signal.SIG_BLOCK, awaited)
         while True:
             while len(workers) < count:
-                signal.pthread_sigmask(signal.SIG_BLOCK, [signal.SIGTERM])  # until the handler knows this worker
                 pid, forks = os.fork(), forks + 1
                 if not pid:
-                    signal.signal(signal.SIGTERM, signal.SIG_DFL)
-                    signal.pthread_sigmask(signal.SIG_UNBLOCK, [signal.SIGTERM])
+                    signal.pthread_sigmask(signal.SIG_UNBLOCK, awaited)
                     if late: os.read(first_ended, 1) if forks == 2 else time.sleep(0.5)
                     listener = socket.create_server(('127.0.0.1', port), reuse_port=True)
                     while True: listener.accept()
                 if forks == 1: os.close(held_by_first)
                 workers.add(pid)
-                signal.pthread_sigmask(signal.SIG_UNBLOCK, [signal.SIGTERM])
-            workers.discard(os.wait()[0])
+            if signal.sigwait(awaited) == signal.SIGTERM: break
+            workers -= {pid for pid in workers if os.waitpid(pid, os.WNOHANG)[0]}
+        for pid in workers: os.kill(pid, signal.SIGKILL)
         """;
 
     @TempDir
