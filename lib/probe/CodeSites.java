@@ -8,7 +8,8 @@ import com.github.icedland.iced.x86.Register;
 import com.github.icedland.iced.x86.dec.ByteArrayCodeReader;
 import com.github.icedland.iced.x86.dec.Decoder;
 import com.google.common.cache.CacheBuilder;
-import com.google.common.io.MoreFiles;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.BitSet;
@@ -58,10 +59,18 @@ public final class CodeSites {
     public static final class Loaded {
         private final ElfImage image;
         private final Path file;
+        /** A mapping keeps the code if the file is deleted or replaced while its process runs. */
+        private final ByteBuffer bytes;
+
         private final long bias;
 
         Loaded(AddressSpace.Mapping mapping, Path file) {
             this.file = file;
+            bytes = Unchecked.get(() -> {
+                try (FileChannel channel = FileChannel.open(file)) {
+                    return channel.map(FileChannel.MapMode.READ_ONLY, 0, channel.size());
+                }
+            });
             image = mapping.image();
             bias = mapping.region().bias();
         }
@@ -136,9 +145,8 @@ public final class CodeSites {
 
     private void decode(Body body, Loaded program) {
         if (decoded.contains(body)) return;
-        byte[] code = Unchecked.get(() -> MoreFiles.asByteSource(program.file)
-                .slice(body.entry.offset(), body.end - body.entry.offset())
-                .read());
+        byte[] code = new byte[body.end - body.entry.offset()];
+        program.bytes.get(body.entry.offset(), code);
         addFunction(program.image, body.entry, code);
         decoded.add(body);
     }

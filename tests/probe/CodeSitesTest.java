@@ -4,10 +4,8 @@ import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.empty;
 import static org.hamcrest.Matchers.is;
 import static org.hamcrest.Matchers.not;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,9 +18,8 @@ class CodeSitesTest {
     @TempDir
     private Path folder;
 
-    /** Once the file is gone, only the functions that were decoded before are known. */
     @Test
-    void decodesAFunctionOnlyWhenItsSitesAreNeeded() throws IOException {
+    void decodesTheLoadedCodeAfterItsFileWasReplaced() throws IOException {
         new Subjects(folder).build("cc -o window window.c");
         Path file = folder.resolve("window");
         ElfImage image;
@@ -31,14 +28,12 @@ class CodeSitesTest {
         }
         MemoryMapping region = MemoryMapping.parse("1000-2000 r-xp 00000000 00:00 1 window");
         var program = new CodeSites.Loaded(new AddressSpace.Mapping(image, region), file);
-        int debit = image.entriesOf("debit").getFirst().offset();
-        int credit = image.entriesOf("credit").getFirst().offset();
 
-        List<CodeSites.Site> sites = program.after(debit);
         Files.delete(file);
+        Files.writeString(file, "another build");
 
+        List<CodeSites.Site> sites =
+                program.after(image.entriesOf("debit").getFirst().offset());
         assertThat(sites, is(not(empty())));
-        assertThat(program.after(debit), is(sites));
-        assertThrows(UncheckedIOException.class, () -> program.after(credit));
     }
 }

@@ -64,10 +64,8 @@ public final class SiteTraps implements Lifecycle, TraceListener {
         if (holds.isEmpty() && observer.isEmpty()) return;
         Program program = thread.process().program();
         Optional<Code> code = codeOf(program);
-        if (code.isEmpty()) return;
-        Collection<Site> sites = code.get().loaded.all(); // also for the observer, since the file may soon be gone
-        if (holds.isEmpty()) return;
-        List<Site> drawn = draw(holds.get().plan, sites);
+        if (code.isEmpty() || holds.isEmpty()) return;
+        List<Site> drawn = draw(holds.get().plan, code.get().loaded.all());
         drawn.forEach(site -> code.get().armed.put(site, tracee -> preempt(tracee, site)));
         setTraps(program, drawn);
     }
