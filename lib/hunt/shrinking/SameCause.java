@@ -21,6 +21,10 @@ public record SameCause(Subject earlier, Subject later, long endMs) {
         private boolean comesWith(Script steps, long endMs) {
             return trials.control(steps, endMs) == Trials.Answer.FAILED;
         }
+
+        private boolean passesWithout(Need need, long endMs) {
+            return trials.control(Simplification.without(need, script), endMs) == Trials.Answer.PASSED;
+        }
     }
 
     /** Any experiment ends by {@link #endMs}. */
@@ -29,7 +33,8 @@ public record SameCause(Subject earlier, Subject later, long endMs) {
         if (need == null || !earlier.isShrunk() || !Need.of(later.script).contains(need) || areToldApart())
             return false;
         if (!haveRelatedSymptoms()) return later.comesWith(earlier.script, endMs);
-        if (!later.isShrunk()) return false;
+        if (!later.isShrunk())
+            return later.passesWithout(need, endMs) && earlier.comesWith(laterStepsWithEarlierNeeds(), endMs);
         return Need.mainOf(later.script).orElseThrow().equals(need)
                 || earlier.comesWith(laterStepsWithEarlierNeeds(), endMs);
     }

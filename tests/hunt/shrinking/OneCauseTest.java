@@ -52,6 +52,8 @@ class OneCauseTest {
         "data.is-kept, power-loss 1, power-loss, true",
         "data.is-kept, pause 1, pause, false",
         "data.is-kept, stop 1; stop 2; stop 3; stop 1; stop 2; stop 3, stop, false",
+        "data.is-kept, kill 1; kill 2; kill 3; kill 1; kill 2; pause 3, kill, true",
+        "data.is-kept, kill 1; kill 2; kill 3; kill 1; kill 2; clock-step 1 5, clock-step, false",
         "data.is-whole, kill 2, kill, true",
         "data.is-whole, kill 2; clock-step 1 5, clock-step, false",
         "data.is-whole, wait 5, kill, false"
