@@ -32,6 +32,8 @@ import workload.WorkloadRunner;
 /** After the faults of a round: a write must reach every node, and then each key is read. */
 final class FinalReads {
     private static final int READERS = 4;
+    /** Concurrent reads share the messages by which a leader confirms its role, so each costs fewer system calls. */
+    private static final int BATCHED_READERS = 32;
     /** Beyond so many keys, one that no scan covers is read from a single node. */
     private static final int MAX_COMPARED_KEYS = 3000;
 
@@ -171,12 +173,16 @@ final class FinalReads {
                     read(caller, keys.get(i), writesByKey.get(keys.get(i)), compares);
                 }
         };
-        int readers = round.load() == LoadShape.LIGHT || round.isLean() ? READERS : store.saturatingClients() / 2;
         runner.runOnce(ClientGroup.readers("final-reader", store.connector(), nodes, reader)
-                .count(readers));
+                .count(readersFor(keys.size())));
         if (abilities.scans() && locally && readable.size() > 1)
             RevisionWorkloads.lastingRanges(round).forEach(this::compareRange);
         return differences;
+    }
+
+    private int readersFor(int keys) {
+        if (round.isLean() && !locally && nodes.size() > 1) return Math.clamp(keys, READERS, BATCHED_READERS);
+        return round.load() == LoadShape.LIGHT || round.isLean() ? READERS : store.saturatingClients() / 2;
     }
 
     private void compareRange(String parent) {
