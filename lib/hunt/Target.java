@@ -86,6 +86,14 @@ public interface Target extends Deployed {
         return Told.noLeader();
     }
 
+    /** Whether an unanswered request may yet remove a member, so that the size of a majority is not known. */
+    default boolean hasOpenRemoval() {
+        return false;
+    }
+
+    /** Ends that doubt once the faults are undone, and leaves the cluster with all its members. */
+    default void settleRemovals() {}
+
     /** What an operator does to a running cluster, by the names of their steps. They are drawn like faults. */
     default Map<String, AdminAction> actions() {
         return Map.of();

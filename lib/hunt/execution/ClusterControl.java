@@ -137,7 +137,7 @@ public final class ClusterControl implements Injector.Listener, AutoCloseable {
 
     /** Whether no node is damaged or out of the cluster, apart from the active faults. */
     boolean hasAllMembers() {
-        return injector.damaged().isEmpty() && !actions.holdsNodes();
+        return injector.damaged().isEmpty() && !actions.holdsNodes() && !target.hasOpenRemoval();
     }
 
     boolean isWhole() {

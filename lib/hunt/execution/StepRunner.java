@@ -122,6 +122,7 @@ public final class StepRunner implements AutoCloseable {
         injector.undoAll();
         cluster.silent = false;
         awaitActions();
+        target.settleRemovals();
         healedNanos = OptionalLong.of(System.nanoTime());
         deployment.ids().forEach(this::awaitReady);
         awaitCopies();

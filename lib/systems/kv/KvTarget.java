@@ -37,6 +37,7 @@ final class KvTarget implements Target {
     private final RevisionWorkloads revisions;
     private final Map<String, AdminAction> actions;
     private final Optional<VoterAgreement> voterAgreement;
+    private final Optional<LateRemovals> lateRemovals;
     private final Map<Integer, OptionalInt> claimedTerms = new ConcurrentHashMap<>();
     private volatile boolean hasBegunMemberChange;
     private volatile Round currentRound;
@@ -51,8 +52,9 @@ final class KvTarget implements Target {
         keys = new KeyWorkload(cluster.c, cluster.deployment(), nodes, access);
         revisions = new RevisionWorkloads(cluster.c, nodes, access);
         voterAgreement = driver.reconfiguration().map(voters -> new VoterAgreement(voters, nodes));
+        lateRemovals = driver.reconfiguration().map(voters -> new LateRemovals(voters, LateRemovals.RETRANSMISSION));
         actions = new TreeMap<>(driver.actions());
-        if (cluster.deployment().site().isLocal()) driver.reconfiguration().ifPresent(this::addMemberChanges);
+        if (cluster.deployment().site().isLocal()) lateRemovals.ifPresent(this::addMemberChanges);
     }
 
     private void addMemberChanges(Reconfiguration voters) {
@@ -83,6 +85,18 @@ final class KvTarget implements Target {
         if (driver.tellsTerms() && round.damagedNodes().isEmpty())
             cluster.c.check("k23.one-leader-per-term", LogRule.R1.violations(leaders), safety(empty()));
         if (hasBegunMemberChange) voterAgreement.orElseThrow().check(round);
+    }
+
+    @Override
+    public boolean hasOpenRemoval() {
+        return lateRemovals.filter(LateRemovals::areOpen).isPresent();
+    }
+
+    @Override
+    public void settleRemovals() {
+        lateRemovals.ifPresent(removals -> removals.settle(
+                voterAgreement.orElseThrow()::hasShrunk,
+                node -> replacement(removals, 1).replace(node)));
     }
 
     @Override

@@ -37,6 +37,10 @@ record MemberReplacement(KvCluster cluster, Reconfiguration voters, int count, R
 
     @Override
     public void perform(int node, int leader) {
+        replace(node);
+    }
+
+    void replace(int node) {
         onBegin.run();
         List<Integer> taken = nodesTaken(node);
         List<Integer> others = new ArrayList<>(cluster.ids());

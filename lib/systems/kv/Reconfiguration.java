@@ -11,6 +11,11 @@ public interface Reconfiguration {
 
     void remove(int via, int node) throws Exception;
 
+    /** Whether a member that is added again has its old id, so that a late request can remove it. */
+    default boolean reusesIds() {
+        return true;
+    }
+
     default boolean addsRunningMembers() {
         return false;
     }

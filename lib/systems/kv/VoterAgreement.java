@@ -84,6 +84,15 @@ final class VoterAgreement {
         });
     }
 
+    /** Whether most of the nodes that answer list fewer voters than before. A single list may just be stale. */
+    boolean hasShrunk() {
+        lists.clear();
+        for (int node : nodes) Unchecked.run(() -> ask(node));
+        long shorter =
+                lists.values().stream().filter(it -> it.size() < votersBefore).count();
+        return 2 * shorter > lists.size();
+    }
+
     private Seen<Boolean> compare(List<Integer> intact) {
         String state = "the voters by node are " + lists;
         if (Set.copyOf(lists.values()).size() > 1) return Seen.notYet(state);

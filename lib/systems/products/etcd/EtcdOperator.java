@@ -55,6 +55,11 @@ record EtcdOperator(EtcdDriver driver, List<Integer> ids) implements Reconfigura
     }
 
     @Override
+    public boolean reusesIds() {
+        return false;
+    }
+
+    @Override
     public void remove(int via, int node) throws Exception {
         Optional<String> id = memberId(via, node);
         if (id.isPresent()) driver.operate(via, "cluster/member/remove", Map.of("ID", id.get()));
