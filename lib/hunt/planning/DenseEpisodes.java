@@ -17,13 +17,13 @@ record DenseEpisodes(StepWriter out, Dice dice) {
     private static final int FURTHER_KINDS_PER_STORM = 2;
     private static final List<NodeEvent> STEPS_OF_A_WRITE =
             List.of(NodeEvent.WRITE, NodeEvent.BEFORE_SYNC, NodeEvent.BEFORE_SYNC, NodeEvent.SEND);
-    private static final List<NodeEvent> STEPS_OF_A_CATCH_UP = List.of(
-            NodeEvent.RECEIVE,
-            NodeEvent.RECEIVE,
+    private static final List<NodeEvent> STEPS_OF_AN_INSTALL = List.of(
             NodeEvent.WRITE,
             NodeEvent.WRITE,
             NodeEvent.BEFORE_SYNC,
-            NodeEvent.SYNC);
+            NodeEvent.SYNC,
+            NodeEvent.BEFORE_RENAME,
+            NodeEvent.RENAME);
 
     /** Any faults and actions in any order, for the bugs that no other episode describes. */
     void storm() {
@@ -189,17 +189,34 @@ record DenseEpisodes(StepWriter out, Dice dice) {
     /** A node that is far behind stays so if its catch-up is broken, so one absence serves for several attempts. */
     void catchUpBrokenAtEvent() {
         out.add("await write");
-        out.faultNow(dice.oneOf(out.scene.faults(Trait.SILENCES_NODE)), Role.FOLLOWER);
-        new Episodes(out).outrunLog();
-        out.times(2, 5, () -> {
+        // a start has events of its own, which would draw the first attempt away from the catch-up
+        List<String> withoutStart = out.scene.faults(Trait.SILENCES_NODE.and(Trait.RESTARTS.negate()));
+        out.faultNow(withoutStart.isEmpty() ? out.mainFault() : dice.oneOf(withoutStart), Role.FOLLOWER);
+        new Episodes(out).outrunThresholds();
+        out.times(2, 4, () -> {
             out.add("recover");
-            NodeEvent event = dice.oneOf(STEPS_OF_A_CATCH_UP);
-            if (dice.chance(50)) out.aims().awaitRareEvent(event, Role.SAME);
-            else out.aims().awaitEvent(event, Role.SAME, 4);
-            out.faultNow(dice.oneOf(out.kinds.faults()), Role.SAME);
+            if (out.scene.has(Trait.ENDS_PROCESS_AT_ONCE) && dice.chance(55)) crashInInstall();
+            else breakTransfer();
             out.briefPause();
         });
         out.add("recover", "await catch-up");
+    }
+
+    private void crashInInstall() {
+        NodeEvent event = dice.oneOf(STEPS_OF_AN_INSTALL);
+        out.aims().awaitEvent(event, Role.LAGGING, event == NodeEvent.WRITE || event == NodeEvent.SYNC ? 3 : 1);
+        out.faultNow(dice.oneOf(out.scene.faults(Trait.ENDS_PROCESS_AT_ONCE)), Role.SAME);
+    }
+
+    /** The receiver goes away when the leader has just decided to send, or when the data has just arrived. */
+    private void breakTransfer() {
+        if (dice.chance(30)) out.aims().awaitRareEvent(NodeEvent.RECEIVE, Role.LAGGING);
+        else if (dice.chance(40)) out.aims().awaitRareEvent(NodeEvent.BEFORE_SEND, Role.LEADER);
+        else out.aims().awaitEvent(NodeEvent.LOG, Role.LEADER, 3);
+        // a brief pause or blackhole would only delay the transfer
+        List<String> breaking = out.scene.faults(
+                Trait.ENDS_PROCESS_AT_ONCE.or(kind -> kind.name().equals(Scene.CUT)));
+        out.faultNow(breaking.isEmpty() ? out.mainFault() : dice.oneOf(breaking), Role.LAGGING);
     }
 
     /** Votes, truncations and snapshots come only after a disturbance. A fault strikes in the middle of one. */

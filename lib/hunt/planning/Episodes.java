@@ -6,6 +6,7 @@ import hunt.ActionNames;
 import hunt.steps.FaultTraits;
 import hunt.steps.Role;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.Predicate;
 import org.apache.commons.lang3.StringUtils;
@@ -205,6 +206,18 @@ record Episodes(StepWriter out, Dice dice) {
 
     void outrunLog() {
         out.awaitWrites(60, 250);
+        compactLeader();
+    }
+
+    /** Exceeds each setting that may say how many entries a leader keeps, so that a snapshot is almost certain. */
+    void outrunThresholds() {
+        List<Integer> thresholds = out.scene.thresholds();
+        if (thresholds.isEmpty()) out.awaitWrites(60, 250);
+        else out.add("await " + (Collections.max(thresholds) + dice.between(2, 10)) + " writes");
+        compactLeader();
+    }
+
+    private void compactLeader() {
         if (!out.scene.names().contains("compact")) return;
         out.add("compact leader", "await actions");
         out.awaitWrites(10, 20);

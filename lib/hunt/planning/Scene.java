@@ -19,6 +19,7 @@ import java.util.function.Predicate;
 public record Scene(Target target, List<String> names, Pace pace, Style style) {
     static final String BRIDGE = "cut-between";
     static final String CLOCK_STEP = "clock-step";
+    static final String CUT = "cut";
     static final String HOLD = "sim.hold";
     static final String SKIP_TIME = "sim.skip-time";
     private static final Range<Integer> THRESHOLDS = Range.closed(8, 500);

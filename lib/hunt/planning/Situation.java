@@ -338,7 +338,7 @@ public enum Situation {
             episodes -> episodes.dense().lateAnswers(),
             some(hit -> hit.kind().name().equals(Scene.HOLD) && !hit.changedLeader() && hit.writes() > 0)),
     CATCH_UP_BROKEN_AT_EVENT(
-            4,
+            8,
             Scene::failsOver,
             Trait.SILENCES_NODE.and(Trait.STRIKES_LATER.negate()),
             episodes -> episodes.dense().catchUpBrokenAtEvent(),
