@@ -6,14 +6,16 @@ import hunt.Round;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import kit.Case;
+import kit.Unchecked;
 import workload.Event;
 import workload.WorkloadRunner;
 
 /**
- * Each node of a healed cluster must answer a write and an ordinary read. Any prompt error counts, since a follower may
- * redirect its clients. A node that lets them hang could otherwise hide behind its peers and its local reads.
+ * Each node of a healed cluster must answer a write and an ordinary read. A prompt error counts at a follower, which may
+ * redirect its clients. A node that fails them could otherwise hide behind its peers and its local reads.
  */
 final class NodeAnswers {
     private final Round round;
@@ -38,9 +40,9 @@ final class NodeAnswers {
         List<Key> unread = new ArrayList<>();
         for (int node : nodes) {
             if (round.damagedNodes().contains(node)) continue;
-            var write = awaitAnswer(node, "a write", () -> new KeyOp.Set(newKey(), "healed"));
+            var write = awaitService(node, "a write", () -> new KeyOp.Set(newKey(), "healed"));
             Key key = write.op().key();
-            var read = awaitAnswer(node, "a read", () -> abilities.get(key, false));
+            var read = awaitService(node, "a read", () -> abilities.get(key, false));
             if (write.ok() && !read.ok()) unread.add(key);
         }
         return unread;
@@ -51,8 +53,19 @@ final class NodeAnswers {
     }
 
     <O extends KeyOp> Event<O, Answer> awaitAnswer(int node, String what, Supplier<O> request) {
+        return await(node, what, request, () -> false);
+    }
+
+    /** The leader has nobody to whom it could refer its clients. */
+    private <O extends KeyOp> Event<O, Answer> awaitService(int node, String what, Supplier<O> request) {
+        return await(node, what, request, () -> Unchecked.orElse(false, () -> store.leads(node)));
+    }
+
+    private <O extends KeyOp> Event<O, Answer> await(
+            int node, String what, Supplier<O> request, BooleanSupplier mustServe) {
         return round.await("node " + node + " answers " + what + " after the faults", () -> {
             Event<O, Answer> sent = runner.send(store.connector(), node, request.get());
+            if (!sent.ok() && mustServe.getAsBoolean()) return Seen.notYet(sent.error() + " (it says that it leads)");
             Duration took = Duration.ofNanos(sent.returnNanos() - sent.callNanos());
             if (sent.ok() || sent.rejected() || took.compareTo(prompt) < 0) return Seen.done(sent);
             return Seen.notYet(sent.error() + " (after " + prompt.toMillis()

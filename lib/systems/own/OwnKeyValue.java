@@ -233,6 +233,11 @@ public final class OwnKeyValue extends OwnNodes implements Driver {
             public OptionalLong applied(int node) {
                 return usual.applied(node);
             }
+
+            @Override
+            public boolean leads(int node) {
+                return usual.leads(node);
+            }
         };
     }
 

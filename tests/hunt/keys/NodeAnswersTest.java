@@ -53,6 +53,28 @@ class NodeAnswersTest {
         }
     }
 
+    /** Node 3 fails its writes at once. */
+    private record RefusingNode(KeyAccess store, int leader) implements KeyAccess {
+        RefusingNode(int leader) {
+            this(
+                    new BadNodes(
+                            new FlawedStore("none"),
+                            (node, method) -> node == 3 && method.equals("set"),
+                            Duration.ZERO),
+                    leader);
+        }
+
+        @Override
+        public <A> A ask(int node, Request<A> request) throws Exception {
+            return store.ask(node, request);
+        }
+
+        @Override
+        public boolean leads(int node) {
+            return node == leader;
+        }
+    }
+
     /** Appends fail after the first few, until the heal. Node 3 applies the one after that only with the next write. */
     private static final class LaggingFollower implements KeyAccess {
         private final FlawedStore store = new FlawedStore("none");
@@ -120,6 +142,14 @@ class NodeAnswersTest {
                 run(Set.of(method), Duration.ofSeconds(3)).checksWith(Verdict.FAIL);
         assertThat(failed.stream().map(Result.CheckResult::id).toList(), contains("999/cluster.answers-in-time"));
         assertThat(failed.toString(), containsString("node 3 answers " + request));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, false", "3, true"})
+    void onlyAFollowerMayRefuseWrites(int leader, boolean fails) {
+        Result result = run(new RefusingNode(leader), "round operations=set", "wait 300");
+        assertThat(result.verdict(), is(fails ? Verdict.FAIL : Verdict.PASS));
+        assertThat(result.checksWith(Verdict.FAIL).toString().contains("it says that it leads"), is(fails));
     }
 
     @Test
