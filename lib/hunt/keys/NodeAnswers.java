@@ -14,8 +14,8 @@ import workload.Event;
 import workload.WorkloadRunner;
 
 /**
- * Each node of a healed cluster must answer a write and an ordinary read. A prompt error counts at a follower, which may
- * redirect its clients. A node that fails them could otherwise hide behind its peers and its local reads.
+ * Each node of a healed cluster must answer a write and an ordinary read. A prompt error counts at a follower, which
+ * may redirect its clients. A node that fails them could otherwise hide behind its peers and its local reads.
  */
 final class NodeAnswers {
     private final Round round;
