@@ -41,6 +41,9 @@ import search.ScheduleStep;
 /** Draws whole hunts without running them. */
 class MixTest {
     private static final int SEEDS = 10;
+    /** With fewer runs, a rare fault or a small share depends on the seeds. */
+    private static final int MANY_RUNS = 1000;
+
     private static final int EPISODES_PER_ROUND = 3;
 
     private static Scene simulated;
@@ -171,7 +174,7 @@ class MixTest {
 
     @Test
     void runsDrawEachFault() {
-        assertThat(simulated.names(), everyItem(in(StepSyntax.faultsOf(faults(runs(50, StartCost.LOW))))));
+        assertThat(simulated.names(), everyItem(in(StepSyntax.faultsOf(faults(runs(MANY_RUNS, StartCost.LOW))))));
     }
 
     @Test
@@ -194,7 +197,7 @@ class MixTest {
                 step -> FaultTraits.named(Trait.RESTARTS).test(step.name());
         assertThat(percent(mainFaults(runs(SEEDS, StartCost.LOW)), restarts), greaterThan(15));
         assertThat(
-                percent(mainFaults(runs(SEEDS, StartCost.HIGH)), restarts),
+                percent(mainFaults(runs(MANY_RUNS, StartCost.HIGH)), restarts),
                 both(greaterThan(0)).and(lessThan(8)));
     }
 
