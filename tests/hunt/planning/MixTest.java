@@ -13,6 +13,8 @@ import static org.hamcrest.Matchers.matchesPattern;
 import static org.hamcrest.Matchers.not;
 import static org.hamcrest.Matchers.stringContainsInOrder;
 
+import com.google.common.collect.HashMultiset;
+import com.google.common.collect.Multiset;
 import fault.kinds.FaultKind;
 import fault.kinds.FaultKinds;
 import fault.kinds.Trait;
@@ -44,6 +46,7 @@ class MixTest {
     /** With fewer runs, a rare fault or a small share depends on the seeds. */
     private static final int MANY_RUNS = 1000;
 
+    private static final int RUNS_PER_HUNT = 50;
     private static final int EPISODES_PER_ROUND = 3;
 
     private static Scene simulated;
@@ -174,7 +177,15 @@ class MixTest {
 
     @Test
     void runsDrawEachFault() {
-        assertThat(simulated.names(), everyItem(in(StepSyntax.faultsOf(faults(runs(MANY_RUNS, StartCost.LOW))))));
+        Multiset<String> huntsWith = HashMultiset.create();
+        for (int first = 0; first < MANY_RUNS; first += RUNS_PER_HUNT) {
+            List<Episode> ran = new ArrayList<>();
+            for (int seed = first; seed < first + RUNS_PER_HUNT; seed++)
+                ran.addAll(run(seed, simulated, StartCost.LOW));
+            huntsWith.addAll(Set.copyOf(StepSyntax.faultsOf(faults(ran))));
+        }
+        int hunts = MANY_RUNS / RUNS_PER_HUNT;
+        for (String name : simulated.names()) assertThat(name, huntsWith.count(name), greaterThan(hunts * 3 / 4));
     }
 
     @Test
