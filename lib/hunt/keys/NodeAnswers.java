@@ -56,7 +56,7 @@ final class NodeAnswers {
         return await(node, what, request, () -> false);
     }
 
-    /** The leader has nobody to whom it could refer its clients. */
+    /** A leader must serve the request, since it cannot redirect it to another node. */
     private <O extends KeyOp> Event<O, Answer> awaitService(int node, String what, Supplier<O> request) {
         return await(node, what, request, () -> Unchecked.orElse(false, () -> store.leads(node)));
     }

@@ -212,8 +212,11 @@ record Episodes(StepWriter out, Dice dice) {
     /** Exceeds each setting that may say how many entries a leader keeps, so that a snapshot is almost certain. */
     void outrunThresholds() {
         List<Integer> thresholds = out.scene.thresholds();
-        if (thresholds.isEmpty()) out.awaitWrites(60, 250);
-        else out.add("await " + (Collections.max(thresholds) + dice.between(2, 10)) + " writes");
+        if (thresholds.isEmpty()) {
+            outrunLog();
+            return;
+        }
+        out.add("await " + (Collections.max(thresholds) + dice.between(2, 10)) + " writes");
         compactLeader();
     }
 
