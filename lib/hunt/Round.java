@@ -263,6 +263,11 @@ public final class Round implements LoadControl {
         return Duration.ofMillis(runner.failoverMs());
     }
 
+    /** Asks the node whether it leads. The last leader keeps that role until another node claims it. */
+    public boolean isLeader(int node) {
+        return runner.control().isLeader(node);
+    }
+
     /** The nodes whose files were damaged. They need not serve, but what they serve must be right. */
     public Set<Integer> damagedNodes() {
         return runner.damaged();

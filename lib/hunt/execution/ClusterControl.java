@@ -88,7 +88,8 @@ public final class ClusterControl implements Injector.Listener, AutoCloseable {
     private void actionSucceeded(String name) {
         trace().actions.add(name);
         if (ActionNames.changesMembers(name)) memberChanges.incrementAndGet();
-        if (target.actions().get(name).takesNodeOver()) injector.release();
+        // a member that a late request may remove can exit at any time, so it gets no faults
+        if (target.actions().get(name).takesNodeOver() && !target.hasOpenRemoval()) injector.release();
     }
 
     @Override
@@ -133,6 +134,12 @@ public final class ClusterControl implements Injector.Listener, AutoCloseable {
 
     boolean hasLeader() {
         return !injector.disabled().contains(leadership.leader());
+    }
+
+    public boolean isLeader(int node) {
+        if (!target.hasLeader()) return false;
+        leadership.ask(target, node);
+        return leadership.holdsRole(node);
     }
 
     /** Whether no node is damaged or out of the cluster, apart from the active faults. */

@@ -100,7 +100,7 @@ final class Leadership implements AutoCloseable {
         }
     }
 
-    private void ask(Target target, int id) {
+    void ask(Target target, int id) {
         try {
             long asked = System.nanoTime();
             Told told = target.status(id);
@@ -128,6 +128,11 @@ final class Leadership implements AutoCloseable {
     /** Whether it claimed to lead in its last answer. */
     synchronized boolean claims(int id) {
         return claims.containsKey(id);
+    }
+
+    /** Whether it claims to lead, or was the last leader and has no successor. */
+    synchronized boolean holdsRole(int id) {
+        return claims(id) || (known && leader == id && claims.isEmpty());
     }
 
     synchronized void forgetClaim(int id) {

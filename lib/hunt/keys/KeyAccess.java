@@ -49,11 +49,6 @@ public interface KeyAccess {
         return OptionalLong.empty();
     }
 
-    /** Whether the node says that it is the one leader of the store. */
-    default boolean leads(int node) {
-        return false;
-    }
-
     /** Rewrites a history for a store that promises less than linearizability. */
     default History relax(History history) {
         return history;

@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import kit.Case;
-import kit.Unchecked;
 import workload.Event;
 import workload.WorkloadRunner;
 
@@ -58,14 +57,14 @@ final class NodeAnswers {
 
     /** A leader must serve the request, since it cannot redirect it to another node. */
     private <O extends KeyOp> Event<O, Answer> awaitService(int node, String what, Supplier<O> request) {
-        return await(node, what, request, () -> Unchecked.orElse(false, () -> store.leads(node)));
+        return await(node, what, request, () -> round.isLeader(node));
     }
 
     private <O extends KeyOp> Event<O, Answer> await(
             int node, String what, Supplier<O> request, BooleanSupplier mustServe) {
         return round.await("node " + node + " answers " + what + " after the faults", () -> {
             Event<O, Answer> sent = runner.send(store.connector(), node, request.get());
-            if (!sent.ok() && mustServe.getAsBoolean()) return Seen.notYet(sent.error() + " (it says that it leads)");
+            if (!sent.ok() && mustServe.getAsBoolean()) return Seen.notYet(sent.error() + " (it is the leader)");
             Duration took = Duration.ofNanos(sent.returnNanos() - sent.callNanos());
             if (sent.ok() || sent.rejected() || took.compareTo(prompt) < 0) return Seen.done(sent);
             return Seen.notYet(sent.error() + " (after " + prompt.toMillis()

@@ -2,7 +2,6 @@ package systems.kv;
 
 import hunt.keys.KeyAccess;
 import hunt.keys.KeyOperation;
-import java.util.OptionalInt;
 import java.util.OptionalLong;
 
 /** The {@link Request requests} of any driver, for the clients of a hunt. */
@@ -21,10 +20,5 @@ record RequestStore(Driver driver) implements KeyAccess {
     @Override
     public OptionalLong applied(int node) {
         return driver.status(node).applied();
-    }
-
-    @Override
-    public boolean leads(int node) {
-        return driver.hasSingleLeader() && driver.glance(node).leader().equals(OptionalInt.of(node));
     }
 }

@@ -233,11 +233,6 @@ public final class OwnKeyValue extends OwnNodes implements Driver {
             public OptionalLong applied(int node) {
                 return usual.applied(node);
             }
-
-            @Override
-            public boolean leads(int node) {
-                return usual.leads(node);
-            }
         };
     }
 

@@ -8,10 +8,13 @@ import static org.hamcrest.Matchers.is;
 import com.google.common.reflect.Reflection;
 import deploy.Deployment;
 import driver.KeyValueServer.Client;
+import driver.Told;
 import hunt.Hunt;
 import hunt.Idle;
 import hunt.MemoryCluster;
+import hunt.Round;
 import hunt.SimpleTarget;
+import hunt.Target;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -21,6 +24,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
 import kit.Result;
 import kit.TestCase;
@@ -53,25 +57,22 @@ class NodeAnswersTest {
         }
     }
 
-    /** Node 3 fails its writes at once. */
-    private record RefusingNode(KeyAccess store, int leader) implements KeyAccess {
-        RefusingNode(int leader) {
-            this(
-                    new BadNodes(
-                            new FlawedStore("none"),
-                            (node, method) -> node == 3 && method.equals("set"),
-                            Duration.ZERO),
-                    leader);
+    /** Its leader may stop answering requests for its status after the first one. */
+    private record Led(Deployment deployment, KeyWorkload keys, int leader, AtomicInteger statuses) implements Target {
+        @Override
+        public void run(Round round) throws Exception {
+            keys.run(round);
         }
 
         @Override
-        public <A> A ask(int node, Request<A> request) throws Exception {
-            return store.ask(node, request);
+        public boolean hasLeader() {
+            return true;
         }
 
         @Override
-        public boolean leads(int node) {
-            return node == leader;
+        public Told status(int node) throws IOException {
+            if (node == leader && statuses.getAndDecrement() <= 0) throw new IOException("no status");
+            return Told.leader(leader);
         }
     }
 
@@ -124,13 +125,17 @@ class NodeAnswersTest {
     }
 
     private Result run(KeyAccess store, String... steps) {
+        return run(store, (cluster, keys) -> SimpleTarget.of(cluster, keys::run), steps);
+    }
+
+    private Result run(KeyAccess store, BiFunction<Deployment, KeyWorkload, Target> target, String... steps) {
         return TestCase.run(
                 folder,
                 List.of("--time-scale", "0.1", "--seed", "1"),
                 Idle.replaying(
                         c -> Hunt.run(c, _ -> {
                             Deployment cluster = MemoryCluster.start(c, 3);
-                            return SimpleTarget.of(cluster, new KeyWorkload(c, cluster, List.of(1, 2, 3), store)::run);
+                            return target.apply(cluster, new KeyWorkload(c, cluster, List.of(1, 2, 3), store));
                         }),
                         steps));
     }
@@ -145,11 +150,17 @@ class NodeAnswersTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"1, false", "3, true"})
-    void onlyAFollowerMayRefuseWrites(int leader, boolean fails) {
-        Result result = run(new RefusingNode(leader), "round operations=set", "wait 300");
+    @CsvSource({"1, 1000000, false", "3, 1000000, true", "3, 1, true"})
+    void onlyAFollowerMayRefuseWrites(int leader, int statuses, boolean fails) {
+        var store = new BadNodes(
+                new FlawedStore("none"), (node, method) -> node == 3 && method.equals("set"), Duration.ZERO);
+        Result result = run(
+                store,
+                (cluster, keys) -> new Led(cluster, keys, leader, new AtomicInteger(statuses)),
+                "round operations=set",
+                "wait 300");
         assertThat(result.verdict(), is(fails ? Verdict.FAIL : Verdict.PASS));
-        assertThat(result.checksWith(Verdict.FAIL).toString().contains("it says that it leads"), is(fails));
+        assertThat(result.checksWith(Verdict.FAIL).toString().contains("it is the leader"), is(fails));
     }
 
     @Test
