@@ -123,6 +123,7 @@ public final class StepRunner implements AutoCloseable {
         cluster.silent = false;
         awaitActions();
         target.settleRemovals();
+        injector.release();
         healedNanos = OptionalLong.of(System.nanoTime());
         deployment.ids().forEach(this::awaitReady);
         awaitCopies();

@@ -57,7 +57,7 @@ final class KvTarget implements Target {
         if (cluster.deployment().site().isLocal()) lateRemovals.ifPresent(this::addMemberChanges);
     }
 
-    private void addMemberChanges(Reconfiguration voters) {
+    private void addMemberChanges(LateRemovals voters) {
         int nodes = cluster.ids().size();
         actions.put(ActionNames.REPLACE_MEMBER, UnavailableAction.below(3, nodes, replacement(voters, 1)));
         if (!cluster.deployment().faultModel().includes(ActionNames.REPLACE_MEMBER, true)) return;
@@ -67,7 +67,7 @@ final class KvTarget implements Target {
         actions.putIfAbsent(ActionNames.ABANDON_REMOVAL, UnavailableAction.below(3, nodes, removal));
     }
 
-    private MemberReplacement replacement(Reconfiguration voters, int count) {
+    private MemberReplacement replacement(LateRemovals voters, int count) {
         return new MemberReplacement(cluster, voters, count, () -> hasBegunMemberChange = true);
     }
 
@@ -94,9 +94,13 @@ final class KvTarget implements Target {
 
     @Override
     public void settleRemovals() {
-        lateRemovals.ifPresent(removals -> removals.settle(
-                voterAgreement.orElseThrow()::hasShrunk,
-                node -> replacement(removals, 1).replace(node)));
+        lateRemovals.ifPresent(removals -> removals.settle(node -> {
+            if (voterAgreement.orElseThrow().hasShrunk()) {
+                cluster.c.trail().note("a voter is missing, and a late request may have removed node " + node);
+                replacement(removals, 1).replace(node);
+            }
+            cluster.node(node).process().mustRun();
+        }));
     }
 
     @Override

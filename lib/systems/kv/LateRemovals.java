@@ -1,13 +1,18 @@
 package systems.kv;
 
+import com.google.common.base.Stopwatch;
+import com.google.common.collect.Comparators;
+import driver.NotTaken;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.ConcurrentSkipListSet;
-import java.util.function.BooleanSupplier;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.IntConsumer;
 import kit.Unchecked;
 import kit.verdict.RequestOutcome;
+import org.apache.commons.lang3.exception.ExceptionUtils;
 
 /**
  * Remembers the removals whose outcome is unknown. A fault may hold such a request until its member has been added
@@ -18,33 +23,48 @@ final class LateRemovals implements Reconfiguration {
     static final Duration RETRANSMISSION = Duration.ofSeconds(4);
 
     private final Reconfiguration server;
-    private final Duration arrivalTime;
-    private final Set<Integer> open = new ConcurrentSkipListSet<>();
+    private final Duration leastWait;
+    private final Map<Integer, Stopwatch> open = new ConcurrentSkipListMap<>();
 
-    LateRemovals(Reconfiguration server, Duration arrivalTime) {
+    LateRemovals(Reconfiguration server, Duration leastWait) {
         this.server = server;
-        this.arrivalTime = arrivalTime;
+        this.leastWait = leastWait;
     }
 
     @Override
     public void remove(int via, int node) throws Exception {
+        var sent = Stopwatch.createStarted();
         try {
             server.remove(via, node);
         } catch (Exception e) {
-            if (server.reusesIds() && RequestOutcome.of(e) != RequestOutcome.NOT_SENT) open.add(node);
+            if (server.reusesIds() && mayStillArrive(e)) open.putIfAbsent(node, sent);
             throw e;
         }
+    }
+
+    private static boolean mayStillArrive(Exception failure) {
+        return RequestOutcome.of(failure) != RequestOutcome.NOT_SENT
+                && ExceptionUtils.indexOfType(failure, NotTaken.class) < 0;
     }
 
     boolean areOpen() {
         return !open.isEmpty();
     }
 
-    /** Lets the open removals arrive in a healed cluster, and restores the members that they have removed. */
-    void settle(BooleanSupplier lacksVoters, IntConsumer restore) {
+    boolean isOpen(int node) {
+        return open.containsKey(node);
+    }
+
+    /**
+     * Lets the open removals arrive in a healed cluster, and then passes their nodes to the action. TCP doubles its
+     * timeout, so a request may need as long again as it has been held.
+     */
+    void settle(IntConsumer action) {
         if (open.isEmpty()) return;
-        Unchecked.run(() -> Thread.sleep(arrivalTime));
-        for (int node : List.copyOf(open)) if (lacksVoters.getAsBoolean()) restore.accept(node);
+        Duration held =
+                Collections.max(open.values().stream().map(Stopwatch::elapsed).toList());
+        Unchecked.run(() -> Thread.sleep(Comparators.max(leastWait, held)));
+        List.copyOf(open.keySet()).forEach(action::accept);
         open.clear();
     }
 

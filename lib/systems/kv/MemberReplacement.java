@@ -12,8 +12,7 @@ import java.util.stream.Stream;
 import kit.Unchecked;
 
 /** Removes so many members, then adds and starts them again, while a hunt goes on breaking the other nodes. */
-record MemberReplacement(KvCluster cluster, Reconfiguration voters, int count, Runnable onBegin)
-        implements AdminAction {
+record MemberReplacement(KvCluster cluster, LateRemovals voters, int count, Runnable onBegin) implements AdminAction {
     private static final Duration RETRY = Duration.ofMillis(100);
     /** The time in which writes and faults meet each smaller cluster. */
     private static final Duration WITH_SMALLER_QUORUM = Duration.ofMillis(700);
@@ -69,7 +68,7 @@ record MemberReplacement(KvCluster cluster, Reconfiguration voters, int count, R
             startIfDown(node);
             return Seen.when(node.isReady(), node.process().logTail());
         });
-        node.process().mustRun();
+        if (!voters.isOpen(id)) node.process().mustRun();
     }
 
     /** A node may give up if it reaches no member. */

@@ -26,23 +26,16 @@ class LateRemovalsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "true, true, true, true, [3]",
-        "true, true, false, true, []",
-        "false, true, true, false, []",
-        "true, false, true, false, []"
-    })
-    void onlyARemovalThatMayStillArriveExcusesALostVoter(
-            boolean wasSent, boolean reusesIds, boolean lacksVoters, boolean isOpen, String expected) {
+    @CsvSource({"true, true, [3]", "false, true, []", "true, false, []"})
+    void onlyARemovalThatMayStillArriveIsSettled(boolean wasSent, boolean reusesIds, String expected) {
         IOException error = wasSent ? new IOException("503") : new ConnectException();
         var removals = new LateRemovals(new Failing(error, reusesIds), Duration.ZERO);
         assertThrows(IOException.class, () -> removals.remove(1, 3));
-        assertThat(removals.areOpen(), is(isOpen));
 
-        List<Integer> restored = new ArrayList<>();
-        removals.settle(() -> lacksVoters, restored::add);
+        List<Integer> settled = new ArrayList<>();
+        removals.settle(settled::add);
 
-        assertThat(restored.toString(), is(expected));
+        assertThat(settled.toString(), is(expected));
         assertThat(removals.areOpen(), is(false));
     }
 }
