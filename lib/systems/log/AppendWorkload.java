@@ -1,7 +1,5 @@
 package systems.log;
 
-import static org.hamcrest.Matchers.is;
-
 import driver.NotTaken;
 import history.Append;
 import history.Appends;
@@ -19,6 +17,9 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import kit.Case;
 import org.apache.kafka.common.errors.TimeoutException;
+import org.hamcrest.CustomTypeSafeMatcher;
+import org.hamcrest.Description;
+import org.hamcrest.Matcher;
 import search.Dice;
 import workload.Caller;
 import workload.ClientGroup;
@@ -186,7 +187,21 @@ final class AppendWorkload implements Workload {
                     cluster.bounds().quorumBack(),
                     "cluster.acks-in-time",
                     () -> producer.settle(producer.post(log.topic(), partition)).acked(),
-                    is(true));
+                    acknowledgedBy(partition));
+    }
+
+    private static Matcher<Boolean> acknowledgedBy(int partition) {
+        return new CustomTypeSafeMatcher<>("a record is acknowledged after the faults") {
+            @Override
+            protected boolean matchesSafely(Boolean acknowledged) {
+                return acknowledged;
+            }
+
+            @Override
+            protected void describeMismatchSafely(Boolean acknowledged, Description got) {
+                got.appendText("partition " + partition + " acknowledges no record after the faults");
+            }
+        };
     }
 
     /** The rules compare all answers with a final read, which needs a cluster that serves. */

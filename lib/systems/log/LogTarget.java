@@ -69,8 +69,10 @@ final class LogTarget implements Target {
     /** The leader of a lone partition matters more than that of the cluster. */
     @Override
     public Told status(int node) throws IOException {
-        if (topic.partitions() == 1)
-            return Told.leader(driver.listing(node).leaders().getOrDefault(topic.partition(), -1));
+        if (topic.partitions() == 1) {
+            int leader = driver.listing(node).leaders().getOrDefault(topic.partition(), -1);
+            return leader < 0 ? Told.noLeader() : Told.leader(leader);
+        }
         NodeView view = driver.view(node);
         return new Told(view.currentLeader(), view.term(), OptionalLong.empty());
     }

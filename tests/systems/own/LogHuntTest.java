@@ -9,6 +9,7 @@ import driver.Place;
 import driver.Told;
 import hunt.Hunt;
 import hunt.Idle;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -34,10 +35,13 @@ class LogHuntTest {
     private enum Defect {
         NONE,
         LOSES_A_RECORD,
-        REPEATS_A_RECORD
+        REPEATS_A_RECORD,
+        FILLS_UP
     }
 
     private static final class MemoryLog implements LogServer, LogServer.Client {
+        private static final int CAPACITY = 150;
+
         private final Map<String, List<byte[]>> logs = new HashMap<>();
         private Defect pending;
 
@@ -61,12 +65,13 @@ class LogHuntTest {
         }
 
         @Override
-        public synchronized long append(String log, byte[] record) {
+        public synchronized long append(String log, byte[] record) throws IOException {
             List<byte[]> records = logs.computeIfAbsent(log, _ -> new ArrayList<>());
             int offset = records.size();
+            if (pending == Defect.FILLS_UP && offset >= CAPACITY) throw new IOException("it is full");
             if (pending != Defect.LOSES_A_RECORD) records.add(record);
             if (pending == Defect.REPEATS_A_RECORD) records.add(record);
-            pending = Defect.NONE;
+            if (pending != Defect.FILLS_UP) pending = Defect.NONE;
             return offset;
         }
 
@@ -82,8 +87,9 @@ class LogHuntTest {
     }
 
     private Result hunt(Defect defect, String load) {
+        var bounds = new Bounds(defect == Defect.FILLS_UP ? 0.1 : 1);
         Case.Body hunt = c -> Hunt.run(c, setup -> {
-            var config = new ClusterConfig(setup.name(), 1, false, 1, Map.of(), new Bounds(1));
+            var config = new ClusterConfig(setup.name(), 1, false, 1, Map.of(), bounds);
             var server = new OwnServer<LogServer>(new MemoryLog(defect), "MemoryLog", "memory-log", "");
             var cluster =
                     c.closeAtEnd(new LogCluster(c, new OwnLog(c, Deployment.local(c), config, server, false), config));
@@ -112,6 +118,13 @@ class LogHuntTest {
     @Test
     void aRepeatedRecordIsFound() {
         assertThat(failures(hunt(Defect.REPEATS_A_RECORD, "slow-consumers")), contains("999/r10.once-and-in-order"));
+    }
+
+    @Test
+    void aStallNamesItsPartition() {
+        assertThat(
+                hunt(Defect.FILLS_UP, "saturated").checksWith(Verdict.FAIL).toString(),
+                containsString("acknowledges no record after the faults"));
     }
 
     private static List<String> failures(Result result) {
