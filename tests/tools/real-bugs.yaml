@@ -642,3 +642,34 @@ bugs:
       check: 'recovery\.opens'
       text: 'failed at 4096'
       steps: 'crash-state kill create:'
+
+  h2-clean-opening:
+    product: h2
+    summary: A kill in the first commit after a clean close takes the store back to an old version.
+    affected: 2.4.240
+    also: "2.3.232"
+    report: no report found
+    symptom:
+      check: 'recovery\.keeps-synced-writes'
+      text: '\(8192 B at 0\): not reached'
+      steps: 'reopen\n(write unsynced[^\n]*\n)*crash-state kill \w+: [^\n]*overwrite store\.mv, write-header'
+
+  rocksdb-unsynced-manifest:
+    product: rocksdb
+    summary: A recovery deletes tables before it syncs the manifest, and a power loss keeps the database from opening.
+    affected: 11.8.1
+    report: no report found
+    symptom:
+      check: 'recovery\.opens'
+      text: '(?s)sst: No such file.*avoid-flush-during-recovery=true.*optimize-manifest-for-recovery=true'
+      steps: 'crash-state power-loss\S* recover:'
+
+  jgroups-raft-higher-term:
+    product: jgroups-raft
+    summary: A deposed leader never learns the newer term, and no write succeeds.
+    affected: 1.1.4
+    also: ">=1.1.0 <=1.1.6"
+    report: no report found
+    symptom:
+      check: 'cluster\.answers-in-time'
+      text: '(?s)^(?=.*set on node \d: [^;]*TimeoutException)(?=.*(knows no leader|leader=null))'
