@@ -263,9 +263,9 @@ public final class Round implements LoadControl {
         return Duration.ofMillis(runner.failoverMs());
     }
 
-    /** Asks the node whether it leads. The last leader keeps that role until another node claims it. */
-    public boolean isLeader(int node) {
-        return runner.control().isLeader(node);
+    /** Asks the nodes for their leader. The last one keeps that role until another node claims it. */
+    public Optional<Integer> findLeader() {
+        return runner.control().findLeader();
     }
 
     /** The nodes whose files were damaged. They need not serve, but what they serve must be right. */

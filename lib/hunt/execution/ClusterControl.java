@@ -136,10 +136,8 @@ public final class ClusterControl implements Injector.Listener, AutoCloseable {
         return !injector.disabled().contains(leadership.leader());
     }
 
-    public boolean isLeader(int node) {
-        if (!target.hasLeader()) return false;
-        leadership.ask(target, node);
-        return leadership.holdsRole(node);
+    public Optional<Integer> findLeader() {
+        return target.hasLeader() ? leadership.find(target) : Optional.empty();
     }
 
     /** Whether no node is damaged or out of the cluster, apart from the active faults. */

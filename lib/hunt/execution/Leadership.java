@@ -100,7 +100,18 @@ final class Leadership implements AutoCloseable {
         }
     }
 
-    void ask(Target target, int id) {
+    /** Asks the last leader now, and all nodes if it no longer leads. Empty if no node has ever claimed to. */
+    Optional<Integer> find(Target target) {
+        ask(target, leader());
+        if (!claims(leader())) ids.forEach(id -> ask(target, id));
+        return knownLeader();
+    }
+
+    private synchronized Optional<Integer> knownLeader() {
+        return known ? Optional.of(leader) : Optional.empty();
+    }
+
+    private void ask(Target target, int id) {
         try {
             long asked = System.nanoTime();
             Told told = target.status(id);
@@ -128,11 +139,6 @@ final class Leadership implements AutoCloseable {
     /** Whether it claimed to lead in its last answer. */
     synchronized boolean claims(int id) {
         return claims.containsKey(id);
-    }
-
-    /** Whether it claims to lead, or was the last leader and has no successor. */
-    synchronized boolean holdsRole(int id) {
-        return claims(id) || (known && leader == id && claims.isEmpty());
     }
 
     synchronized void forgetClaim(int id) {

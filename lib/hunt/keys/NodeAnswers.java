@@ -6,15 +6,16 @@ import hunt.Round;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.BooleanSupplier;
+import java.util.Optional;
 import java.util.function.Supplier;
 import kit.Case;
 import workload.Event;
 import workload.WorkloadRunner;
 
 /**
- * Each node of a healed cluster must answer a write and an ordinary read. A prompt error counts at a follower, which
- * may redirect its clients. A node that fails them could otherwise hide behind its peers and its local reads.
+ * Each node of a healed cluster must answer a write and an ordinary read. Any prompt error counts, since a follower
+ * may redirect its clients, but the leader must then serve both. A node that fails them could otherwise hide behind
+ * its peers and its local reads.
  */
 final class NodeAnswers {
     private final Round round;
@@ -39,12 +40,28 @@ final class NodeAnswers {
         List<Key> unread = new ArrayList<>();
         for (int node : nodes) {
             if (round.damagedNodes().contains(node)) continue;
-            var write = awaitService(node, "a write", () -> new KeyOp.Set(newKey(), "healed"));
+            var write = awaitAnswer(node, "a write", () -> new KeyOp.Set(newKey(), "healed"));
             Key key = write.op().key();
-            var read = awaitService(node, "a read", () -> abilities.get(key, false));
+            var read = awaitAnswer(node, "a read", () -> abilities.get(key, false));
             if (write.ok() && !read.ok()) unread.add(key);
         }
+        awaitLeader("a write", () -> new KeyOp.Set(newKey(), "healed"))
+                .filter(write -> awaitLeader("a read", () -> abilities.get(write.key(), false))
+                        .isEmpty())
+                .ifPresent(write -> unread.add(write.key()));
         return unread;
+    }
+
+    /** Each attempt goes to the leader of that moment. Empty if none is known, or if it is damaged. */
+    private <O extends KeyOp> Optional<O> awaitLeader(String what, Supplier<O> request) {
+        return round.await("the leader serves " + what + " after the faults", () -> {
+            Optional<Integer> leader =
+                    round.findLeader().filter(node -> !round.damagedNodes().contains(node));
+            if (leader.isEmpty()) return Seen.done(Optional.empty());
+            Event<O, Answer> sent = runner.send(store.connector(), leader.get(), request.get());
+            if (sent.ok()) return Seen.done(Optional.of(sent.op()));
+            return Seen.notYet("node " + leader.get() + ": " + sent.error());
+        });
     }
 
     Key newKey() {
@@ -52,19 +69,8 @@ final class NodeAnswers {
     }
 
     <O extends KeyOp> Event<O, Answer> awaitAnswer(int node, String what, Supplier<O> request) {
-        return await(node, what, request, () -> false);
-    }
-
-    /** A leader must serve the request, since it cannot redirect it to another node. */
-    private <O extends KeyOp> Event<O, Answer> awaitService(int node, String what, Supplier<O> request) {
-        return await(node, what, request, () -> round.isLeader(node));
-    }
-
-    private <O extends KeyOp> Event<O, Answer> await(
-            int node, String what, Supplier<O> request, BooleanSupplier mustServe) {
         return round.await("node " + node + " answers " + what + " after the faults", () -> {
             Event<O, Answer> sent = runner.send(store.connector(), node, request.get());
-            if (!sent.ok() && mustServe.getAsBoolean()) return Seen.notYet(sent.error() + " (it is the leader)");
             Duration took = Duration.ofNanos(sent.returnNanos() - sent.callNanos());
             if (sent.ok() || sent.rejected() || took.compareTo(prompt) < 0) return Seen.done(sent);
             return Seen.notYet(sent.error() + " (after " + prompt.toMillis()

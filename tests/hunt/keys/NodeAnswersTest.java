@@ -57,8 +57,9 @@ class NodeAnswersTest {
         }
     }
 
-    /** Its leader may stop answering requests for its status after the first one. */
-    private record Led(Deployment deployment, KeyWorkload keys, int leader, AtomicInteger statuses) implements Target {
+    /** Its leader answers only so many requests for its status. */
+    private record Led(Deployment deployment, KeyWorkload keys, AtomicInteger leader, AtomicInteger statuses)
+            implements Target {
         @Override
         public void run(Round round) throws Exception {
             keys.run(round);
@@ -71,8 +72,8 @@ class NodeAnswersTest {
 
         @Override
         public Told status(int node) throws IOException {
-            if (node == leader && statuses.getAndDecrement() <= 0) throw new IOException("no status");
-            return Told.leader(leader);
+            if (node == leader.get() && statuses.getAndDecrement() <= 0) throw new IOException("no status");
+            return Told.leader(leader.get());
         }
     }
 
@@ -156,11 +157,26 @@ class NodeAnswersTest {
                 new FlawedStore("none"), (node, method) -> node == 3 && method.equals("set"), Duration.ZERO);
         Result result = run(
                 store,
-                (cluster, keys) -> new Led(cluster, keys, leader, new AtomicInteger(statuses)),
+                (cluster, keys) -> new Led(cluster, keys, new AtomicInteger(leader), new AtomicInteger(statuses)),
                 "round operations=set",
                 "wait 300");
         assertThat(result.verdict(), is(fails ? Verdict.FAIL : Verdict.PASS));
-        assertThat(result.checksWith(Verdict.FAIL).toString().contains("it is the leader"), is(fails));
+        assertThat(result.checksWith(Verdict.FAIL).toString().contains("the leader serves a write"), is(fails));
+    }
+
+    @Test
+    void leadersMayNotResignInPlaceOfServing() {
+        var leader = new AtomicInteger(3);
+        var store = new BadNodes(
+                new FlawedStore("none"),
+                (node, method) -> method.equals("set") && leader.compareAndSet(node, node == 3 ? 2 : 3),
+                Duration.ZERO);
+        Result result = run(
+                store,
+                (cluster, keys) -> new Led(cluster, keys, leader, new AtomicInteger(Integer.MAX_VALUE)),
+                "round operations=set",
+                "wait 300");
+        assertThat(result.checksWith(Verdict.FAIL).toString(), containsString("the leader serves a write"));
     }
 
     @Test
