@@ -482,6 +482,9 @@ public class Node implements AutoCloseable, Running, Wait.Server {
     /** Takes {@link #mayExit} back. */
     public void mustRun() { wanted = true; }
 
+    /** Whether an exit of its own would be a failure. */
+    public boolean isWanted() { return wanted; }
+
     /** True when the node should run and does not. */
     public synchronized boolean endedByItself() { return wanted && process != null && !process.isAlive(); }
 

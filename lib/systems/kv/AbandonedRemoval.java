@@ -23,9 +23,8 @@ record AbandonedRemoval(MemberReplacement replacement, IntPredicate awaitsAgreem
     @Override
     public void perform(int node, int leader) throws InterruptedException {
         replacement.onBegin().run();
-        replacement.cluster().node(node).process().mayExit();
         try {
-            replacement.voters().remove(leader, node);
+            replacement.requestRemoval(leader, node);
         } catch (KitFailure | InterruptedException e) {
             throw e;
         } catch (Exception e) {

@@ -42,7 +42,7 @@ final class LateRemovals implements Reconfiguration {
         }
     }
 
-    private static boolean mayStillArrive(Exception failure) {
+    static boolean mayStillArrive(Exception failure) {
         return RequestOutcome.of(failure) != RequestOutcome.NOT_SENT
                 && ExceptionUtils.indexOfType(failure, NotTaken.class) < 0;
     }

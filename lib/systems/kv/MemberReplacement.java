@@ -52,10 +52,22 @@ record MemberReplacement(KvCluster cluster, LateRemovals voters, int count, Runn
     }
 
     private void remove(int id, List<Integer> others) {
+        repeat("node " + id + " is removed", id, others, this::requestRemoval);
+        cluster.node(id).process().stopWithin(Duration.ZERO);
+    }
+
+    /** Asks once. The member may exit from then on, unless the request was certainly not taken. */
+    void requestRemoval(int via, int id) throws Exception {
         Node process = cluster.node(id).process();
+        process.requireAlive();
+        boolean wasWanted = process.isWanted();
         process.mayExit();
-        repeat("node " + id + " is removed", id, others, voters::remove);
-        process.stopWithin(Duration.ZERO);
+        try {
+            voters.remove(via, id);
+        } catch (Exception e) {
+            if (wasWanted && !LateRemovals.mayStillArrive(e)) process.mustRun();
+            throw e;
+        }
     }
 
     private void add(int id, List<Integer> others) {

@@ -53,7 +53,11 @@ class MemberReplacementTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"unknown, exit, cluster.no-node-ends-by-itself", "fail, removal, cluster.voters-agree-in-time"})
+    @CsvSource({
+        "unknown, exit, cluster.no-node-ends-by-itself",
+        "fail, early-exit, cluster.no-node-ends-by-itself",
+        "fail, removal, cluster.voters-agree-in-time"
+    })
     void aLossThatNoLateRequestExplainsFails(String outcome, String events, String check) throws IOException {
         Result result = replace(outcome, events);
         assertThat(result.reason(), result.checksWith(Verdict.FAIL).toString(), containsString(check));

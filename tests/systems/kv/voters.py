@@ -3,7 +3,8 @@
     voters.py node PORT
     voters.py client OUTCOME EVENT...
 
-The first removal gets that outcome, and has no effect. The events follow soon after the first addition.
+The first removal gets that outcome, and has no effect. The events "removal" and "exit" follow soon after the
+first addition, and "early-exit" comes with that removal.
 """
 import json
 import socket
@@ -57,6 +58,8 @@ def answer(request, outcome, events):
         values.pop(request["key"], None)
     elif operation == "remove-member":
         if is_first:
+            if "early-exit" in events:
+                happen(["exit"], request["member"])
             return {"outcome": outcome, "error": "no result"}
         voters.discard(request["member"]["id"])
     elif operation == "add-member":
