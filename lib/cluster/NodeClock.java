@@ -43,13 +43,24 @@ public final class NodeClock {
         return Duration.ofNanos(setting.ahead());
     }
 
-    /** Steps these clocks forwards to the furthest that any of them has been ahead. Returns whether one has moved. */
-    public static boolean advanceToLatest(List<NodeClock> clocks) {
+    /**
+     * Steps these clocks forwards to the furthest that any of them has been ahead. Returns whether one has moved.
+     *
+     * @param waited clocks that agree stay as they are if this time has already made up for their steps
+     */
+    public static boolean advanceToLatest(List<NodeClock> clocks, Duration waited) {
         long latest =
                 clocks.stream().mapToLong(NodeClock::furthestAheadNanos).max().orElse(0);
+        List<Long> offsets =
+                clocks.stream().map(NodeClock::aheadNanos).distinct().toList();
+        if (offsets.size() == 1 && latest - offsets.getFirst() <= waited.toNanos()) return false;
         boolean hasMoved = false;
         for (NodeClock clock : clocks) hasMoved |= clock.advanceTo(latest);
         return hasMoved;
+    }
+
+    private synchronized long aheadNanos() {
+        return setting.ahead();
     }
 
     private synchronized long furthestAheadNanos() {

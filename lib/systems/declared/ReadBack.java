@@ -58,7 +58,9 @@ final class ReadBack {
         boolean carriesOver = mayCarryOver && first.failed.isEmpty() && !first.isSettled();
         Comparison inTime = carriesOver ? first : values.settle(first, delay, faults);
         Comparison atLast = carriesOver ? first : values.settleLate(inTime, grace, faults);
-        Optional<Comparison> byClocks = carriesOver ? Optional.empty() : values.settleByClocks(atLast, delay, faults);
+        Duration waited = delay.plus(grace);
+        Optional<Comparison> byClocks =
+                carriesOver ? Optional.empty() : values.settleByClocks(atLast, waited, delay, faults);
         carrying = carriesOver
                 ? carrying.or(() -> Optional.of(Patience.of(delay.multipliedBy(DELAYS_PER_WAIT))))
                 : Optional.empty();
@@ -71,7 +73,7 @@ final class ReadBack {
                 inTime,
                 byClocks.orElse(atLast),
                 delay,
-                delay.plus(grace),
+                waited,
                 carriesOver,
                 byClocks.isPresent());
     }

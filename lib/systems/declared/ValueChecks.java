@@ -20,7 +20,7 @@ import systems.declared.ValueLog.Value;
  * @param inTime the last comparison within the declared delay
  * @param atLast the last one after a further wait, which tells late values from lost ones
  * @param carriesOver whether a later read decides about the values that are still outstanding
- * @param waitedForClocks whether the values settled only once the clocks had been set forwards
+ * @param waitedForClocks whether the last comparison came after the clocks had been set forwards
  */
 record ValueChecks(
         ValueRequests requests,

@@ -66,11 +66,14 @@ final class Values {
         return settle(last, new Polling(READ_BACK, limit).rarely(), faults);
     }
 
-    /** Values may wait for a time that a clock has shown before it was set back. Empty unless that settles them. */
-    Optional<Comparison> settleByClocks(Comparison last, Duration limit, FaultTimes faults) {
-        if (last.isSettled() || last.hasWrongData() || !NodeClock.advanceToLatest(cluster.clocks()))
+    /**
+     * Values may wait for a time that a clock has shown before it was set back. Reads again with the clocks at that
+     * time. Empty if no clock can explain the wait, or if the read fails.
+     */
+    Optional<Comparison> settleByClocks(Comparison last, Duration waited, Duration limit, FaultTimes faults) {
+        if (last.isSettled() || last.hasWrongData() || !NodeClock.advanceToLatest(cluster.clocks(), waited))
             return Optional.empty();
-        return Optional.of(settle(last, limit, faults)).filter(Comparison::isSettled);
+        return Optional.of(settle(last, limit, faults)).filter(it -> it.failed.isEmpty());
     }
 
     private Comparison settle(Comparison first, Polling polling, FaultTimes faults) {

@@ -100,6 +100,21 @@ class GenericChecksTest {
     }
 
     @Test
+    void aStepThatTheWaitHasMadeUpForIsNotBlamed() throws IOException {
+        Result result =
+                user.replay(store("is-later") + WRITE + READ.replace("1", "3"), "await write; clock-step 1 -1; kill 1");
+        assertVerdict(result, Verdict.FAIL, "lost value after a kill");
+    }
+
+    @Test
+    void valuesThatWaitForAClockAreNotCountedWithALostOne() throws IOException {
+        String steps = "await 5 writes; kill 1; recover; await write; clock-step 1 -4000; await write";
+        Result result = user.replay(store("loses-first-and-waits-for-clock") + WRITE + READ, steps);
+        assertVerdict(result, Verdict.FAIL, "lost value after a kill");
+        assertThat(result.checksWith(Verdict.FAIL).toString(), not(containsString(" more")));
+    }
+
+    @Test
     void onlyACrashExcusesOnlyYoungValues() throws IOException {
         String requests = WRITE.replace("'}", "', durable-after-seconds: 1}") + READ;
         assertVerdict(user.replay(store("loses-last") + requests, KILL), Verdict.PASS);

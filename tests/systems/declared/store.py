@@ -31,11 +31,15 @@ def values():
         lines = file.read().split()
     deleted = set() if restarted and defect == "forgets-deletes" else {line[1:] for line in lines if line[0] == "-"}
     found = [line[1:] for line in lines if line[0] == "+" and line[1:] not in deleted]
+    if defect == "loses-first-and-waits-for-clock" and any(at > time.time() for at in written_at.values()):
+        return []
+    if defect == "loses-first-and-waits-for-clock" and restarted:
+        return found[1:]
     if defect == "waits-for-clock":
         return [value for value in found if written_at.get(value, 0) <= time.time()]
     if not restarted:
         return found
-    if defect == "loses-first" or next(reads) < {"is-late": 27, "is-slow": 4}.get(defect, 0):
+    if defect == "loses-first" or next(reads) < {"is-later": 40, "is-late": 27, "is-slow": 4}.get(defect, 0):
         return found[1:]
     if defect == "hides-for-one-life" and earlier_lives == 1:
         return found[1:]
