@@ -23,6 +23,7 @@ import kit.Skipped;
 import kit.Unchecked;
 import kit.UsageError;
 import kit.os.OperatingSystem;
+import search.FaultSchedule;
 import systems.kv.Bounds;
 import systems.kv.Capability;
 import systems.kv.Certificates;
@@ -72,15 +73,27 @@ public final class KeyValue extends ClusterBuilder<KeyValue> {
         KeyValue wanted = cluster(c).named(setup.name()).anyTopology();
         Topology topology = topology(c);
         if (topology.hasSingleLeader()) wanted.nodes(setup.choices().rotate("nodes", huntedSizes(c, topology.nodes())));
+        boolean drewSize = topology.hasSingleLeader() && huntedSizes(c, topology.nodes()).size() > 1
+            && !setup.choices().isFixed("nodes", "" + wanted.ids.size());
+        if (drewSize) FaultSchedule.replayed(c).ifPresent(schedule -> requireSize(schedule, wanted.ids.size()));
         if (setup.links() && wanted.ids.size() > 1) wanted.links();
         var restores = new AtomicInteger();
         if (setup.lossyDisks()) wanted.onLossyDisks();
         Supplier<Target> start = () -> wanted.start().huntTarget(backup ->
             cluster(c).named(setup.name() + "-restored" + restores.incrementAndGet()).anyTopology()
                 .nodes(wanted.ids.size()).restoredFrom(backup).start());
-        boolean drewOne = wanted.ids.size() == 1 && huntedSizes(c, topology.nodes()).size() > 1
-            && !setup.choices().isFixed("nodes", "1");
+        boolean drewOne = drewSize && wanted.ids.size() == 1;
         return drewOne && c.options().driver().isPresent() ? new SingleNodeTrial(c).start(start) : start.get();
+    }
+
+    /** A hunt takes its size from a setting, which a handwritten schedule may lack. */
+    private static void requireSize(FaultSchedule schedule, int nodes) {
+        boolean setsSize = schedule.steps().stream()
+            .flatMap(step -> step.arguments().stream())
+            .anyMatch(word -> word.startsWith("nodes="));
+        if (setsSize || schedule.nodes() == nodes) return;
+        throw new UsageError("the schedule is for " + schedule.nodes() + " nodes, but a hunt starts " + nodes
+            + ": begin it with the step 'settings nodes=" + schedule.nodes() + "'");
     }
 
     private static List<Integer> huntedSizes(Case c, int nodes) {
