@@ -21,6 +21,7 @@ class MentionsTest {
     private static final String PAGE =
             "(?<!\\w)(?:docs/(?:(?:contracts|reference|results|internals)/)?|contracts/)[\\w-]+\\.md";
     private static final String HEADINGS = "(?:#[\\w-]+(?:, #[\\w-]+)*)?";
+    private static final String WEB_ADDRESS = "https://[^\\s)]+";
     private static final List<String> FOLDERS =
             List.of("cases", "docs", "drivers", "expected", "lib", "reference", "servers", "tests");
 
@@ -35,8 +36,9 @@ class MentionsTest {
         List<String> lost = new ArrayList<>();
         for (Path file : files()) {
             String text = ClauseTables.read(file);
-            Stream<String> documents =
-                    found(PAGE + HEADINGS, text).map(MatchResult::group).filter(m -> !leads(m));
+            Stream<String> documents = found(PAGE + HEADINGS, text.replaceAll(WEB_ADDRESS, ""))
+                    .map(MatchResult::group)
+                    .filter(m -> !leads(m));
             Stream<String> named = found("(?<![\\w.:-])[KPR]\\d{1,2}(?![\\w-]|\\.\\w)", text)
                     .map(MatchResult::group)
                     .filter(m -> !clauses.contains(m));
