@@ -63,6 +63,8 @@ class InterruptionTest {
         Process run = startAndAwaitSleepers();
         long startNanos = System.nanoTime();
         signal("INT", run);
+        while (run.isAlive() && !repository.output().endsWith("/002_holds_too\n")) // the end of the quick case's report
+            TimeUnit.MILLISECONDS.sleep(50);
         TimeUnit.MILLISECONDS.sleep(300);
         assertThat("the first one waits", run.isAlive(), is(true));
         signal("INT", run);
