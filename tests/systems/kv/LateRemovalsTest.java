@@ -26,11 +26,12 @@ class LateRemovalsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"true, true, [3]", "false, true, []", "true, false, []"})
-    void onlyARemovalThatMayStillArriveIsSettled(boolean wasSent, boolean reusesIds, String expected) {
+    @CsvSource({"true, true, true, [3]", "false, true, false, []", "true, false, false, []"})
+    void onlyARemovalThatMayStillArriveIsSettled(boolean wasSent, boolean reusesIds, boolean isOpen, String expected) {
         IOException error = wasSent ? new IOException("503") : new ConnectException();
         var removals = new LateRemovals(new Failing(error, reusesIds), Duration.ZERO);
         assertThrows(IOException.class, () -> removals.remove(1, 3));
+        assertThat(removals.areOpen(), is(isOpen));
 
         List<Integer> settled = new ArrayList<>();
         removals.settle(settled::add);
