@@ -45,10 +45,11 @@ final class NodeAnswers {
             var read = awaitAnswer(node, "a read", () -> abilities.get(key, false));
             if (write.ok() && !read.ok()) unread.add(key);
         }
-        awaitLeader("a write", () -> new KeyOp.Set(newKey(), "healed"))
-                .filter(write -> awaitLeader("a read", () -> abilities.get(write.key(), false))
-                        .isEmpty())
-                .ifPresent(write -> unread.add(write.key()));
+        Optional<Key> written =
+                awaitLeader("a write", () -> new KeyOp.Set(newKey(), "healed")).map(KeyOp.Set::key);
+        if (written.isEmpty()) return unread;
+        var read = awaitLeader("a read", () -> abilities.get(written.get(), false));
+        if (read.isEmpty()) unread.add(written.get());
         return unread;
     }
 
