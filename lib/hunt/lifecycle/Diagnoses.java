@@ -15,7 +15,7 @@ import kit.Case;
 
 /** Shrinks and prints a hunt's findings, and leaves one for each cause (docs/reference/findings.md#one-cause). */
 final class Diagnoses {
-    /** An experiment that groups findings gets one part in so many of the time for shrinking one. */
+    /** An experiment that groups findings starts runs for one part in so many of the time for shrinking one. */
     private static final int EXPERIMENT_SHARE = 3;
 
     private final HuntState hunt;
@@ -25,6 +25,8 @@ final class Diagnoses {
     private final List<Findings.Group> handled = new ArrayList<>();
     private Duration share = Duration.ZERO;
     private long endMs;
+    /** Experiments may overrun the budget, since one that is broken off leaves a duplicate or hides a cause. */
+    private long breakOffMs;
 
     Diagnoses(HuntState hunt, Function<Findings.Group, Optional<Trials>> trialsOf) {
         this.hunt = hunt;
@@ -35,6 +37,7 @@ final class Diagnoses {
     /** The budget is for all findings. Those that trials happen to meet stay unshrunk. */
     void run(Duration budget) {
         endMs = c.elapsedMs() + budget.toMillis();
+        breakOffMs = endMs + budget.toMillis();
         handled.addAll(hunt.findings.replayable());
         Map<Findings.Group, Trials> shrinkable = new LinkedHashMap<>();
         handled.forEach(group -> trialsOf.apply(group).ifPresent(trials -> shrinkable.put(group, trials)));
@@ -64,7 +67,7 @@ final class Diagnoses {
         List<Findings.Group> before = hunt.findings.replayable();
         hunt.step(
                 "look for a second cause of " + group.title(),
-                () -> trials.findSecondCause(hunt.cases.scriptOf(group), endOfExperiment()));
+                () -> trials.findSecondCause(hunt.cases.scriptOf(group), limit()));
         for (Findings.Group added : hunt.findings.replayable())
             if (!before.contains(added) && c.elapsedMs() < endMs) {
                 handled.add(added);
@@ -79,9 +82,8 @@ final class Diagnoses {
     /** Merges the finding into an earlier one, if that has its cause. */
     private boolean isMerged(Findings.Group group, Trials trials) {
         SameCause.Subject later = subject(group, trials);
-        long untilMs = endOfExperiment();
         hunt.unlessInterrupted(() -> shrunk.stream()
-                .filter(earlier -> new SameCause(earlier, later, untilMs).holds())
+                .filter(earlier -> new SameCause(earlier, later, limit()).holds())
                 .findFirst()
                 .ifPresent(earlier -> hunt.cases.merge(group, earlier.group())));
         return !hunt.findings.replayable().contains(group);
@@ -91,8 +93,8 @@ final class Diagnoses {
         return new SameCause.Subject(group, hunt.cases.scriptOf(group), trials);
     }
 
-    private long endOfExperiment() {
-        return c.elapsedMs()
-                + hunt.times.withinLimit(share.dividedBy(EXPERIMENT_SHARE)).toMillis();
+    private Trials.Limit limit() {
+        Duration left = hunt.times.withinLimit(Duration.ofMillis(breakOffMs - c.elapsedMs()));
+        return new Trials.Limit(share.dividedBy(EXPERIMENT_SHARE), c.elapsedMs() + left.toMillis());
     }
 }

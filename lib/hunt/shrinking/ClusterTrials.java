@@ -87,13 +87,13 @@ public final class ClusterTrials implements Trials {
     }
 
     @Override
-    public Answer control(Script script, long endMs) {
+    public Answer control(Script script, Limit limit) {
         original = script;
         List<ClusterRun> runs = controls.computeIfAbsent(script, _ -> new ArrayList<>());
-        findings.seek(group.first(), Duration.ofMillis(endMs - c.elapsedMs()));
-        long halfTimeMs = (c.elapsedMs() + endMs) / 2; // further findings need time, too
-        for (int i = runs.size(); i < CONTROL_ATTEMPTS && !showsFinding(runs) && c.elapsedMs() < halfTimeMs; i++) {
-            Optional<ClusterRun> run = once(script, huntPace, () -> c.elapsedMs() >= halfTimeMs);
+        findings.seek(group.first(), Duration.ofMillis(limit.endMs() - c.elapsedMs()));
+        long lastStartMs = limit.lastStartMs(c.elapsedMs());
+        for (int i = runs.size(); i < CONTROL_ATTEMPTS && !showsFinding(runs) && c.elapsedMs() < lastStartMs; i++) {
+            Optional<ClusterRun> run = once(script, huntPace, () -> c.elapsedMs() >= lastStartMs);
             run.ifPresent(runs::add);
             run.ifPresent(ClusterRun::discardEvidence);
         }

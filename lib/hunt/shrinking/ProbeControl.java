@@ -52,12 +52,16 @@ public record ProbeControl(Case c, FoundCases cases, Trials trials) {
     /** First without any probe or delay, and then with the delays alone. */
     private WithoutProbes replay(Script script, boolean hadProbes, long endMs) {
         Script unprobed = Simplification.withoutFailpoints(script);
-        Trials.Answer plain = trials.control(Simplification.withoutDelays(unprobed), endMs);
+        Trials.Answer plain = control(Simplification.withoutDelays(unprobed), endMs);
         if (plain == Trials.Answer.FAILED) return WithoutProbes.RECURRED;
         if (!hadProbes) return plain == Trials.Answer.PASSED ? WithoutProbes.NEEDS_DELAYS : WithoutProbes.NOT_NEEDED;
-        if (hasDelays(unprobed) && trials.control(unprobed, endMs) == Trials.Answer.FAILED)
-            return WithoutProbes.NEEDS_DELAYS;
+        if (hasDelays(unprobed) && control(unprobed, endMs) == Trials.Answer.FAILED) return WithoutProbes.NEEDS_DELAYS;
         if (plain == Trials.Answer.UNDECIDED) return WithoutProbes.UNDECIDED;
         return script.hasFailpoints() ? WithoutProbes.GONE_WITHOUT_FAILPOINTS : WithoutProbes.GONE;
+    }
+
+    /** It starts runs for half of the time that is left, since further findings need time, too. */
+    private Trials.Answer control(Script script, long endMs) {
+        return trials.control(script, new Trials.Limit(Duration.ofMillis((endMs - c.elapsedMs()) / 2), endMs));
     }
 }

@@ -7,7 +7,7 @@ import kit.Finding;
 import kit.Symptom;
 
 /** Decides whether a finding is only a further symptom of one that was shrunk before it. */
-public record SameCause(Subject earlier, Subject later, long endMs) {
+public record SameCause(Subject earlier, Subject later, Trials.Limit limit) {
     /** A finding with its best steps. */
     public record Subject(Findings.Group group, Script script, Trials trials) {
         private Finding finding() {
@@ -18,25 +18,22 @@ public record SameCause(Subject earlier, Subject later, long endMs) {
             return Excerpts.faultsOf(script) <= ExactShrinking.FEW_FAULTS;
         }
 
-        private boolean comesWith(Script steps, long endMs) {
-            return trials.control(steps, endMs) == Trials.Answer.FAILED;
-        }
-
-        private boolean passesWithout(Need need, long endMs) {
-            return trials.control(Simplification.without(need, script), endMs) == Trials.Answer.PASSED;
+        private boolean comesWith(Script steps, Trials.Limit limit) {
+            return trials.control(steps, limit) == Trials.Answer.FAILED;
         }
     }
 
-    /** Any experiment ends by {@link #endMs}. */
     public boolean holds() {
         Need need = Need.mainOf(earlier.script).orElse(null);
         if (need == null || !earlier.isShrunk() || !Need.of(later.script).contains(need) || areToldApart())
             return false;
-        if (!haveRelatedSymptoms()) return later.comesWith(earlier.script, endMs);
+        if (!haveRelatedSymptoms()) return later.comesWith(earlier.script, limit);
+        // the steps need not pass without that class, since their other faults may show another bug
         if (!later.isShrunk())
-            return later.passesWithout(need, endMs) && earlier.comesWith(laterStepsWithEarlierNeeds(), endMs);
+            return !later.comesWith(Simplification.without(need, later.script), limit)
+                    && earlier.comesWith(laterStepsWithEarlierNeeds(), limit);
         return Need.mainOf(later.script).orElseThrow().equals(need)
-                || earlier.comesWith(laterStepsWithEarlierNeeds(), endMs);
+                || earlier.comesWith(laterStepsWithEarlierNeeds(), limit);
     }
 
     /** An experiment has named the cause of either, or the server has given two different errors. */

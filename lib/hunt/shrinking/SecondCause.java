@@ -11,7 +11,7 @@ import java.util.Set;
  * Looks for a second bug behind a symptom. It runs the steps of the symptom's other occurrences without the faults
  * that the shrunk finding needs.
  */
-record SecondCause(SeededTrials trials, Script shrunk) {
+record SecondCause(SeededTrials trials, Script shrunk, Trials.Limit limit) {
     private static final int SEEDS_OF_EACH = 2;
     private static final int CONTROL_SEEDS = 6;
 
@@ -31,7 +31,7 @@ record SecondCause(SeededTrials trials, Script shrunk) {
             if (Need.of(repeat.script()).contains(need)) scripts.add(Simplification.without(need, repeat.script()));
             else orders.add(repeat.run().order());
         orders.addAll(trials.seeded(scripts, SEEDS_OF_EACH));
-        return trials.search(orders).failed();
+        return trials.experiment(orders, limit).failed();
     }
 
     /** A bug that only needs a node to be away, as for an election, shows after a kill and in a partition alike. */
@@ -44,8 +44,8 @@ record SecondCause(SeededTrials trials, Script shrunk) {
     /** In doubt it does, since a duplicate finding wastes its reader's time. */
     private boolean failsByOutages(Script script) {
         if (Set.of(Need.OUTAGE).containsAll(Need.of(script))) return true;
-        SeededTrials.Outcome outcome =
-                trials.search(trials.seeded(List.of(Simplification.withOnlyOutages(script)), CONTROL_SEEDS));
+        List<Order> orders = trials.seeded(List.of(Simplification.withOnlyOutages(script)), CONTROL_SEEDS);
+        SeededTrials.Outcome outcome = trials.experiment(orders, limit);
         outcome.failed().ifPresent(trials::discard);
         return outcome.failed().isPresent() || outcome.passes() == 0;
     }

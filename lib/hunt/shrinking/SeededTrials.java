@@ -102,9 +102,8 @@ public final class SeededTrials implements Trials {
     }
 
     @Override
-    public Answer control(Script script, long untilMs) {
-        endAt((host.elapsedMs() + untilMs) / 2, untilMs); // further findings need time, too
-        Outcome outcome = search(seeded(List.of(script), CONTROL_SEEDS));
+    public Answer control(Script script, Limit limit) {
+        Outcome outcome = experiment(seeded(List.of(script), CONTROL_SEEDS), limit);
         outcome.failed().ifPresent(this::discard);
         return Answer.of(outcome.failed().isPresent(), outcome.passes() > 0);
     }
@@ -115,9 +114,8 @@ public final class SeededTrials implements Trials {
     }
 
     @Override
-    public void findSecondCause(Script shrunk, long untilMs) {
-        endAt(untilMs, untilMs);
-        new SecondCause(this, shrunk).find();
+    public void findSecondCause(Script shrunk, Limit limit) {
+        new SecondCause(this, shrunk, limit).find();
     }
 
     Host host() {
@@ -157,6 +155,12 @@ public final class SeededTrials implements Trials {
         return new Outcome(
                 ended.stream().flatMap(run -> failureOf(run).stream()).findFirst(),
                 (int) ended.stream().filter(Run::hasPassed).count());
+    }
+
+    /** A search with a time of its own. */
+    Outcome experiment(List<Order> orders, Limit limit) {
+        endAt(limit.lastStartMs(host.elapsedMs()), limit.endMs());
+        return search(orders);
     }
 
     /** Goes on until so many failures. Runs that are undecided, or ended by another finding, do not count. */

@@ -17,11 +17,23 @@ public interface Trials {
         }
     }
 
+    /**
+     * The time for experiments.
+     *
+     * @param each how long one experiment goes on starting runs
+     * @param endMs the time of the case at which even a run that is under way is broken off
+     */
+    record Limit(Duration each, long endMs) {
+        long lastStartMs(long nowMs) {
+            return Math.min(nowMs + each.toMillis(), endMs);
+        }
+    }
+
     /** Starts the budget of a shrink. */
     Shrinker.Subject shrinking(Duration budget);
 
-    /** Tries a script a few times, by the given time of the case, and keeps no files. */
-    Answer control(Script script, long endMs);
+    /** Tries a script a few times, and keeps no files. */
+    Answer control(Script script, Limit limit);
 
     /** Whether the back end has kept further occurrences of the symptom, which may have another cause. */
     default boolean hasRepeats() {
@@ -29,5 +41,5 @@ public interface Trials {
     }
 
     /** Adds a finding to the hunt if the symptom also comes without the faults that the shrunk steps need. */
-    default void findSecondCause(Script shrunk, long endMs) {}
+    default void findSecondCause(Script shrunk, Limit limit) {}
 }

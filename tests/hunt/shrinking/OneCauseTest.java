@@ -20,10 +20,13 @@ import kit.Symptom;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import search.ScheduleStep;
 
 /** Findings are merged and split by the faults that they need. */
 class OneCauseTest {
-    /** A finding that each script with this fault shows. */
+    private static final Trials.Limit LIMIT = new Trials.Limit(Duration.ofSeconds(1), 1000);
+
+    /** A finding that each script with this fault shows. A full disk ends a run with another finding. */
     private record ComesWith(String fault) implements Trials {
         @Override
         public Shrinker.Subject shrinking(Duration budget) {
@@ -31,8 +34,9 @@ class OneCauseTest {
         }
 
         @Override
-        public Answer control(Script script, long endMs) {
-            return Answer.of(script.body().stream().anyMatch(step -> step.name().equals(fault)), true);
+        public Answer control(Script script, Limit limit) {
+            List<String> names = script.body().stream().map(ScheduleStep::name).toList();
+            return Answer.of(names.contains(fault), !names.contains("full-disk"));
         }
     }
 
@@ -53,6 +57,7 @@ class OneCauseTest {
         "data.is-kept, pause 1, pause, false",
         "data.is-kept, stop 1; stop 2; stop 3; stop 1; stop 2; stop 3, stop, false",
         "data.is-kept, kill 1; kill 2; kill 3; kill 1; kill 2; pause 3, kill, true",
+        "data.is-kept, kill 1; kill 2; kill 3; kill 1; kill 2; full-disk 3, kill, true",
         "data.is-kept, kill 1; kill 2; kill 3; kill 1; kill 2; clock-step 1 5, clock-step, false",
         "data.is-whole, kill 2, kill, true",
         "data.is-whole, kill 2; clock-step 1 5, clock-step, false",
@@ -60,22 +65,28 @@ class OneCauseTest {
     })
     void aFindingIsASymptomOfOneThatNeedsAKill(String check, String steps, String fault, boolean isSame) {
         var earlier = finding("data.is-kept", Symptom.of("lost"), "kill 1", "kill");
-        assertThat(new SameCause(earlier, finding(check, Symptom.of("other"), steps, fault), 0).holds(), is(isSame));
+        var later = finding(check, Symptom.of("other"), steps, fault);
+        assertThat(new SameCause(earlier, later, LIMIT).holds(), is(isSame));
     }
 
     @Test
     void twoErrorsOfTheServerStayApart() {
         var earlier = finding("node.lives", Symptom.of("exit").causedBy("index out of range"), "kill 1", "kill");
         var later = finding("node.lives", Symptom.of("exit").causedBy("nil pointer"), "kill 1", "kill");
-        assertThat(new SameCause(earlier, later, 0).holds(), is(false));
+        assertThat(new SameCause(earlier, later, LIMIT).holds(), is(false));
     }
 
     private static List<String> secondCauses(Set<String> losingFaults, String shrunk, String repeat) {
+        return secondCauses(losingFaults, shrunk, repeat, LIMIT);
+    }
+
+    private static List<String> secondCauses(
+            Set<String> losingFaults, String shrunk, String repeat, Trials.Limit limit) {
         var runs = new RacyRuns(1);
         runs.losingFaults = losingFaults;
         Run run = runs.simulate(Order.of(script(repeat), 1));
         runs.repeats.add(new FailedRun(run, run.occurrences().getFirst()));
-        new SeededTrials(runs, Signature.of(RacyRuns.LOSS), runs, 1).findSecondCause(script(shrunk), 1000);
+        new SeededTrials(runs, Signature.of(RacyRuns.LOSS), runs, 1).findSecondCause(script(shrunk), limit);
         assertThat(runs.kept.size(), is(runs.secondCauses.size()));
         return runs.secondCauses;
     }
@@ -84,6 +95,14 @@ class OneCauseTest {
     void aSymptomThatComesWithoutTheNeededFaultHasASecondCause() {
         assertThat(
                 secondCauses(Set.of("kill", "clock-step"), "kill 1", "kill 2; recover; clock-step 1 5"),
+                contains("without a restart"));
+    }
+
+    @Test
+    void aSecondCauseIsKeptIfOneRunTakesAllTheTimeOfAnExperiment() {
+        var brief = new Trials.Limit(Duration.ofMillis(1), 1000);
+        assertThat(
+                secondCauses(Set.of("kill", "clock-step"), "kill 1", "kill 2; recover; clock-step 1 5", brief),
                 contains("without a restart"));
     }
 
