@@ -263,6 +263,11 @@ public final class Round implements LoadControl {
         return Duration.ofMillis(runner.failoverMs());
     }
 
+    /** Whether the system has a leader at all. */
+    public boolean hasLeader() {
+        return target.hasLeader();
+    }
+
     /** Asks the nodes for their leader. The last one keeps that role until another node claims it. */
     public Optional<Integer> findLeader() {
         return runner.control().findLeader();

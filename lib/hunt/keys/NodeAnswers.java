@@ -45,6 +45,7 @@ final class NodeAnswers {
             var read = awaitAnswer(node, "a read", () -> abilities.get(key, false));
             if (write.ok() && !read.ok()) unread.add(key);
         }
+        if (!round.hasLeader()) return unread;
         Optional<Key> written =
                 awaitLeader("a write", () -> new KeyOp.Set(newKey(), "healed")).map(KeyOp.Set::key);
         if (written.isEmpty()) return unread;
@@ -55,7 +56,7 @@ final class NodeAnswers {
 
     /** Each attempt goes to the leader of that moment. Empty if none is known, or if it is damaged. */
     private <O extends KeyOp> Optional<O> awaitLeader(String what, Supplier<O> request) {
-        return round.await("the leader serves " + what + " after the faults", () -> {
+        Optional<O> served = round.await("the leader serves " + what + " after the faults", () -> {
             Optional<Integer> leader =
                     round.findLeader().filter(node -> !round.damagedNodes().contains(node));
             if (leader.isEmpty()) return Seen.done(Optional.empty());
@@ -63,6 +64,8 @@ final class NodeAnswers {
             if (sent.ok()) return Seen.done(Optional.of(sent.op()));
             return Seen.notYet("node " + leader.get() + ": " + sent.error());
         });
+        round.checked("answers of the leader", served.isPresent() ? 1 : 0);
+        return served;
     }
 
     Key newKey() {

@@ -5,6 +5,7 @@ import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.is;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.reflect.Reflection;
 import deploy.Deployment;
 import driver.KeyValueServer.Client;
@@ -29,6 +30,7 @@ import java.util.function.BiPredicate;
 import kit.Result;
 import kit.TestCase;
 import kit.Verdict;
+import kit.text.Json;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,6 +39,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 @Tag("long")
 class NodeAnswersTest {
+    private static final String LEADER = "answers of the leader";
+
     @TempDir
     private Path folder;
 
@@ -164,6 +168,24 @@ class NodeAnswersTest {
         assertThat(result.checksWith(Verdict.FAIL).toString().contains("the leader serves a write"), is(fails));
     }
 
+    @ParameterizedTest
+    @CsvSource({"0, 0", "1000000, 2"})
+    void theSummarySaysWhetherALeaderWasChecked(int statuses, int answers) throws IOException {
+        Result result = run(
+                new BadNodes(new FlawedStore("none"), (_, _) -> false, Duration.ZERO),
+                (cluster, keys) -> new Led(cluster, keys, new AtomicInteger(1), new AtomicInteger(statuses)),
+                "round operations=set",
+                "wait 300");
+        assertThat(result.reason(), result.verdict(), is(Verdict.PASS));
+        assertThat(checked().path(LEADER).asInt(-1), is(answers));
+    }
+
+    private JsonNode checked() throws IOException {
+        return Json.MAPPER
+                .readTree(folder.resolve("999_test/hunt.json").toFile())
+                .findValue("checked");
+    }
+
     @Test
     void leadersMayNotResignInPlaceOfServing() {
         var leader = new AtomicInteger(3);
@@ -202,5 +224,11 @@ class NodeAnswersTest {
     void aFollowerMayFailRequestsAtOnce() {
         Result result = run(Set.of("set", "get"), Duration.ZERO);
         assertThat(result.reason(), result.verdict(), is(Verdict.PASS));
+    }
+
+    @Test
+    void theSummaryOfAStoreWithoutALeaderDoesNotMissOne() throws IOException {
+        run(Set.of(), Duration.ZERO);
+        assertThat(checked().has(LEADER), is(false));
     }
 }
