@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.function.Supplier;
 import kit.ChildProcess;
 import kit.Skipped;
@@ -44,19 +45,19 @@ public final class NodeClock {
     }
 
     /**
-     * Steps these clocks forwards to the furthest that any of them has been ahead. Returns whether one has moved.
+     * Steps these clocks forwards to the furthest that any of them has been ahead. Returns the longest step.
      *
      * @param waited clocks that agree stay as they are if this time has already made up for their steps
      */
-    public static boolean advanceToLatest(List<NodeClock> clocks, Duration waited) {
+    public static Duration advanceToLatest(List<NodeClock> clocks, Duration waited) {
         long latest =
                 clocks.stream().mapToLong(NodeClock::furthestAheadNanos).max().orElse(0);
-        List<Long> offsets =
-                clocks.stream().map(NodeClock::aheadNanos).distinct().toList();
-        if (offsets.size() == 1 && latest - offsets.getFirst() <= waited.toNanos()) return false;
-        boolean hasMoved = false;
-        for (NodeClock clock : clocks) hasMoved |= clock.advanceTo(latest);
-        return hasMoved;
+        LongSummaryStatistics steps =
+                clocks.stream().mapToLong(clock -> latest - clock.aheadNanos()).summaryStatistics();
+        boolean agree = steps.getMin() >= steps.getMax();
+        if (agree && steps.getMax() <= waited.toNanos()) return Duration.ZERO;
+        clocks.forEach(clock -> clock.advanceTo(latest));
+        return Duration.ofNanos(steps.getMax());
     }
 
     private synchronized long aheadNanos() {
@@ -67,10 +68,8 @@ public final class NodeClock {
         return furthestAheadNanos;
     }
 
-    private synchronized boolean advanceTo(long aheadNanos) {
-        if (setting.ahead() == aheadNanos) return false;
-        step(Duration.ofNanos(aheadNanos - setting.ahead()));
-        return true;
+    private synchronized void advanceTo(long aheadNanos) {
+        if (setting.ahead() != aheadNanos) step(Duration.ofNanos(aheadNanos - setting.ahead()));
     }
 
     /** Ends the watch over the processes of a node that will not start again. */

@@ -59,7 +59,7 @@ final class ReadBack {
         Comparison inTime = carriesOver ? first : values.settle(first, delay, faults);
         Comparison atLast = carriesOver ? first : values.settleLate(inTime, grace, faults);
         Duration waited = delay.plus(grace);
-        Optional<Comparison> byClocks =
+        Optional<Values.AfterClocks> byClocks =
                 carriesOver ? Optional.empty() : values.settleByClocks(atLast, waited, delay, faults);
         carrying = carriesOver
                 ? carrying.or(() -> Optional.of(Patience.of(delay.multipliedBy(DELAYS_PER_WAIT))))
@@ -71,11 +71,11 @@ final class ReadBack {
                 values.log.format,
                 faults,
                 inTime,
-                byClocks.orElse(atLast),
+                byClocks.map(Values.AfterClocks::read).orElse(atLast),
                 delay,
                 waited,
                 carriesOver,
-                byClocks.isPresent());
+                byClocks.map(Values.AfterClocks::step).orElse(Duration.ZERO));
     }
 
     private void countEvidence(Round round, Comparison read) {

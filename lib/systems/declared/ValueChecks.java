@@ -20,7 +20,7 @@ import systems.declared.ValueLog.Value;
  * @param inTime the last comparison within the declared delay
  * @param atLast the last one after a further wait, which tells late values from lost ones
  * @param carriesOver whether a later read decides about the values that are still outstanding
- * @param waitedForClocks whether the last comparison came after the clocks had been set forwards
+ * @param clockStep the furthest that a clock was set forwards before the last comparison, or zero
  */
 record ValueChecks(
         ValueRequests requests,
@@ -31,7 +31,7 @@ record ValueChecks(
         Duration delay,
         Duration waited,
         boolean carriesOver,
-        boolean waitedForClocks) {
+        Duration clockStep) {
 
     void recordIn(Case c) {
         boolean isComplete = atLast.failed.isEmpty() && !atLast.hasWrongData();
@@ -130,19 +130,22 @@ record ValueChecks(
 
     private List<Counterexample> late() {
         if (inTime.isSettled()) return List.of();
-        if (waitedForClocks)
+        // no value can have waited for a time that every clock reached during the wait
+        if (clockStep.compareTo(waited) > 0)
             return List.of(Symptom.of("values wait for a clock")
                     .shownBy("values wait for a clock: " + inTime + ".\n  That lasted " + waited.toSeconds()
                             + " s, and ended once all clocks were set to the latest time that a node had seen."
                             + "\n  If the system needs synchronized clocks, write faults: {without: [clock-step]}"));
+        String clocks = clockStep.isZero() ? "" : " (the wait ended after the clocks were set to agree)";
         if (!inTime.failed.isEmpty())
             return List.of(Symptom.of("late read")
-                    .shownBy("late read: after " + delay.toSeconds() + " s, " + inTime + "; " + faults.last()));
+                    .shownBy(
+                            "late read: after " + delay.toSeconds() + " s, " + inTime + clocks + "; " + faults.last()));
         return about(
                 "late value",
                 inTime.unsettled(),
                 value -> value.delete.orElse(value.write),
-                _ -> "took effect only after more than " + delay.toSeconds() + " s");
+                _ -> "took effect only after more than " + delay.toSeconds() + " s" + clocks);
     }
 
     /** Shows the first of these values, with the request that it concerns, and counts the others. */

@@ -21,6 +21,9 @@ final class Values {
     private final SystemCluster cluster;
     private final int earlierFaults;
 
+    /** What was read after the clocks had been set forwards, by at most this step. */
+    record AfterClocks(Comparison read, Duration step) {}
+
     Values(Case c, SystemCluster cluster, ValueRequests requests, String clusterName) {
         this.c = c;
         this.cluster = cluster;
@@ -70,10 +73,12 @@ final class Values {
      * Values may wait for a time that a clock has shown before it was set back. Reads again with the clocks at that
      * time. Empty if no clock can explain the wait, or if the read fails.
      */
-    Optional<Comparison> settleByClocks(Comparison last, Duration waited, Duration limit, FaultTimes faults) {
-        if (last.isSettled() || last.hasWrongData() || !NodeClock.advanceToLatest(cluster.clocks(), waited))
-            return Optional.empty();
-        return Optional.of(settle(last, limit, faults)).filter(it -> it.failed.isEmpty());
+    Optional<AfterClocks> settleByClocks(Comparison last, Duration waited, Duration limit, FaultTimes faults) {
+        if (last.isSettled() || last.hasWrongData()) return Optional.empty();
+        Duration step = NodeClock.advanceToLatest(cluster.clocks(), waited);
+        if (step.isZero()) return Optional.empty();
+        Comparison read = settle(last, limit, faults);
+        return read.failed.isEmpty() ? Optional.of(new AfterClocks(read, step)) : Optional.empty();
     }
 
     private Comparison settle(Comparison first, Polling polling, FaultTimes faults) {

@@ -107,6 +107,15 @@ class GenericChecksTest {
     }
 
     @Test
+    void aSmallDifferenceOfClocksIsNotBlamedForASlowRecovery() throws IOException {
+        String other = "  b:\n    command: %s ./store.py {client} {data}/file none\n".formatted(SystemFolder.PYTHON);
+        String system = store("is-later") + other + WRITE + READ.replace("1", "3");
+        Result result = user.replay(system, "await write; clock-step 1 -1; kill 1");
+        assertVerdict(result, Verdict.FAIL, "late value", "after the clocks were set to agree");
+        assertThat(result.toString(), not(containsString("wait for a clock")));
+    }
+
+    @Test
     void valuesThatWaitForAClockAreNotCountedWithALostOne() throws IOException {
         String steps = "await 5 writes; kill 1; recover; await write; clock-step 1 -4000; await write";
         Result result = user.replay(store("loses-first-and-waits-for-clock") + WRITE + READ, steps);
