@@ -205,8 +205,9 @@ public final class Findings {
         return List.copyOf(withCases);
     }
 
-    /** The first finding then has no case of its own. */
+    /** The first finding then has no case of its own, and hands over those that were merged into it. */
     public synchronized void merge(Group symptom, Group cause) {
+        symptomsOf(symptom).forEach(other -> merged.put(other.title, cause.title));
         merged.put(symptom.title, cause.title);
         withCases.remove(symptom);
     }

@@ -79,14 +79,25 @@ final class Diagnoses {
         return trialsOf.apply(group).filter(trials -> isMerged(group, trials)).isPresent();
     }
 
-    /** Merges the finding into an earlier one, if that has its cause. */
+    /** Merges the finding with an earlier one that has its cause. Returns whether the earlier one stays. */
     private boolean isMerged(Findings.Group group, Trials trials) {
         SameCause.Subject later = subject(group, trials);
         hunt.unlessInterrupted(() -> shrunk.stream()
-                .filter(earlier -> new SameCause(earlier, later, limit()).holds())
+                .map(earlier -> new SameCause(earlier, later, limit()))
+                .filter(SameCause::holds)
                 .findFirst()
-                .ifPresent(earlier -> hunt.cases.merge(group, earlier.group())));
+                .ifPresent(this::merge));
         return !hunt.findings.replayable().contains(group);
+    }
+
+    /** The simpler finding stays, since the title of the other may name a fault that the bug does not need. */
+    private void merge(SameCause pair) {
+        if (pair.isLaterSimpler()) {
+            shrunk.remove(pair.earlier());
+            hunt.cases.merge(pair.earlier().group(), pair.later().group());
+        } else {
+            hunt.cases.merge(pair.later().group(), pair.earlier().group());
+        }
     }
 
     private SameCause.Subject subject(Findings.Group group, Trials trials) {

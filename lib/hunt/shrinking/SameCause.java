@@ -3,6 +3,7 @@ package hunt.shrinking;
 import hunt.clusters.Findings;
 import hunt.finding.Signature;
 import hunt.steps.Script;
+import java.util.Set;
 import kit.Finding;
 import kit.Symptom;
 
@@ -34,6 +35,13 @@ public record SameCause(Subject earlier, Subject later, Trials.Limit limit) {
                     && earlier.comesWith(laterStepsWithEarlierNeeds(), limit);
         return Need.mainOf(later.script).orElseThrow().equals(need)
                 || earlier.comesWith(laterStepsWithEarlierNeeds(), limit);
+    }
+
+    /** Whether the later finding shows that some class of the earlier one's faults is not needed. */
+    public boolean isLaterSimpler() {
+        Set<Need> ofEarlier = Need.of(earlier.script);
+        Set<Need> ofLater = Need.of(later.script);
+        return later.isShrunk() && ofEarlier.containsAll(ofLater) && !ofLater.containsAll(ofEarlier);
     }
 
     /** An experiment has named the cause of either, or the server has given two different errors. */

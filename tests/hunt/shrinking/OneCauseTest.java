@@ -69,6 +69,19 @@ class OneCauseTest {
         assertThat(new SameCause(earlier, later, LIMIT).holds(), is(isSame));
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "clock-step 1 5, true",
+        "kill 2; clock-step 1 5, false",
+        "pause 1; clock-step 1 5, false",
+        "kill 1; kill 2; kill 3; kill 1; kill 2; kill 3, false"
+    })
+    void aShrunkFindingWithFewerClassesOfFaultIsSimpler(String steps, boolean isSimpler) {
+        var earlier = finding("data.is-kept", Symptom.of("lost"), "kill 1; clock-step 1 5", "clock-step");
+        var later = finding("data.is-kept", Symptom.of("other"), steps, "clock-step");
+        assertThat(new SameCause(earlier, later, LIMIT).isLaterSimpler(), is(isSimpler));
+    }
+
     @Test
     void twoErrorsOfTheServerStayApart() {
         var earlier = finding("node.lives", Symptom.of("exit").causedBy("index out of range"), "kill 1", "kill");
