@@ -217,7 +217,7 @@ final class DriverCheck {
             return judge(trials, triesProxies);
         } catch (Wrong | SetupError e) {
             if (!triesProxies || formed || !own.server().fixedPorts().isEmpty()) throw e;
-            c.note("its nodes form no cluster behind proxies; checking the driver without them");
+            c.announce("its nodes form no cluster behind proxies; checking the driver without them");
             judge(trials, false);
             return "its nodes form no cluster behind proxies";
         }
