@@ -10,8 +10,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import kit.Case;
+import org.apache.commons.lang3.ObjectUtils;
 
 /** Shrinks and prints a hunt's findings, and leaves one for each cause (docs/reference/findings.md#one-cause). */
 final class Diagnoses {
@@ -34,7 +36,7 @@ final class Diagnoses {
         c = hunt.c;
     }
 
-    /** The budget is for all findings. Those that trials happen to meet stay unshrunk. */
+    /** The budget is for all findings. */
     void run(Duration budget) {
         endMs = c.elapsedMs() + budget.toMillis();
         breakOffMs = endMs + budget.toMillis();
@@ -45,18 +47,19 @@ final class Diagnoses {
                 shrinkable.values().stream().filter(Trials::hasRepeats).count();
         share = budget.dividedBy(Math.max(1, shrinkable.size() + mayHideOthers));
         shrinkable.forEach(this::shrink);
-        for (Findings.Group group : hunt.findings.replayable())
-            if (!handled.contains(group) && !isMerged(group)) hunt.cases.announceUnshrunk(group);
+        for (var met = nextMet(); met.isPresent(); met = nextMet()) handleMet(met.get());
     }
 
     private void shrink(Findings.Group group, Trials trials) {
-        if (share.isPositive())
+        Duration time = ObjectUtils.min(share, timeLeft());
+        if (time.isPositive())
             hunt.step("shrink " + group.title(), () -> {
                 var shrinker = new Shrinker(
-                        trials.shrinking(share), c.options().hunt().choices().keySet());
+                        trials.shrinking(time), c.options().hunt().choices().keySet());
                 hunt.cases.save(group, shrinker.run());
             });
-        if (isMerged(group, trials)) return;
+        pairWithEarlier(group, trials).ifPresent(this::merge);
+        if (!hunt.findings.replayable().contains(group)) return;
         hunt.cases.announce(group);
         if (!share.isPositive()) return;
         shrunk.add(subject(group, trials));
@@ -75,19 +78,34 @@ final class Diagnoses {
             }
     }
 
-    private boolean isMerged(Findings.Group group) {
-        return trialsOf.apply(group).filter(trials -> isMerged(group, trials)).isPresent();
+    private Optional<Findings.Group> nextMet() {
+        return hunt.findings.replayable().stream()
+                .filter(group -> !handled.contains(group))
+                .findFirst();
     }
 
-    /** Merges the finding with an earlier one that has its cause. Returns whether the earlier one stays. */
-    private boolean isMerged(Findings.Group group, Trials trials) {
+    /** A finding that trials have met stays unshrunk, unless it is to replace an earlier one. */
+    private void handleMet(Findings.Group group) {
+        handled.add(group);
+        SameCause pair = trialsOf.apply(group)
+                .flatMap(trials -> pairWithEarlier(group, trials))
+                .orElse(null);
+        if (pair == null) hunt.cases.announceUnshrunk(group);
+        else if (pair.isLaterSimpler() && timeLeft().isPositive())
+            shrink(group, pair.later().trials());
+        else hunt.cases.merge(group, pair.earlier().group());
+    }
+
+    /** Finds an earlier finding with the same cause. */
+    private Optional<SameCause> pairWithEarlier(Findings.Group group, Trials trials) {
         SameCause.Subject later = subject(group, trials);
+        var found = new AtomicReference<SameCause>();
         hunt.unlessInterrupted(() -> shrunk.stream()
                 .map(earlier -> new SameCause(earlier, later, limit()))
                 .filter(SameCause::holds)
                 .findFirst()
-                .ifPresent(this::merge));
-        return !hunt.findings.replayable().contains(group);
+                .ifPresent(found::set));
+        return Optional.ofNullable(found.get());
     }
 
     /** The simpler finding stays, since the title of the other may name a fault that the bug does not need. */
@@ -105,7 +123,11 @@ final class Diagnoses {
     }
 
     private Trials.Limit limit() {
-        Duration left = hunt.times.withinLimit(Duration.ofMillis(breakOffMs - c.elapsedMs()));
-        return new Trials.Limit(share.dividedBy(EXPERIMENT_SHARE), c.elapsedMs() + left.toMillis());
+        return new Trials.Limit(
+                share.dividedBy(EXPERIMENT_SHARE), c.elapsedMs() + timeLeft().toMillis());
+    }
+
+    private Duration timeLeft() {
+        return hunt.times.withinLimit(Duration.ofMillis(breakOffMs - c.elapsedMs()));
     }
 }

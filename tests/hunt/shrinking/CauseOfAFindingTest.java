@@ -85,6 +85,15 @@ class CauseOfAFindingTest {
     }
 
     @Test
+    void aBugThatNeedsNoKillIsNotNamedAfterOne() throws IOException {
+        Path folder = hunt(SINGLE, "log::clock", "--faults", "kill,clock-step");
+        assertThat(titlesIn(folder), contains(containsString("lost value without a crash")));
+        assertThat(
+                Files.readString(folder.resolve("finding.md")),
+                both(containsString("faults in the saved run")).and(containsString("(lost value after a kill)")));
+    }
+
+    @Test
     void oneMissingSyncWithThreeSymptomsIsOneFinding() throws IOException {
         Path folder = hunt(SINGLE, "files::no-draft-sync:repairs", SEARCH_ON);
         assertThat(
