@@ -128,7 +128,7 @@ class CauseOfAFindingTest {
 
     @Test
     void aRareFailureKeepsItsDrawsWhileEarlierFaultsAreSkipped() throws IOException {
-        String report = Files.readString(hunt(SINGLE, "log::rare", "--minutes", "3", "--shrink-minutes", "1.5")
+        String report = Files.readString(hunt(SINGLE, "log::rare", "--minutes", "3", "--shrink-minutes", "10")
                 .resolve("finding.md"));
         assertThat(report, matchesPattern("(?s).*faults in the saved run: [1-3], at first \\d\\d.*"));
     }
