@@ -228,7 +228,8 @@ class NodeAnswersTest {
 
     @Test
     void theSummaryOfAStoreWithoutALeaderDoesNotMissOne() throws IOException {
-        run(Set.of(), Duration.ZERO);
+        Result result = run(Set.of(), Duration.ZERO);
+        assertThat(result.reason(), result.verdict(), is(Verdict.PASS));
         assertThat(checked().has(LEADER), is(false));
     }
 }
