@@ -25,6 +25,8 @@ public final class Port implements AutoCloseable {
     private static final int FIRST_OF_CONNECTIONS = firstOfConnections();
     private static final int CLAIMS = USUAL_FIRST - LOWEST;
     private static final int FIRST_CLAIM = 65_536 - CLAIMS;
+    /** Elsewhere the calls to a node that is down would hang, so only the claim keeps its port. */
+    private static final boolean CAN_HOLD = OperatingSystem.here().refusesAtBoundPorts();
     private static final int ATTEMPTS = 1000;
     private static final Duration LOOK_LIMIT = Duration.ofSeconds(1);
     private final InetAddress host;
@@ -62,7 +64,9 @@ public final class Port implements AutoCloseable {
         var claim = new DatagramSocket(FIRST_CLAIM + number % CLAIMS, host);
         try {
             new DatagramSocket(number, host).close();
-            return new Port(host, number, claim, bound(host, number, false));
+            var port = new Port(host, number, claim, bound(host, number, false));
+            if (!CAN_HOLD) port.release();
+            return port;
         } catch (IOException e) {
             claim.close();
             throw e;
@@ -125,7 +129,7 @@ public final class Port implements AutoCloseable {
 
     /** Keeps the port from others while no server listens on it. The next start reports a port that was lost. */
     public synchronized void hold() {
-        if (!host.isLoopbackAddress()) return;
+        if (!host.isLoopbackAddress() || !CAN_HOLD) return;
         // where connections of a dead server linger, it is held only as far as the system allows
         for (boolean reuse : List.of(false, true))
             if (holder == null) holder = Unchecked.orElse(null, () -> bound(host, number, reuse));

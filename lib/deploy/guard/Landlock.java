@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 import kit.ChildProcess;
 import kit.Unchecked;
 import kit.os.Namespaces;
+import kit.os.OperatingSystem;
 
 /** Makes the user's folders read-only for a process tree. It needs Linux 5.19, but no privilege and no namespace. */
 final class Landlock {
@@ -47,7 +48,7 @@ final class Landlock {
     private Landlock() {}
 
     static boolean isAvailable() {
-        return AVAILABLE.get();
+        return OperatingSystem.isLinux() && AVAILABLE.get();
     }
 
     /** The words before a command. */

@@ -32,6 +32,7 @@ final class Overlay implements AutoCloseable {
 
     /** Empty if this machine does not allow it, or if it would hide a mount within the folders. */
     static Optional<Overlay> mount(UserFolders folders) {
+        if (!OperatingSystem.isLinux()) return Optional.empty();
         if (folders.roots().stream().anyMatch(root -> !Mounts.below(root).isEmpty())) return Optional.empty();
         return Unchecked.orElse(Optional.empty(), () -> start(folders));
     }

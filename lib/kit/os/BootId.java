@@ -16,10 +16,8 @@ import kit.Unchecked;
 public final class BootId {
     public static final String FILE_NAME = "boot_id";
 
-    private static final Supplier<Optional<String>> OBSTACLE =
-            Suppliers.memoize(() -> OperatingSystem.here() instanceof Linux
-                    ? new BindMount(file(), file()).unavailable()
-                    : Optional.of("it needs Linux"));
+    private static final Supplier<Optional<String>> OBSTACLE = Suppliers.memoize(() ->
+            OperatingSystem.isLinux() ? new BindMount(file(), file()).unavailable() : Optional.of("it needs Linux"));
 
     private BootId() {}
 

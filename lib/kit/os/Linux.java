@@ -27,6 +27,7 @@ final class Linux extends OperatingSystem {
     private static final Pattern INTERRUPTS_IGNORED =
             Pattern.compile("SigIgn:\\s+\\p{XDigit}*[2367abefABEF]$", Pattern.MULTILINE);
     private static final int EXEC_LIMIT_MS = 500;
+    private static final long MS_PER_TICK = 10;
     private final Path proc;
     private final LinuxSockets sockets;
     private final Memory memory;
@@ -92,6 +93,19 @@ final class Linux extends OperatingSystem {
         for (int waitedMs = 0; waitedMs < EXEC_LIMIT_MS && stat(pid).isInExec(); waitedMs++)
             LockSupport.parkNanos(1_000_000); // does not throw: an interrupted case still has to kill its servers
         return bytes(pid, "environ");
+    }
+
+    @Override
+    long cpuMs(ProcessHandle process) {
+        return Unchecked.orElse(0L, () -> {
+            ProcessStat stat = stat(process.pid());
+            return MS_PER_TICK * (stat.cpuTicks() + stat.cpuTicksOfEndedChildren());
+        });
+    }
+
+    @Override
+    public boolean refusesAtBoundPorts() {
+        return true;
     }
 
     private ProcessStat stat(long pid) throws IOException {
@@ -193,7 +207,7 @@ final class Linux extends OperatingSystem {
     @Override
     public Map<String, Long> descriptors(long pid) {
         Map<String, Long> counts = new HashMap<>();
-        for (String file : sockets.targets(pid))
+        for (String file : Unchecked.orElse(List.<String>of(), () -> sockets.targets(pid)))
             if (file.startsWith("/") && !file.startsWith("/memfd:"))
                 counts.merge(
                         file.endsWith(" (deleted)") ? "deleted files open" : "descriptors of " + file, 1L, Long::sum);

@@ -8,6 +8,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,7 +18,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kit.Leftovers;
-import kit.Unchecked;
 
 /** What processes listen on and are connected to, as Linux tells it below /proc. */
 record LinuxSockets(Path proc) {
@@ -114,11 +114,16 @@ record LinuxSockets(Path proc) {
         return SPACES.split(line.strip());
     }
 
-    /** The file or socket behind each descriptor; an empty name for one that was closed meanwhile. */
-    List<String> targets(long pid) {
-        return Leftovers.entries(proc.resolve(pid + "/fd")).stream()
-                .map(descriptor -> Unchecked.orElse(
-                        "", () -> Files.readSymbolicLink(descriptor).toString()))
-                .toList();
+    /** The file or socket behind each descriptor. Root may list those of another user, and yet not follow them. */
+    List<String> targets(long pid) throws IOException {
+        List<String> targets = new ArrayList<>();
+        for (Path descriptor : Leftovers.entries(proc.resolve(pid + "/fd"))) {
+            try {
+                targets.add(Files.readSymbolicLink(descriptor).toString());
+            } catch (NoSuchFileException _) {
+                // it was closed meanwhile
+            }
+        }
+        return targets;
     }
 }

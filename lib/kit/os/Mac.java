@@ -119,6 +119,11 @@ final class Mac extends OperatingSystem {
     }
 
     @Override
+    public boolean refusesAtBoundPorts() {
+        return false;
+    }
+
+    @Override
     public int firstPortOfConnections() {
         return FIRST_OF_CONNECTIONS;
     }

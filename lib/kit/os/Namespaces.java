@@ -44,7 +44,7 @@ public final class Namespaces {
 
     /** Tries it out. Returns why this machine does not allow it, with the remedy. */
     public static Optional<String> unavailable() {
-        if (!(OperatingSystem.here() instanceof Linux)) return Optional.of("it needs Linux; use a virtual machine");
+        if (!OperatingSystem.isLinux()) return Optional.of("it needs Linux; use a virtual machine");
         List<String> missing =
                 PROGRAMS.stream().filter(name -> find(name).isEmpty()).toList();
         if (!missing.isEmpty())

@@ -7,6 +7,7 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -41,6 +42,19 @@ public abstract class OperatingSystem {
     public static OperatingSystem here() {
         return Here.SYSTEM;
     }
+
+    /** Features that need Linux ask here, and not the JVM's properties, so that all of them agree. */
+    public static boolean isLinux() {
+        return here() instanceof Linux;
+    }
+
+    /** The CPU time of a process, and where the system tells, of its ended children. It is 0 if unknown. */
+    long cpuMs(ProcessHandle process) {
+        return process.info().totalCpuDuration().orElse(Duration.ZERO).toMillis();
+    }
+
+    /** Whether a socket that is bound and does not listen refuses connections. On macOS they get no answer. */
+    public abstract boolean refusesAtBoundPorts();
 
     /** A letter such as S, R or T for stopped; {@link #GONE} for a process that has ended, also where nobody collects it. */
     abstract String state(long pid) throws IOException;
@@ -100,9 +114,12 @@ public abstract class OperatingSystem {
         return List.of();
     }
 
-    /** The folder whose files tell all of a process. */
+    /**
+     * The folder whose files tell all of a process. Only Linux has it. Elsewhere the path does not exist, so a reader
+     * learns as little as of a process that has ended; a feature that depends on it asks {@link #isLinux} first.
+     */
     public Path folder(long pid) {
-        throw new Skipped("this operating system does not expose process information as files");
+        return Path.of("/nonexistent", String.valueOf(pid));
     }
 
     /** A line for each thread of a process: its name, and where the kernel has it wait. Empty where that is unknown. */

@@ -10,8 +10,6 @@ public final class ProcessTable {
     /** The state of a process that is not there, or of which only its exit code is: whoever should collect it may never do so, such as PID 1 of a container. */
     public static final String GONE = OperatingSystem.GONE;
 
-    private static final long MS_PER_TICK = 10;
-
     private ProcessTable() {}
 
     /** A letter such as S, R or T, which is for stopped; {@link #GONE} for one that has ended, collected or not. */
@@ -36,10 +34,7 @@ public final class ProcessTable {
     /** The CPU time of a process and its descendants, also of those that have ended; 0 where the system does not tell. */
     public static long cpuMs(ProcessHandle p) {
         return withDescendants(p).stream()
-                .mapToLong(each -> Unchecked.orElse(0L, () -> {
-                    var stat = ProcessStat.of(each.pid());
-                    return MS_PER_TICK * (stat.cpuTicks() + stat.cpuTicksOfEndedChildren());
-                }))
+                .mapToLong(OperatingSystem.here()::cpuMs)
                 .sum();
     }
 

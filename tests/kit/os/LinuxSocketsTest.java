@@ -3,6 +3,7 @@ package kit.os;
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.is;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -11,6 +12,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class LinuxSocketsTest {
+    /** A plain file stands for a link that root may list, and not read. */
+    @Test
+    void aDescriptorThatCannotBeReadLeavesThePortsUnknown(@TempDir Path proc) throws IOException {
+        Files.createFile(Files.createDirectories(proc.resolve("7/fd")).resolve("3"));
+        assertThrows(IOException.class, () -> new LinuxSockets(proc).listening(7));
+    }
+
     @Test
     void lingeringSocketsHideNoListenerAndNoConnection(@TempDir Path proc) throws IOException {
         Path descriptors = Files.createDirectories(proc.resolve("7/fd"));

@@ -37,6 +37,14 @@ class OperatingSystemTest {
         assertThrows(IOException.class, () -> mac("").state(self));
     }
 
+    /** The runner asks before each case, and the guard of files before each service. */
+    @Test
+    void onAMacTheFilesOfAProcessAreMissingAndSkipNoCase() {
+        ProcessHandle self = ProcessHandle.current();
+        assertThrows(IOException.class, () -> ProcessStat.in(mac("").folder(self.pid())));
+        assertThat(mac("").cpuMs(self), greaterThan(0L));
+    }
+
     /** https://github.com/dalance/procs/issues/143: the variables follow the command, with spaces in between. */
     @Test
     void aMacTellsWhoWasStartedWithAVariable() throws Exception {
