@@ -5,4 +5,8 @@ public record SyscallRule(int number, int argument, int mask) {
     public static SyscallRule always(int number) {
         return new SyscallRule(number, 0, 0);
     }
+
+    boolean selects(Syscall call) {
+        return call.number() == number && (mask == 0 || (call.intArgument(argument) & mask) != 0);
+    }
 }

@@ -43,7 +43,7 @@ public interface TraceListener {
         return false;
     }
 
-    /** A call is about to run. It may be one that another listener has asked for. */
+    /** One of the {@link #syscalls} of this listener is about to run. */
     default void syscallEntered(Syscall call) throws IOException {}
 
     /** The thread is about to make a 32-bit call, to which no rule applies. A few harmless ones are not reported. */

@@ -34,7 +34,7 @@ public final class TracedProcess extends Process {
     public static Process start(ProcessBuilder builder, List<TraceListener> listeners) throws IOException {
         listeners.forEach(it -> it.prepare(builder));
         if (!listeners.isEmpty() && Tracer.supportsPlatform()) return startTraced(builder, new Tracer(listeners));
-        listeners.forEach(it -> it.denied("native programs are traced only on Linux x86-64"));
+        listeners.forEach(it -> it.denied("native programs are traced only on Linux x86-64; use a virtual machine"));
         return Lifeline.get().start(builder);
     }
 

@@ -2,6 +2,7 @@ package trace;
 
 import com.google.common.util.concurrent.Uninterruptibles;
 import java.io.IOException;
+import java.math.BigInteger;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -15,15 +16,20 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import kit.Unchecked;
+import kit.os.OperatingSystem;
 import org.apache.commons.lang3.SystemUtils;
 
 /** The event loop. Its thread traces a process with all its threads and descendants, until they have ended. */
 public final class Tracer {
+    /** How to get CAP_SYS_PTRACE. */
+    public static final String CAPABILITY_REMEDY = "run as root, in a container with docker run --cap-add SYS_PTRACE";
+
+    private static final int CAP_SYS_PTRACE = 19;
     private static final Duration HOLD_POLL = Duration.ofNanos(200_000);
 
     private final List<TraceListener> listeners;
     private final Optional<ThreadScheduler> scheduler;
-    private final List<SyscallRule> rules;
+    private final Subscriptions subscriptions;
     private final Ptrace ptrace = new Ptrace();
     private final Signals signals = new Signals(ptrace);
     private final TracerTasks tasks = new TracerTasks();
@@ -39,7 +45,7 @@ public final class Tracer {
     private Tracer(List<TraceListener> listeners, Optional<ThreadScheduler> scheduler) {
         this.scheduler = scheduler;
         this.listeners = List.copyOf(listeners);
-        rules = listeners.stream().flatMap(it -> it.syscalls().stream()).toList();
+        subscriptions = new Subscriptions(this.listeners);
         tracees = new Tracees(ptrace, this.listeners);
     }
 
@@ -53,7 +59,17 @@ public final class Tracer {
     }
 
     public static boolean supportsPlatform() {
-        return SystemUtils.IS_OS_LINUX && SystemUtils.OS_ARCH.equals("amd64");
+        return OperatingSystem.isLinux() && SystemUtils.OS_ARCH.equals("amd64");
+    }
+
+    /** The reason for which this JVM cannot follow a process that changes its user, with the remedy. */
+    public static Optional<String> obstacleToOtherUsers() {
+        String capabilities = Unchecked.get(
+                () -> ThreadStatus.of((int) ProcessHandle.current().pid()).field("CapEff"));
+        return new BigInteger(capabilities, 16).testBit(CAP_SYS_PTRACE)
+                ? Optional.empty()
+                : Optional.of("servers that refuse root, such as PostgreSQL, need CAP_SYS_PTRACE for disk and clock"
+                        + " faults; " + CAPABILITY_REMEDY);
     }
 
     /** The process must have one thread, and must not have begun its program. */
@@ -91,7 +107,8 @@ public final class Tracer {
             if (!hasFilter()) return Optional.empty();
             List<SyscallExemption> exemptions =
                     scheduler.map(ThreadScheduler::exemptions).orElse(List.of());
-            new SeccompFilter(exemptions, rules, this::isFree).install(new Injection(ptrace, tracees.get(process)));
+            new SeccompFilter(exemptions, subscriptions.rules(), this::isFree)
+                    .install(new Injection(ptrace, tracees.get(process)));
             ptrace.resume(process, 0);
             return Optional.empty();
         } catch (IOException e) {
@@ -101,7 +118,7 @@ public final class Tracer {
     }
 
     boolean hasFilter() {
-        return !rules.isEmpty() || scheduler.isPresent();
+        return !subscriptions.rules().isEmpty() || scheduler.isPresent();
     }
 
     private boolean isFree(int call) {
@@ -245,7 +262,7 @@ public final class Tracer {
     }
 
     void reportSyscall(Syscall call) throws IOException {
-        for (TraceListener listener : listeners) listener.syscallEntered(call);
+        subscriptions.report(call);
     }
 
     private void enterSyscall(Tracee thread) throws IOException {

@@ -220,7 +220,7 @@ class SimulationTest {
 
         @Override
         public void syscallEntered(Syscall call) {
-            if (call.number() == Sys.UMASK.number()) action.accept(call);
+            action.accept(call);
         }
 
         @Override

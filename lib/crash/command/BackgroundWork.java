@@ -77,7 +77,7 @@ final class BackgroundWork implements TraceListener {
 
     @Override
     public void syscallEntered(Syscall call) {
-        if (TIMER_CALLS.contains(call.number())) withTimers.add(call.thread().program());
+        withTimers.add(call.thread().program());
     }
 
     @Override

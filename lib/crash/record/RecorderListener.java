@@ -69,7 +69,7 @@ final class RecorderListener implements TraceListener {
 
     @Override
     public void syscallEntered(Syscall syscall) {
-        FileSyscall.of(syscall.number()).ifPresent(type -> handle(new FileCall(type, syscall)));
+        handle(new FileCall(FileSyscall.of(syscall.number()).orElseThrow(), syscall));
         holdIfStopped(syscall);
         if (syscall.isFollowed()) syscall.onReturn(_ -> holdIfStopped(syscall));
     }

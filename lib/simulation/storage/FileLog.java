@@ -1,10 +1,12 @@
 package simulation.storage;
 
 import crash.record.CallText;
+import crash.record.FollowedFolders;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import kit.Unchecked;
@@ -13,6 +15,7 @@ import simulation.kernel.Errno;
 import simulation.kernel.Kernel;
 import simulation.kernel.Key;
 import trace.Syscall;
+import trace.SyscallRule;
 import trace.TraceListener;
 
 /**
@@ -29,6 +32,11 @@ public final class FileLog {
 
     /** Sees the result of a call that is passed on. A handler could not, without adding it to the trace. */
     private final class Results implements TraceListener {
+        @Override
+        public List<SyscallRule> syscalls() {
+            return FollowedFolders.rules();
+        }
+
         @Override
         public void syscallEntered(Syscall syscall) {
             passing.filter(call -> call.thread().tracee().equals(syscall.thread()))

@@ -53,7 +53,8 @@ public final class StorageCalls {
             call.fail(e.errno);
             disks.log.returned(call);
         } catch (RecordingFailure e) {
-            if (e.reason() != RecordingFailure.Reason.UNSUPPORTED) throw e;
+            if (e.reason() != RecordingFailure.Reason.UNSUPPORTED && e.reason() != RecordingFailure.Reason.UNAVAILABLE)
+                throw e;
             call.refuse("this on a lossy disk: " + e.getMessage());
         }
     }

@@ -9,6 +9,7 @@ import java.util.OptionalInt;
 import java.util.TreeMap;
 import kit.Skipped;
 import kit.TextFile;
+import kit.os.OperatingSystem;
 
 /** The machine code of an annotated listing, and its place in the vDSO, which is the same for every process. */
 public final class ClockCode {
@@ -45,9 +46,8 @@ public final class ClockCode {
     }
 
     private static String faultListing() {
-        if (!System.getProperty("os.name").equals("Linux") || !(ARM || PROCESSOR.equals("amd64")))
-            throw new Skipped("clock faults need Linux on x86-64 or 64-bit Arm, and this is "
-                    + System.getProperty("os.name") + " on " + PROCESSOR);
+        if (!OperatingSystem.isLinux() || !(ARM || PROCESSOR.equals("amd64")))
+            throw new Skipped("clock faults need Linux on x86-64 or 64-bit Arm; use a virtual machine");
         return TextFile.beside(ClockCode.class, "clock-" + PROCESSOR + ".txt");
     }
 
