@@ -65,6 +65,11 @@ final class Abort {
         return Optional.ofNullable(first.get()).map(State::ending);
     }
 
+    /** With the causes. The case must have been aborted. */
+    String stackTrace() {
+        return ExceptionUtils.getStackTrace(first.get().exception()).strip();
+    }
+
     void throwIfHappened() {
         if (happened()) throw first.get().exception();
     }

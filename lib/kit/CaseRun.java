@@ -239,6 +239,7 @@ final class CaseRun {
         worker.interrupt();
         Unchecked.await(() -> worker.join(TimeUnit.SECONDS.toMillis(2)));
         if (worker.isAlive()) List.of(resources, ownResources).forEach(open -> open.refuse(worker));
+        CaseLeftovers.mayHaveThreads();
     }
 
     /** A shorter time than the case asks for gives no finding. */
@@ -311,7 +312,8 @@ final class CaseRun {
 
     private void aborted(Ending by) {
         if (finished) return;
-        trail.note("aborted: " + by.reason());
+        trail.note("aborted: " + by.reason() + "\n" + abort.stackTrace());
+        CaseLeftovers.mayHaveThreads();
         // the case's own thread gets an exception, and an interrupt would disturb its cleanup
         if (!closing && (!isCaseThread() || by.cause() == Ending.Cause.CLIENT_BROKEN)) caseThread.interrupt();
     }
@@ -375,7 +377,7 @@ final class CaseRun {
         for (Resources open : List.of(resources, ownResources)) open.close(this::closingFailed);
     }
 
-    private void closingFailed(AutoCloseable resource, Exception e) {
+    private void closingFailed(AutoCloseable resource, Throwable e) {
         boolean isJudged = e instanceof Inconclusive || Blame.of(e, served, stack).isPresent();
         end(isJudged ? e : new SetupError("closing " + resource + " failed: " + e.getMessage(), e));
     }

@@ -10,6 +10,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import kit.verdict.KitComponent;
+import org.apache.commons.lang3.exception.ExceptionUtils;
 
 /** What a case opened and has not closed, the last one first. */
 final class Resources {
@@ -65,9 +66,9 @@ synchronized AutoCloseable scope() {
         servers.removeIf(server -> open.stream().noneMatch(server::equals));
         int before = open.size();
 return () -> {
-List<Exception> failures = new ArrayList<>();
+List<Throwable> failures = new ArrayList<>();
 close(takeAllBut(before), (_, e) -> failures.add(e));
-if (!failures.isEmpty()) throw failures.getFirst();
+if (!failures.isEmpty()) ExceptionUtils.rethrow(failures.getFirst());
 };
 }
 
@@ -79,15 +80,15 @@ return taken;
     }
 
     /** Closes each, whatever becomes of the others. @param failed told of those that cannot be closed */
-    void close(BiConsumer<AutoCloseable, Exception> failed) { close(takeAllBut(0), failed); }
+    void close(BiConsumer<AutoCloseable, Throwable> failed) { close(takeAllBut(0), failed); }
 
-private void close(List<AutoCloseable> all, BiConsumer<AutoCloseable, Exception> failed) {
+private void close(List<AutoCloseable> all, BiConsumer<AutoCloseable, Throwable> failed) {
 for (AutoCloseable r : all) {
             closing.removeIf(r::equals);
             components.removeIf(r::equals);
             try {
                 r.close();
-            } catch (Exception e) {
+            } catch (Throwable e) {
                 failed.accept(r, e);
             }
         }

@@ -4,6 +4,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import kit.Case;
 import kit.SetupError;
+import kit.verdict.CaseStack;
 import kit.verdict.KitFailure;
 
 /** Makes an error of the tracer or the JVM agent a failure of Casebook, so that no server is blamed for it. */
@@ -17,7 +18,8 @@ final class ProbeFailures {
     }
 
     synchronized KitFailure report(Throwable cause) {
-        var failure = new KitFailure("probes", cause + "; --no-probes turns them off in a hunt");
+        var failure =
+                new KitFailure("probes", cause + CaseStack.inKit(cause) + "; --no-probes turns them off in a hunt");
         failure.initCause(cause);
         if (!onTrial) c.kitFailed(failure);
         else if (duringTrial.isEmpty()) duringTrial = Optional.of(failure);

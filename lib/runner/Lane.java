@@ -20,6 +20,7 @@ import kit.Unchecked;
 import kit.Verdict;
 import kit.pause.Terminal;
 import kit.text.Secrets;
+import kit.verdict.InternalErrors;
 
 /** One of the {@code --jobs} lanes of a run: takes case after case and runs each in its worker, which it replaces when lost. */
 final class Lane {
@@ -93,7 +94,7 @@ final class Lane {
         } catch (CompileError | SetupError e) {
             return run.unrun(t, retry, Verdict.ERROR, e.getMessage());
         } catch (RuntimeException e) {
-            return run.unrun(t, retry, Verdict.ERROR, "internal error in the runner: " + e);
+            return run.unrun(t, retry, Verdict.ERROR, "internal error in the runner: " + e + InternalErrors.keep(e, run.folder(t, retry)));
         } finally {
             share.unlock();
         }

@@ -96,7 +96,7 @@ public final class WarmJvm {
         Thread command = Thread.ofPlatform().daemon().name("command").start(this::endWithCommand);
         Set<Thread> before = Thread.getAllStackTraces().keySet();
         int exitCode = run(request, compiler);
-        boolean spent = Worker.leftThreads(before) || SharedJvm.isSpent();
+        boolean spent = Worker.isSpent(before);
         serves = false;
         desk.answer(String.valueOf(exitCode));
         Unchecked.run(command::join);

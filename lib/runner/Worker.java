@@ -29,6 +29,7 @@ import kit.Relaunch;
 import kit.Result;
 import kit.SetupError;
 import kit.Unchecked;
+import kit.cleanup.CaseLeftovers;
 import kit.cleanup.CommandEnd;
 import kit.cleanup.Lifeline;
 import kit.cleanup.SharedProcesses;
@@ -108,7 +109,7 @@ public final class Worker implements Case.Host {
         output.to(Path.of(order.outputLog()));
         Set<Thread> before = Thread.getAllStackTraces().keySet();
         String broken = call(header, order);
-        boolean spent = leftThreads(before) || SharedJvm.isSpent();
+        boolean spent = isSpent(before);
         output.to(null);
         if (relaunch) report(Wire.Report.Kind.RELAUNCH, broken, spent);
         else if (ended) report(Wire.Report.Kind.ENDED, null, spent);
@@ -131,8 +132,13 @@ public final class Worker implements Case.Host {
         }
     }
 
+    /** Whether this JVM must take no further case. @param before the threads that it had before the last one */
+    static boolean isSpent(Set<Thread> before) {
+        return CaseLeftovers.isJvmTainted() || SharedJvm.isSpent() || leftThreads(before);
+    }
+
     /** Threads that the case started and that do not end by themselves could disturb the next one. */
-    static boolean leftThreads(Set<Thread> before) {
+    private static boolean leftThreads(Set<Thread> before) {
         Set<Thread> fresh = new HashSet<>(Thread.getAllStackTraces().keySet());
         fresh.removeAll(before);
         fresh.removeIf(t -> t.isDaemon() || !t.isAlive());

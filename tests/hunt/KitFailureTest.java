@@ -2,6 +2,7 @@ package hunt;
 
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.*;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,6 +15,7 @@ import kit.FailureKind;
 import kit.Result;
 import kit.TestCase;
 import kit.Verdict;
+import kit.os.Sockets;
 import kit.verdict.KitComponent;
 import kit.verdict.KitFailure;
 import org.junit.jupiter.api.Test;
@@ -70,6 +72,18 @@ class KitFailureTest {
         assertThat(result.verdict(), is(Verdict.FAIL));
         assertThat(result.checks().stream().map(Result.CheckResult::id).toList(), contains("999/node.recovers"));
         assertThat(result.reason(), containsString(failure.getMessage()));
+    }
+
+    @Test
+    void anInternalErrorNamesTheKitsFrameAndKeepsItsStackTrace() throws IOException {
+        Result result = TestCase.run(folder, c -> {
+            var cause = assertThrows(NumberFormatException.class, () -> Sockets.address("host:port"));
+            c.kitFailed(new KitFailure("disk", cause));
+        });
+        assertThat(result.reason(), matchesPattern(".*NumberFormatException.* at Sockets.java:\\d+"));
+        assertThat(
+                Files.readString(folder.resolve("999_test/case.log")),
+                stringContainsInOrder("Caused by: java.lang.NumberFormatException", "at kit.os.Sockets.address("));
     }
 
     @Test

@@ -37,6 +37,17 @@ class ResourcesTest {
     }
 
     @Test
+    void anErrorInOneResourceLeavesNoOtherOpen() {
+        List<String> events = new ArrayList<>();
+        resources.add(() -> events.add("the clients stop"));
+        resources.add(() -> {
+            throw new AssertionError("a last check fails");
+        });
+        resources.close((_, e) -> events.add(e.getMessage()));
+        assertThat(events, contains("a last check fails", "the clients stop"));
+    }
+
+    @Test
     void olderResourcesStayOpenAtTheEndOfAScope() throws Exception {
         var outer = resources.add(new Disk("outer"));
         try (var _ = resources.scope()) {

@@ -73,7 +73,7 @@ public record CommandRun(Case c, Settings settings) {
                 case PROTECTED_FOLDER ->
                     new UsageError(e.getMessage() + "\nUse a relative path, or pass it as an argument or variable.");
                 case UNAVAILABLE, UNSUPPORTED -> new SetupError(e.getMessage());
-                default -> new KitFailure("recorder", e.getMessage());
+                default -> new KitFailure("recorder", e);
             };
         }
     }

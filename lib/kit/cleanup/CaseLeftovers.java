@@ -23,6 +23,7 @@ public final class CaseLeftovers {
     private static final Map<String, Supplier<List<String>>> LOOKS = new ConcurrentHashMap<>();
     private static final Map<String, List<String>> TOLD = new ConcurrentHashMap<>();
     private static final int LOOKS_AGAIN = 10;
+    private static volatile boolean isJvmTainted;
     private final Set<Integer> portsBefore = listeningPorts();
     private final boolean sharedJvm;
     private final List<ProcessHandle> fixtures;
@@ -39,6 +40,12 @@ public final class CaseLeftovers {
     /** The case that is ending left these; whoever tells takes care that no other meets them. */
     public static void tell(String kind, List<String> found) { if (!found.isEmpty()) TOLD.put(kind, found); }
 
+    /** For a case that was cut short. Its virtual and daemon threads cannot be found, and may go on. */
+    public static void mayHaveThreads() { isJvmTainted = true; }
+
+    /** Whether a case may have left something in this JVM for which the next one would be blamed. */
+    public static boolean isJvmTainted() { return isJvmTainted; }
+
     /** By kind; only kinds of which something is left. @param data what the case may keep as evidence */
     public Map<String, List<String>> find(Path data) {
         Map<String, List<String>> left = new TreeMap<>();
@@ -48,6 +55,7 @@ public final class CaseLeftovers {
         if (!sharedJvm) left.put("listening-port", ports());
         left.put("temporary-folder", temporary(data));
         left.values().removeIf(List::isEmpty);
+        if (!left.isEmpty()) isJvmTainted = true; // whatever made these may make more
         return left;
     }
 

@@ -63,6 +63,15 @@ public record CaseStack(Path caseFile) {
         return caseFile.getFileName().toString().equals(frame.getFileName());
     }
 
+    /** Such as " at Tracer.java:12": the innermost frame of the kit, in the root cause. Empty if it has none. */
+    public static String inKit(Throwable error) {
+        return Stream.of(ExceptionUtils.getRootCause(error).getStackTrace())
+                .filter(CaseStack::isOfKit)
+                .findFirst()
+                .map(frame -> " at " + frame.getFileName() + ":" + frame.getLineNumber())
+                .orElse("");
+    }
+
     private static boolean isOfKit(StackTraceElement frame) {
         return frame.getModuleName() == null
                 && Unchecked.orElse(

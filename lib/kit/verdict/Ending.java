@@ -52,6 +52,6 @@ public record Ending(Verdict verdict, String reason, Cause cause) {
         for (StackTraceElement frame : e.getStackTrace())
             if (frame.getFileName() != null && !frame.getClassName().contains("."))
                 return " at " + frame.getFileName() + ":" + frame.getLineNumber();
-        return e.getStackTrace().length == 0 ? "" : " at " + e.getStackTrace()[0];
+        return CaseStack.inKit(e);
     }
 }

@@ -11,7 +11,7 @@ public final class KitFailure extends RuntimeException {
     }
 
     public KitFailure(String component, Throwable cause) {
-        this(component, cause + Ending.at(cause));
+        this(component, cause + CaseStack.inKit(cause));
         initCause(cause);
     }
 }

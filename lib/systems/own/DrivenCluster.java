@@ -227,7 +227,7 @@ public abstract class DrivenCluster<T extends SessionServer, S extends Session<?
 
     /** This cluster in a hunt, with a new workload for each round, and a check before the cluster ends. */
     protected final Target inRounds(BiFunction<Round, SessionLoad<S>, Workload> workload, Runnable finalCheck) {
-        c.closeAtEnd(this::stopClients);
+        c.closeAtEnd(this::closeClients);
         boolean hasLeader = nodes.stream().anyMatch(node -> own.view(node.id()).isLeader());
         return new DrivenTarget(
                 deployment, own, hasLeader, round -> workload.apply(round, beginLoad(round)), finalCheck);
@@ -306,10 +306,10 @@ public abstract class DrivenCluster<T extends SessionServer, S extends Session<?
     @Override
     protected void judgeAtEnd() {
         if (served) super.judgeAtEnd();
-        stopClients();
     }
 
-    private void stopClients() {
+    @Override
+    protected void closeClients() {
         try {
             stopWork();
         } finally {

@@ -63,6 +63,9 @@ public abstract class JudgedCluster implements Deployed, AutoCloseable, Running 
         judged = false;
     }
 
+    /** Stops the clients that work in the background. It follows the last checks, also if those throw. */
+    protected void closeClients() {}
+
     protected abstract void end();
 
     /** Lets time pass, for as long as no node ends by itself. */
@@ -91,6 +94,14 @@ public abstract class JudgedCluster implements Deployed, AutoCloseable, Running 
         judged = true;
         try {
             if (first) judgeAtEnd();
+        } finally {
+            release();
+        }
+    }
+
+    private void release() {
+        try {
+            closeClients();
         } finally {
             if (!closed && !c.keepsServers()) {
                 closed = true;

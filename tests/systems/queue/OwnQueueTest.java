@@ -3,14 +3,25 @@ package systems.queue;
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.allOf;
 import static org.hamcrest.Matchers.containsString;
+import static org.hamcrest.Matchers.endsWith;
+import static org.hamcrest.Matchers.is;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import kit.Repository;
+import kit.Result;
+import kit.TestCase;
 import kit.os.OperatingSystem;
+import kit.verdict.KitFailure;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import runner.WarmUserFolder;
 
 /** The queue of docs/examples, judged as docs/systems/queue.md says. */
@@ -43,6 +54,20 @@ class OwnQueueTest {
                 "QueueServer { public java.util.Set<Feature> features() { return java.util.Set.of(Feature.PRIORITIES);"
                         + " }");
         assertThat(run("713"), containsString("ERROR  the driver MyQueue lacks sendUrgent()"));
+    }
+
+    @Test
+    void theClientsOfAnAbortedCaseStop(@TempDir Path folder) throws Exception {
+        var client = new CompletableFuture<Thread>();
+        Path examples = Repository.find().root().resolve("docs/examples");
+        var flags = List.of("--driver", examples + "/MyQueue.java", "--binary", examples + "/broker.py");
+        Result result = TestCase.runOn("queue", folder, flags, c -> {
+            Queues.start(c).work("idler", 1, _ -> client.complete(Thread.currentThread()));
+            client.get();
+            throw new KitFailure("disk", "it has ended");
+        });
+        assertThat(result.reason(), endsWith("it has ended"));
+        assertThat("the client has ended", client.get().join(Duration.ofSeconds(30)), is(true));
     }
 
     private String run(String words) throws IOException {
