@@ -219,6 +219,7 @@ public final class Disk {
     synchronized Map<String, FileStatus> list(String path) {
         Map<String, FileStatus> entries = new TreeMap<>();
         find(path).inode().entries().forEach((name, inode) -> entries.put(name, status(volume.entry(inode))));
+        entries.keySet().removeIf(Orphans::isHidden);
         return entries;
     }
 

@@ -147,7 +147,7 @@ final class Door implements FuseOperations {
     @Override
     public int create(String path, int mode, FileInfo file) {
         return done(() -> {
-            file.setFh(disk.make(path, Entry.file(mode), null));
+            setHandle(file, path, disk.make(path, Entry.file(mode), null));
             disk.addHandle(path);
         });
     }
@@ -155,9 +155,17 @@ final class Door implements FuseOperations {
     @Override
     public int open(String path, FileInfo file) {
         return done(() -> {
-            file.setFh(disk.open(path, (file.getFlags() & TRUNCATED) != 0));
+            setHandle(file, path, disk.open(path, (file.getFlags() & TRUNCATED) != 0));
             if (disk.addHandle(path)) PageCache.keepOnOpen(file);
         });
+    }
+
+    private void setHandle(FileInfo file, String path, long cut) {
+        file.setFh(new Handle(cut, disk.find(path).number()).packed());
+    }
+
+    private static long cutOf(FileInfo file) {
+        return Handle.of(file.getFh()).cut();
     }
 
     /** Others that have it open open it again. */
@@ -168,7 +176,7 @@ final class Door implements FuseOperations {
 
     @Override
     public int read(String path, ByteBuffer into, long count, long offset, FileInfo file) {
-        return answer(() -> disk.read(path, file.getFh(), into, offset, (int) count));
+        return answer(() -> disk.read(path, cutOf(file), into, offset, (int) count));
     }
 
     @Override
@@ -176,11 +184,11 @@ final class Door implements FuseOperations {
         // only the kernel's own writes of mapped pages come without write access
         if ((file.getFlags() & O_ACCMODE) == 0)
             return resultOrErrno(() -> {
-                disk.writeBack(path, file.getFh(), bytes, offset, (int) count);
+                disk.writeBack(path, cutOf(file), bytes, offset, (int) count);
                 return (int) count;
             });
         return answer(() -> {
-            disk.write(path, file.getFh(), bytes, offset, (int) count, syncOf(file.getFlags()));
+            disk.write(path, cutOf(file), bytes, offset, (int) count, syncOf(file.getFlags()));
             // an asynchronous direct write may come without that sync, and a real one must never be taken for it
             if ((file.getFlags() & (O_DSYNC | O_DIRECT)) == O_DSYNC) disk.expectSync(path, Caller.current());
             return (int) count;
@@ -202,7 +210,7 @@ final class Door implements FuseOperations {
 
     @Override
     public int fsync(String path, int dataOnly, FileInfo file) {
-        return done(() -> disk.fsync(path, Optional.of(file.getFh()), dataOnly != 0, Caller.current()));
+        return done(() -> disk.fsync(path, Optional.of(cutOf(file)), dataOnly != 0, Caller.current()));
     }
 
     @Override

@@ -61,6 +61,7 @@ public final class Mount {
                 ValueLayout.JAVA_LONG,
                 ValueLayout.JAVA_LONG,
                 ValueLayout.ADDRESS);
+        PathlessCalls.install(operationsOf(fuse));
         // Root lets others in, such as a server
         // that refuses to run as root; others need auto_unmount, by which
         // libfuse leaves the device to fusermount3
@@ -93,12 +94,16 @@ public final class Mount {
     /** jfuse 0.7.3 declares mknod, link and fallocate, and does not pass them to libfuse; this fills their places in its struct fuse_operations. */
     private static void bind(Fuse fuse, Door door, int place, String method, MemoryLayout... types)
             throws ReflectiveOperationException {
-        var struct = Fuse.class.getDeclaredField("fuseOperationsStruct");
-        struct.setAccessible(true);
         var function = FunctionDescriptor.of(ValueLayout.JAVA_INT, types);
         var stub = Linker.nativeLinker()
                 .upcallStub(
                         MethodHandles.lookup().bind(door, method, function.toMethodType()), function, Arena.global());
-        ((MemorySegment) struct.get(fuse)).setAtIndex(ValueLayout.ADDRESS, place, stub);
+        operationsOf(fuse).setAtIndex(ValueLayout.ADDRESS, place, stub);
+    }
+
+    private static MemorySegment operationsOf(Fuse fuse) throws ReflectiveOperationException {
+        var struct = Fuse.class.getDeclaredField("fuseOperationsStruct");
+        struct.setAccessible(true);
+        return (MemorySegment) struct.get(fuse);
     }
 }

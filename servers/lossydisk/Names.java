@@ -89,7 +89,7 @@ final class Names {
     void delete(String path) throws IOException {
         Entry entry = named(path);
         Name name = name(path);
-        requireEmpty(entry);
+        makeEmpty(path, entry);
         LiveFaults.Action unlink = () -> {
             apply(new FileOp.Unlink(path), name);
             hidden.values().remove(entry);
@@ -105,7 +105,7 @@ final class Names {
         Name to = replacing ? name(newPath) : unused(newPath);
         Entry replaced = lookUp(newPath).orElse(null);
         if (replaced == entry) return;
-        if (replaced != null) requireEmpty(replaced);
+        if (replaced != null) makeEmpty(newPath, replaced);
         Entry aside = hidden.remove(to);
         LiveFaults.Action move = () -> {
             if (aside != null) volume.change(model -> model.flushReplacement(entry.inode));
@@ -136,8 +136,17 @@ final class Names {
         live.changeNames("exchange", another, () -> apply(new FileOp.Exchange(path, another), from, to), from, to);
     }
 
-    private void requireEmpty(Entry entry) {
-        if (volume.inode(entry).hasEntries()) throw new Refused(Refused.NOT_EMPTY);
+    /** A folder counts as empty if it has only files that were deleted while open. These lose their hidden names. */
+    private void makeEmpty(String path, Entry folder) throws IOException {
+        if (!volume.inode(folder).hasEntries()) return;
+        List<String> names = List.copyOf(volume.inode(folder).entries().keySet());
+        if (!names.stream().allMatch(Orphans::isHidden)) throw new Refused(Refused.NOT_EMPTY);
+        for (String hiddenName : names) {
+            String hiddenPath = path + "/" + hiddenName;
+            Entry file = named(hiddenPath);
+            orphans.add(Orphans.nameOf(file.inode), file);
+            delete(hiddenPath);
+        }
     }
 
     private void apply(FileOp op, Name... changed) throws IOException {

@@ -30,6 +30,11 @@ final class Orphans {
         return path.startsWith(HIDDEN, path.lastIndexOf('/') + 1);
     }
 
+    /** The name of an open file whose folder is gone. */
+    static String nameOf(long inode) {
+        return HIDDEN + "-" + inode;
+    }
+
     void add(String hiddenName, Entry file) {
         byName.put(hiddenName, new Orphan(file, nanoTime.getAsLong() + GRACE.toNanos()));
     }
