@@ -1,4 +1,5 @@
 //DESCRIPTION Locks as keys that expire in one Redis: ./jbang run_all.java 751-799 --driver drivers/RedisLocks.java
+//DEPS com.github.codemonstur:embedded-redis:1.4.4
 //SOURCES nodes/RedisNode.java nodes/RedisSettings.java
 
 import driver.CoordinationServer;

@@ -1,4 +1,5 @@
 //DESCRIPTION Redis streams with a consumer group: ./jbang run_all.java 701-749 --driver drivers/RedisStreams.java
+//DEPS com.github.codemonstur:embedded-redis:1.4.4
 //SOURCES nodes/RedisNode.java nodes/RedisSettings.java
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;

@@ -19,6 +19,7 @@
 //FILES runner/=runner/*.txt runner/system.schema.json=runner/system.schema.json
 //FILES simulation/machine/=simulation/machine/*.txt simulation/time/=simulation/time/*.txt
 // Every version that cases share is pinned here; a case names a library by itself only where no other needs it.
+// The type "fatjar" leaves out a library's own dependencies.
 //DEPS io.netty:netty-bom:4.2.7.Final@pom
 //DEPS software.amazon.awssdk:bom:2.56.0@pom
 //DEPS info.picocli:picocli:4.7.7
@@ -29,7 +30,7 @@
 //DEPS com.squareup.okhttp3:okhttp-jvm:5.5.1
 //DEPS org.slf4j:slf4j-nop:2.0.18
 //DEPS org.xerial:sqlite-jdbc:3.54.1.0
-//DEPS com.github.codemonstur:embedded-redis:1.4.4
+//DEPS org.signal:embedded-redis:0.9.1@fatjar
 //DEPS eu.rekawek.toxiproxy:toxiproxy-java:2.1.11
 //DEPS org.apache.kafka:kafka-clients:4.3.1
 //DEPS org.apache.iggy:iggy:0.8.0

@@ -72,7 +72,7 @@ public record Repository(Path root, Path folder, List<Path> own) {
     public String version() { return kitDirectives("//GAV " + COORDINATES).getFirst(); }
 
     /** The coordinates of the libraries that lib/Casebook.java pins. */
-    public List<String> libraries() { return kitDirectives("//DEPS "); }
+    public List<String> libraries() { return kitDirectives("//DEPS ").stream().map(it -> it.replace("@fatjar", "")).toList(); }
 
     private List<String> kitDirectives(String start) {
         List<String> lines = Unchecked.get(() -> TextFile.typed(root.resolve("lib/Casebook.java"))).lines().toList();

@@ -21,7 +21,7 @@ public enum ClientLibrary {
     EMBEDDED_REDIS(
             "the embedded Redis",
             "redis.embedded",
-            new Artifact("com.github.codemonstur:embedded-redis", "redis.embedded.RedisServer"),
+            new Artifact("org.signal:embedded-redis", "redis.embedded.RedisExecProvider"),
             Artifact.JEDIS),
     /** Before gRPC, whose package includes this one. */
     TLS_MANAGERS(

@@ -6,7 +6,6 @@ import java.nio.file.Path;
 import java.util.List;
 import kit.Case;
 import kit.Running;
-import kit.os.OperatingSystem;
 import systems.service.Service;
 import systems.service.ServiceCluster;
 import systems.service.ServiceNode;
@@ -22,7 +21,6 @@ public final class OwnRedis implements AutoCloseable, Running {
     OwnRedis(Case c, Path binary) {
         this.c = c;
         server = Service.of(c, "redis").command(n -> EmbeddedRedis.line(binary, n.port(), n.folder(), true))
-            .environment(n -> OperatingSystem.here().librariesFound())
             .ready(n -> "PONG".equals(RedisStore.ping(url(n)))).helper().start();
         node = server.node(1);
         store = new RedisStore(url(), "of this case alone");

@@ -2,40 +2,57 @@ package systems.redis;
 
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.*;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import cluster.Port;
-import java.nio.file.Files;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import kit.Repository;
+import java.util.List;
+import java.util.regex.Pattern;
 import kit.Result;
+import kit.Skipped;
 import kit.TestCase;
 import kit.Verdict;
 import kit.cleanup.SharedProcesses;
+import net.fornwall.jelf.ElfFile;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Its binaries were built elsewhere, some against libraries that a machine may lack. */
 class EmbeddedRedisTest {
-    private static Path script(Path folder, String text) throws Exception {
-        Path script = Files.writeString(folder.resolve("redis-server"), "#!/bin/sh\n" + text + "\n");
-        assertThat(script.toFile().setExecutable(true), is(true));
-        return script;
+    /** The load commands of Mach-O name each library by its whole path. */
+    @ParameterizedTest
+    @ValueSource(strings = {"aarch64", "x86_64"})
+    void onAMacItNeedsOnlyTheSystemsLibrary(String processor) throws IOException {
+        String binary = new String(bytesFor("Mac OS X", processor), StandardCharsets.ISO_8859_1);
+        List<String> libraries = Pattern.compile("\0([/@][\\w/@.+-]+\\.dylib)\0")
+                .matcher(binary)
+                .results()
+                .map(match -> match.group(1))
+                .toList();
+        assertThat(libraries, contains("/usr/lib/libSystem.B.dylib"));
     }
 
-    /** https://github.com/codemonstur/embedded-redis/issues/27 for macOS, https://github.com/codemonstur/embedded-redis/issues/31 for Linux */
+    @ParameterizedTest
+    @ValueSource(strings = {"aarch64", "amd64"})
+    void onLinuxItIsStatic(String processor) throws IOException {
+        assertThat(ElfFile.from(bytesFor("Linux", processor)).getInterpreter(), nullValue());
+    }
+
+    private static byte[] bytesFor(String system, String processor) throws IOException {
+        try (var in = EmbeddedRedis.class.getResourceAsStream("/" + EmbeddedRedis.build(system, processor))) {
+            return in.readAllBytes();
+        }
+    }
+
     @Test
-    void aMissingLibraryIsNamedWithItsPackage(@TempDir Path folder) throws Exception {
-        String mac =
-                "'/opt/homebrew/opt/openssl@3/lib/libssl.3.dylib' (no such file), '/usr/lib/libssl.3.dylib' (no such"
-                        + " file, not in dyld cache)";
-        assertThat(EmbeddedRedis.remedy(mac), both(startsWith(mac)).and(containsString("brew install openssl@3")));
-        String linux =
-                "error while loading shared libraries: libssl.so.3: cannot open shared object file: No such file or"
-                        + " directory";
-        String complaint = EmbeddedRedis.complaint(script(folder, "echo '" + linux + "' >&2; exit 127"));
-        assertThat(EmbeddedRedis.remedy(complaint), both(startsWith(linux)).and(containsString("apt install libssl3")));
+    void anotherMachineIsToldTheRemedy() {
+        var skip = assertThrows(Skipped.class, () -> EmbeddedRedis.build("Linux", "riscv64"));
         assertThat(
-                EmbeddedRedis.remedy("Exec format error"), is("Exec format error; start a Redis and give --redis-url"));
+                skip.getMessage(),
+                is("there is no embedded Redis for Linux on riscv64; start a Redis and give --redis-url"));
     }
 
     @Test
@@ -52,11 +69,5 @@ class EmbeddedRedisTest {
             assertThat(result.reason(), result.verdict(), is(Verdict.PASS));
             SharedProcesses.endAll();
         }
-    }
-
-    @Test
-    void oneThatRunsHasNothingToComplainOf(@TempDir Path folder) throws Exception {
-        assertThat(EmbeddedRedis.complaint(EmbeddedRedis.unpacked(Repository.find())), is(""));
-        assertThat(EmbeddedRedis.complaint(script(folder, "exit 3")), is("redis-server exited with 3"));
     }
 }
