@@ -12,6 +12,7 @@
 import static org.hamcrest.Matchers.is;
 import static org.hamcrest.Matchers.oneOf;
 
+import cluster.NodeClock;
 import java.time.Duration;
 import java.util.List;
 import kit.Case;
@@ -36,6 +37,7 @@ class ObjectStoreClocks {
     }
 
     static void check(Case c) {
+        NodeClock.requireSupport();
         try (var cluster = Rimio.cluster(c).nodes(3).minWriteReplicas(2).start()) {
             var run = new ObjectStoreClocks(c, cluster);
             RimioNode ahead = cluster.node(1), right = cluster.node(2), behind = cluster.node(3);

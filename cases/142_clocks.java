@@ -14,6 +14,7 @@ import static org.hamcrest.Matchers.empty;
 import static org.hamcrest.Matchers.greaterThanOrEqualTo;
 import static org.hamcrest.Matchers.is;
 
+import cluster.NodeClock;
 import history.Append;
 import history.Entry;
 import java.time.Duration;
@@ -52,6 +53,7 @@ class LogClocks {
     }
 
     static void check(Case c) {
+        NodeClock.requireSupport();
         var asked = ReplicatedLog.cluster(c).nodes(3).orOneNode();
         // Kafka would apply its retention, of a week, only every five minutes
         if (c.options().driver().isEmpty() && c.options().target(c.header()).equals("kafka"))

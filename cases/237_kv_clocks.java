@@ -15,6 +15,7 @@ import static systems.kv.Answer.ABSENT;
 import static systems.kv.Answer.ACKED;
 import static systems.kv.Answer.value;
 
+import cluster.NodeClock;
 import fault.WallClockWaits;
 import java.time.Duration;
 import kit.Case;
@@ -45,6 +46,7 @@ class KvClocks {
     }
 
     static void check(Case c) {
+        NodeClock.requireSupport();
         try (var cluster = KeyValue.cluster(c).nodes(3).orOneNode().start()) {
             var run = new KvClocks(c, cluster);
             run.requireMonotonicTimers();

@@ -12,6 +12,7 @@
 
 import static org.hamcrest.Matchers.*;
 
+import cluster.NodeClock;
 import fault.Injected;
 import java.time.Duration;
 import java.util.List;
@@ -42,6 +43,7 @@ class KvExpiry {
     }
 
     static void check(Case c) {
+        NodeClock.requireSupport();
         try (var cluster = KeyValue.cluster(c)
                 .nodes(3)
                 .orOneNode()

@@ -11,6 +11,7 @@
 import static kit.SameBytes.sameBytes;
 import static org.hamcrest.Matchers.*;
 
+import cluster.NodeClock;
 import cluster.Wait;
 import cluster.Wait.Seen;
 import fault.Injected;
@@ -42,6 +43,7 @@ class S3Clock {
     }
 
     static void check(Case c) {
+        NodeClock.requireSupport();
         c.closeAtEnd(() -> SdkGlobalTime.setGlobalTimeOffset(0)); // else later cases of this JVM inherit the skew
         var run = new S3Clock(c);
         c.step("the server's clock is set back, and what it has is replaced", run::setBack);

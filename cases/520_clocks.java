@@ -12,6 +12,7 @@
 import static org.hamcrest.Matchers.empty;
 import static org.hamcrest.Matchers.is;
 
+import cluster.NodeClock;
 import java.time.Duration;
 import kit.Case;
 import kit.Skipped;
@@ -27,6 +28,7 @@ class DatabaseClocks {
     private static final Duration FAR = Duration.ofHours(2);
 
     static void check(Case c) {
+        NodeClock.requireSupport();
         if (!c.options().at().isEmpty()) throw new Skipped("it sets the clock of a server of its own, not of --at");
         if (!Database.isPostgres(c))
             throw new Skipped("threads of MySQL and MariaDB wait until a time of day, which"

@@ -12,6 +12,7 @@
 
 import static org.hamcrest.Matchers.is;
 
+import cluster.NodeClock;
 import fault.Injected;
 import java.time.Duration;
 import java.util.List;
@@ -25,6 +26,7 @@ class LockClocks {
     }
 
     static void check(Case c) {
+        NodeClock.requireSupport();
         var cluster = Coordination.start(c);
         Duration hour = Duration.ofHours(1);
         c.step("all clocks jump ahead, past the end of a lease of ten minutes", () -> {

@@ -8,6 +8,11 @@ public interface ClockControl {
     /** The time of day that a process has read, and the right one at that moment. */
     record Sample(long pid, long shownNanos, long machineNanos) {}
 
+    /** The reason for which {@link #set} would not work, with the remedy. */
+    default Optional<String> unavailable() {
+        return Optional.empty();
+    }
+
     /** Holds for the node's running and later processes. */
     void set(ClockSetting setting);
 

@@ -6,10 +6,10 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.LongSummaryStatistics;
+import java.util.Optional;
 import java.util.function.Supplier;
-import kit.ChildProcess;
 import kit.Skipped;
-import kit.Unchecked;
+import kit.simulated.Simulator;
 import trace.clock.ClockSetting;
 
 /**
@@ -77,16 +77,21 @@ public final class NodeClock {
         if (!setting.equals(ClockSetting.RIGHT)) set(ClockSetting.RIGHT);
     }
 
-    /** Sets the clock of a process that it starts for this purpose. @throws Skipped where that is impossible */
-    public static void tryOut() {
-        Process idle = Unchecked.get(
-                () -> ChildProcess.of("sh", "-c", "echo; read -r never").start());
-        try {
-            Unchecked.run(() -> idle.getInputStream().readNBytes(1));
-            new PatchedClocks(() -> List.of(idle.toHandle())).set(ClockSetting.RIGHT);
-        } finally {
-            idle.destroyForcibly();
-        }
+    /** The reason for which this clock cannot be set, with the remedy. */
+    public Optional<String> unavailable() {
+        return control.get().unavailable();
+    }
+
+    /** As {@link #unavailable}, for any process of this user on this machine. */
+    public static Optional<String> unavailableOnMachine() {
+        return Simulator.isInside() ? Optional.empty() : PatchedClocks.unavailableOnMachine();
+    }
+
+    /** Skips the case where no clock can be set. It belongs before the start of the cluster. */
+    public static void requireSupport() {
+        unavailableOnMachine().ifPresent(reason -> {
+            throw new Skipped(reason);
+        });
     }
 
     /** Once it is right, processes read that of the machine as if there had been no other. */

@@ -1,6 +1,7 @@
 package cluster;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -9,12 +10,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import kit.ChildProcess;
 import kit.Patience;
 import kit.Skipped;
 import kit.Unchecked;
+import kit.os.Namespaces;
 import kit.os.ProcessStat;
 import kit.os.ProcessTable;
 import org.apache.commons.lang3.function.FailableConsumer;
+import trace.Tracer;
 import trace.clock.ClockCode;
 import trace.clock.ClockSetting;
 
@@ -24,9 +28,12 @@ final class PatchedClocks implements ClockControl {
     private static final long LATEST_NS = TimeUnit.MILLISECONDS.toNanos(500);
     private static final int LOOKS = 100;
     private static final Duration EXIT_OF_THREADS = Duration.ofSeconds(2);
+    private static volatile boolean worksOnMachine;
+
     private final Supplier<List<ProcessHandle>> processes;
     private ClockSetting setting = ClockSetting.RIGHT;
     private ClockCode code;
+    private boolean isAccessible;
     private Thread keeper;
     private volatile long lastStart;
 
@@ -34,9 +41,44 @@ final class PatchedClocks implements ClockControl {
         this.processes = processes;
     }
 
+    /** Sets the clock of a process that it starts for this purpose. */
+    static Optional<String> unavailableOnMachine() {
+        if (worksOnMachine) return Optional.empty();
+        Process idle = Unchecked.get(
+                () -> ChildProcess.of("sh", "-c", "echo; read -r never").start());
+        try {
+            Unchecked.run(() -> idle.getInputStream().readNBytes(1));
+            Optional<String> obstacle =
+                    obstacleTo(() -> new PatchedClocks(() -> List.of(idle.toHandle())).set(ClockSetting.RIGHT));
+            worksOnMachine = obstacle.isEmpty();
+            return obstacle;
+        } finally {
+            idle.destroyForcibly().onExit().join();
+        }
+    }
+
+    /** The node may run as another user, so its own processes are read, too. */
+    @Override
+    public synchronized Optional<String> unavailable() {
+        if (isAccessible) return Optional.empty();
+        return unavailableOnMachine()
+                .or(() -> obstacleTo(() -> {
+                    each(ProcessClock::isOurs);
+                    isAccessible = !processes.get().isEmpty();
+                }));
+    }
+
+    private static Optional<String> obstacleTo(Runnable trial) {
+        try {
+            trial.run();
+            return Optional.empty();
+        } catch (Skipped | UncheckedIOException e) {
+            return Optional.of(e.getMessage());
+        }
+    }
+
     @Override
     public synchronized void set(ClockSetting next) {
-        if (code == null) code = Unchecked.get(ClockCode::new);
         setting = next;
         each(clock -> clock.set(next));
         if (keeper == null) keeper = Thread.startVirtualThread(this::keep);
@@ -49,11 +91,12 @@ final class PatchedClocks implements ClockControl {
 
     @Override
     public synchronized void restore() {
-        each(ProcessClock::restore);
+        if (code != null) each(ProcessClock::restore);
     }
 
     /** Twice: a process that another one was just starting has the clock that this one had. */
     private void each(FailableConsumer<ProcessClock, IOException> change) {
+        if (code == null) code = Unchecked.get(ClockCode::new);
         for (int round = 0; round < 2; round++)
             for (ProcessHandle p : processes.get()) {
                 try {
@@ -64,12 +107,17 @@ final class PatchedClocks implements ClockControl {
                         throw new Skipped(
                                 "the clock of process " + p.pid() + " cannot be set: its main thread has ended");
                     if (isExiting || ProcessTable.isGone(p)) continue;
-                    throw new Skipped(
-                            "the kernel does not let a case set the clock of a process it started: " + e.getMessage()
-                                    + "; it needs kernel.yama.ptrace_scope below 2 (0 for a server that daemonizes),"
-                                    + " and the boot option proc_mem.force_override=always");
+                    throw new Skipped("the kernel does not let a case set the clock of a process it started: "
+                            + e.getMessage() + "; " + remedy());
                 }
             }
+    }
+
+    private static String remedy() {
+        return Tracer.obstacleToOtherUsers()
+                .filter(_ -> Namespaces.isRoot())
+                .orElse("it needs kernel.yama.ptrace_scope below 2 (0 for a server that daemonizes), and the boot"
+                        + " option proc_mem.force_override=always");
     }
 
     private static boolean runsWithoutMainThread(ProcessHandle process) {

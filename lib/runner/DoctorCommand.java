@@ -58,7 +58,9 @@ public final class DoctorCommand implements Subcommand {
                 "partitions of servers that take an address for each peer",
                 problemOf(() -> Port.freeOn("127.1.1.2").close()));
         row(out, "lossy disks", "power loss, full and slow disks", LossyDisks.unavailableOnMachine());
-        row(out, "clocks", "clock skew", problemOf(NodeClock::tryOut));
+        if (OperatingSystem.isLinux() && Namespaces.isRoot())
+            row(out, "other users", "disk and clock faults of servers that refuse root", Tracer.obstacleToOtherUsers());
+        row(out, "clocks", "clock skew", NodeClock.unavailableOnMachine());
         out.println("\nSearches");
         row(out, "crash states", "casebook crash, and hunts of storage libraries", Recorder.unavailable());
         row(
@@ -85,6 +87,7 @@ public final class DoctorCommand implements Subcommand {
     }
 
     private static String withRemedy(String problem) {
+        if (!OperatingSystem.isLinux()) return problem;
         return problem + "; " + Namespaces.remedy(OperatingSystem.here().kernelSettings(), "mount namespaces");
     }
 

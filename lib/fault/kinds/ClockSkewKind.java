@@ -1,5 +1,6 @@
 package fault.kinds;
 
+import cluster.Node;
 import deploy.Deployment;
 import fault.kinds.FaultSyntax.Parameter;
 import java.time.Duration;
@@ -23,7 +24,8 @@ final class ClockSkewKind extends FaultKind {
 
     @Override
     public Optional<String> unavailable(Deployment deployment, ScheduleStep step) {
-        if (deployment.node(step.number(0)).process().pid() > 0) return Optional.empty();
+        Node process = deployment.node(step.number(0)).process();
+        if (process.pid() > 0) return process.clock().unavailable();
         return Optional.of("only a process on this machine can get another clock");
     }
 

@@ -28,8 +28,12 @@ final class ClockStepKind extends FaultKind {
     public Optional<String> unavailable(Deployment deployment, ScheduleStep step) {
         BreakableNode node = deployment.node(step.number(0));
         if (node.process().pid() <= 0) return Optional.of("only a process on this machine can get another clock");
-        return Optional.of("threads wait until a time of day, which only --simulate can move")
-                .filter(_ -> node.runs() && WallClockWaits.count(node.process().pid()) > 0);
+        return node.process()
+                .clock()
+                .unavailable()
+                .or(() -> Optional.of("threads wait until a time of day, which only --simulate can move")
+                        .filter(_ -> node.runs()
+                                && WallClockWaits.count(node.process().pid()) > 0));
     }
 
     @Override
