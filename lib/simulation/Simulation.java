@@ -24,6 +24,8 @@ import simulation.machine.SandboxUnavailable;
 public final class Simulation {
     private static final Duration DEFAULT_SPIN_LIMIT = Duration.ofSeconds(10);
 
+    private static volatile boolean hasWorked;
+
     private final SandboxSpec spec;
     private final Optional<Sandbox> givenSandbox;
     private final List<Consumer<Kernel>> extensions = new ArrayList<>();
@@ -102,8 +104,10 @@ public final class Simulation {
 
     /** Simulates a shell. Returns why this machine cannot, with the remedy. */
     public static Optional<String> unavailable() {
+        if (hasWorked) return Optional.empty();
         Outcome trial = of(List.of("/bin/sh", "-c", ":")).run();
-        return Optional.of(trial).filter(it -> it.ending() != Ending.EXITED).map(Outcome::reason);
+        hasWorked = trial.ending() == Ending.EXITED;
+        return hasWorked ? Optional.empty() : Optional.of(trial.reason());
     }
 
     /** Ends the run soon, from any thread. So does an interrupt of the thread in {@link #run}. */

@@ -16,6 +16,7 @@ import kit.SetupError;
 import kit.TextFile;
 import kit.UsageError;
 import kit.cleanup.Lifeline;
+import simulation.Simulation;
 
 /** Runs build tools outside the simulation, and keeps what they write into the project apart from it. */
 final class Build {
@@ -43,6 +44,9 @@ final class Build {
     }
 
     void run(TestProgram tool) throws IOException, InterruptedException {
+        Simulation.unavailable().ifPresent(reason -> {
+            throw SeedRunner.cannotSimulate(reason);
+        });
         Path log = c.workspace().privateFile("build.log");
         // the shell searches the user's PATH, and not that of this JVM
         ProcessBuilder command = ChildProcess.of(

@@ -157,8 +157,12 @@ final class SeedRunner implements AutoCloseable {
                     outside.first(),
                     details);
         } catch (SandboxUnavailable e) {
-            throw new SetupError("this machine cannot simulate: " + e.getMessage());
+            throw cannotSimulate(e.getMessage());
         }
+    }
+
+    static SetupError cannotSimulate(String reason) {
+        return new SetupError("this machine cannot simulate: " + reason);
     }
 
     private SandboxSpec specOf(Job job) {

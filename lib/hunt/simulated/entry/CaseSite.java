@@ -31,7 +31,8 @@ import kit.cleanup.CommandEnd;
 import kit.cleanup.RunFolders;
 import kit.cli.CaseConsole;
 import kit.text.Secrets;
-import kit.verdict.Ending;
+import kit.verdict.InternalErrors;
+import simulation.Simulation;
 import simulation.machine.SandboxUnavailable;
 
 /** The outer side of {@code --simulate}: skips what needs real time, and leaves a result however the run ends. */
@@ -99,6 +100,8 @@ public final class CaseSite implements SimulationSite {
     private static Result resultOf(SimulatedCase c, RealTimeLimit limit) {
         for (String tag : c.header().tags())
             if (SKIPPED_TAGS.containsKey(tag)) return c.unfinished(Verdict.SKIP, SKIPPED_TAGS.get(tag));
+        Optional<String> obstacle = Simulation.unavailable();
+        if (obstacle.isPresent()) return c.unfinished(Verdict.SKIP, "this machine cannot simulate: " + obstacle.get());
         try {
             return simulate(c, limit);
         } catch (SandboxUnavailable e) {
@@ -106,7 +109,7 @@ public final class CaseSite implements SimulationSite {
         } catch (SetupError | UsageError | CompileError e) {
             return c.unfinished(Verdict.ERROR, e.getMessage());
         } catch (IOException | RuntimeException e) {
-            return c.simulatorFailed(e + Ending.at(e));
+            return c.simulatorFailed(e + InternalErrors.keep(e, c.folder()));
         }
     }
 }
