@@ -28,8 +28,6 @@ import trace.FileSystemSyncs;
 final class FuseBackend implements DiskBackend {
     private static final Path DEVICE = Path.of("/dev/fuse");
 
-    static final String REMEDY = "install the package fuse3, and get write access to " + DEVICE;
-
     private static final int LOG_TAIL_BYTES = 4096;
     private static final String CANNOT_START = "cannot start the FUSE disk";
 
@@ -60,8 +58,11 @@ final class FuseBackend implements DiskBackend {
 
     /** The reason for which this machine has no FUSE, with the remedy. */
     static Optional<String> unavailable() {
-        if (!Files.exists(DEVICE)
-                || OperatingSystem.onPath(Leftovers.FUSERMOUNT).isEmpty())
+        if (!OperatingSystem.isLinux()) return Optional.of("the disk needs Linux; use a virtual machine");
+        if (!Files.exists(DEVICE))
+            return Optional.of(
+                    "run sudo modprobe fuse, or in a container docker run --device " + DEVICE + " --cap-add SYS_ADMIN");
+        if (OperatingSystem.onPath(Leftovers.FUSERMOUNT).isEmpty())
             return Optional.of("install the package fuse3 (apt-get install fuse3)");
         if (!Files.isWritable(DEVICE))
             return Optional.of("join the group of " + DEVICE + ", or run sudo setfacl -m u:$USER:rw " + DEVICE);
@@ -71,7 +72,8 @@ final class FuseBackend implements DiskBackend {
     void awaitMount(DiskMode mode) {
         Unchecked.run(CANNOT_START, () -> {
             if (answers.readLine() == null)
-                throw new MountRefused(TextFile.of(log).lines().findFirst().orElse("its log is empty"));
+                throw new DisksRefused("cannot mount the FUSE disk: "
+                        + TextFile.of(log).lines().findFirst().orElse("its log is empty"));
         });
         mounted = true;
         if (mode != DiskMode.DEFAULT) askEach(mode.toString());

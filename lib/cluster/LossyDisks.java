@@ -15,21 +15,14 @@ import java.util.stream.Stream;
 import kit.Case;
 import kit.SetupError;
 import kit.Skipped;
-import kit.Unchecked;
+import kit.os.OperatingSystem;
 import kit.simulated.Simulator;
 import kit.verdict.KitComponent;
-import org.apache.commons.lang3.SystemUtils;
 
 /** Disks for the nodes of a cluster: each is the folder where a driver keeps the data of its node. */
 public final class LossyDisks implements KitComponent {
-    /** Begins the reason of a skip on a machine that has FUSE and forbids it. */
-    public static final String CANNOT_MOUNT = "cannot mount the FUSE disk: ";
-
     /** The open disks, by the names of their nodes. */
     private static final Map<String, LossyDisk> OPEN = new ConcurrentHashMap<>();
-
-    /** Spares later clusters the start of a process that cannot mount. */
-    private static volatile boolean isMountRefused;
 
     /** The files that were there before the first start of their node. */
     final Set<Path> prepared = ConcurrentHashMap.newKeySet();
@@ -38,6 +31,8 @@ public final class LossyDisks implements KitComponent {
     private final Set<String> startedNodes = ConcurrentHashMap.newKeySet();
     private final DiskBackend backend;
     private volatile boolean closed;
+
+    private record OnFuse() {}
 
     private LossyDisks(Map<String, Path> folders, DiskBackend backend) {
         this.backend = backend;
@@ -64,24 +59,25 @@ public final class LossyDisks implements KitComponent {
         return c.context().find(DiskBackend.Factory.class);
     }
 
-    /** FUSE comes first, since it sees all processes and all kinds of I/O. */
     private static LossyDisks mountOnMachine(Case c, Map<String, Path> byNode) {
         unavailable(c).ifPresent(reason -> {
             throw new Skipped(reason);
         });
-        if (isInCompose(c) || (!isMountRefused && FuseBackend.unavailable().isEmpty())) {
-            var fuse = new FuseBackend(c, byNode.values());
-            var all = c.closeAtEnd(new LossyDisks(byNode, fuse));
-            try {
-                fuse.awaitMount(DiskMode.selected(c));
-                return all;
-            } catch (MountRefused e) {
-                if (isInCompose(c) || Recorder.unavailable().isPresent()) throw e;
-                Unchecked.run(all::close);
-                isMountRefused = true;
-            }
-        }
-        return c.closeAtEnd(new LossyDisks(byNode, new TracedBackend(byNode.values(), DiskMode.selected(c))));
+        if (!isInCompose(c) && !asksForFuse(c) && Recorder.unavailable().isEmpty())
+            return c.closeAtEnd(new LossyDisks(byNode, new TracedBackend(c, byNode.values())));
+        var fuse = new FuseBackend(c, byNode.values());
+        var all = c.closeAtEnd(new LossyDisks(byNode, fuse));
+        fuse.awaitMount(DiskMode.selected(c));
+        return all;
+    }
+
+    /** As {@code --fuse}, for the disks that the case mounts from now on, until the current {@link Case#scoped} ends. */
+    public static void useFuse(Case c) {
+        c.context().bind(OnFuse.class, new OnFuse());
+    }
+
+    private static boolean asksForFuse(Case c) {
+        return c.options().fuse() || c.context().find(OnFuse.class).isPresent();
     }
 
     private static boolean isInCompose(Case c) {
@@ -99,15 +95,16 @@ public final class LossyDisks implements KitComponent {
         if (isInCompose(c)) return FuseBackend.unavailable().map("power loss in containers needs FUSE: "::concat);
         if (c.options().on().isPresent() || !c.options().at().isEmpty())
             return Optional.of("a disk that loses power needs local processes, or a new Compose project");
+        if (asksForFuse(c)) return FuseBackend.unavailable().map("there is no FUSE: "::concat);
         return unavailableOnMachine();
     }
 
     /** As {@link #unavailable}, for local processes. */
     public static Optional<String> unavailableOnMachine() {
-        if (!SystemUtils.IS_OS_LINUX) return Optional.of("simulated power loss needs Linux");
-        return FuseBackend.unavailable()
-                .flatMap(remedy -> Recorder.unavailable()
-                        .map(reason -> "simulated power loss needs ptrace (" + reason + ") or FUSE: " + remedy));
+        if (!OperatingSystem.isLinux()) return Optional.of("simulated power loss needs Linux; use a virtual machine");
+        return Recorder.unavailable()
+                .flatMap(reason -> FuseBackend.unavailable()
+                        .map(remedy -> "simulated power loss needs ptrace (" + reason + ") or FUSE: " + remedy));
     }
 
     /** By their names. */

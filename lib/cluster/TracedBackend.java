@@ -4,15 +4,21 @@ import crash.live.TracedDisks;
 import crash.record.RecordingFailure;
 import java.nio.file.Path;
 import java.util.Collection;
+import kit.Case;
 import kit.Inconclusive;
 import kit.Unchecked;
 import kit.verdict.KitFailure;
 
-/** Lossy disks for a machine without FUSE. The nodes run traced on plain folders. */
-public final class TracedBackend implements DiskBackend {
+/** The default lossy disks. The nodes run traced on plain folders. */
+final class TracedBackend implements DiskBackend {
+    private static final String ON_FUSE = "add --fuse";
+
+    private final Case c;
     private final TracedDisks disks;
 
-    public TracedBackend(Collection<Path> folders, DiskMode mode) {
+    TracedBackend(Case c, Collection<Path> folders) {
+        this.c = c;
+        DiskMode mode = DiskMode.selected(c);
         disks = Unchecked.get("cannot read the folders of the nodes", () -> new TracedDisks(folders));
         if (mode != DiskMode.DEFAULT) folders.forEach(folder -> ask(mode + " " + folder.getFileName()));
     }
@@ -26,8 +32,11 @@ public final class TracedBackend implements DiskBackend {
 
     private RuntimeException failure() {
         requireWorking();
-        String reason = disks.failure().map(Throwable::getMessage).orElse("the disk is closed");
-        return new Inconclusive("this server's disk faults need FUSE: " + reason + "; " + FuseBackend.REMEDY);
+        if (disks.failure().isEmpty()) return new Inconclusive("the disk is closed");
+        RecordingFailure failure = disks.failure().get();
+        return failure.reason() == RecordingFailure.Reason.UNAVAILABLE
+                ? new DisksRefused("no disk faults for this server: " + failure.getMessage() + ", or " + ON_FUSE)
+                : new Inconclusive("this server's disk faults need FUSE: " + failure.getMessage() + "; " + ON_FUSE);
     }
 
     @Override
@@ -52,5 +61,7 @@ public final class TracedBackend implements DiskBackend {
     @Override
     public void close() {
         disks.close();
+        if (disks.hasRefusedAsynchronousIo() && !c.hasServed())
+            c.note("the server asked for asynchronous I/O, which a traced disk refuses; if it needs that, " + ON_FUSE);
     }
 }

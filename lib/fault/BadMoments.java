@@ -103,8 +103,10 @@ public final class BadMoments {
     }
 
     private Optional<String> replay(List<PowerCut> cuts, Steps steps) {
-        if (cuts.stream().anyMatch(cut -> cut.moment().contains(FUSE_NAME)))
+        if (cuts.stream().anyMatch(cut -> cut.moment().contains(FUSE_NAME))) {
             recorder.giveUp("the crash point names a file that only FUSE has");
+            LossyDisks.useFuse(c);
+        }
         // a replay counts at once, so a rehearsal has to show whether its steps can be recorded
         if (recorder.records()) rehearse(new Trial("probe" + tries, AT_END.onExt4(), Optional.empty()), steps);
         for (PowerCut cut : cuts) {

@@ -30,6 +30,11 @@ public final class AtOptions {
     NetworkChoice network = NetworkChoice.AUTO;
 
     @Option(
+            names = "--fuse",
+            description = "mount disks that can lose power with FUSE, for a server that cannot run traced")
+    boolean fuse;
+
+    @Option(
             names = "--yes",
             description = "with --at or --on: allow cases to write to other machines and inject faults")
     boolean yes;

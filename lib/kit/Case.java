@@ -301,6 +301,8 @@ public final class Case {
     /** A server under test has served: if the case cannot go on from now on, that is a failed check, unless machine or user are to blame. Clusters say so. */
     public void served() { run.served = true; }
 
+    public boolean hasServed() { return run.served; }
+
     /** Says a fact about the set-up once, such as which Redis is used. */
     public void note(String text) { run.note(text); }
 

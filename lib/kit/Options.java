@@ -228,6 +228,8 @@ public final class Options {
 
     public NetworkChoice network() { return usage.read("--network", at.network); }
 
+    public boolean fuse() { return usage.read("--fuse", at.fuse); }
+
     /** The value of a variable that a driver needs; no log or report shows it. */
     public String secret(String variable) {
         String value = environment(variable).orElseThrow(() -> new UsageError(

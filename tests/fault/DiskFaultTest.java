@@ -38,7 +38,7 @@ class DiskFaultTest {
 
     /** On a machine that has FUSE. */
     private Result run(Case.Body body) {
-        Result result = TestCase.run(temp, body);
+        Result result = TestCase.run(temp, List.of("--fuse"), body);
         assumeTrue(result.verdict() != Verdict.SKIP, String.valueOf(result.reason()));
         assertThat(result.reason(), result.verdict(), is(Verdict.PASS));
         assertThat("no mount stays", mounts(), not(containsString(temp.toString())));

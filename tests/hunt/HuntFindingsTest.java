@@ -149,7 +149,7 @@ class HuntFindingsTest {
     @ParameterizedTest
     @CsvSource({"ext4, this can happen on ext4", "strict, ext4 may prevent this"})
     void aFindingAfterAPowerLossSaysWhetherExt4AllowsIt(String mode, String note) {
-        assumeTrue(LossyDisks.unavailableOnMachine().isEmpty(), "needs FUSE");
+        assumeTrue(LossyDisks.unavailableOnMachine().isEmpty(), "needs lossy disks");
         Case.Body body = FakeHunt.of(
                 c -> Journal.service(c, "fsync").onLossyDisks().start(),
                 Map.of(),

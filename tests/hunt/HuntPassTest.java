@@ -162,7 +162,7 @@ class HuntPassTest {
     @ParameterizedTest
     @CsvSource({"kill, false", "'kill,slow-disk', true", "standard, true"})
     void disksAreLossyOnlyForDiskFaults(String faults, boolean lossy) {
-        assumeTrue(LossyDisks.unavailableOnMachine().isEmpty(), "needs FUSE");
+        assumeTrue(LossyDisks.unavailableOnMachine().isEmpty(), "needs lossy disks");
         Result result = hunt.run(
                 "--faults " + faults,
                 c -> Hunt.run(c, setup -> {

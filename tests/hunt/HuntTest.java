@@ -198,7 +198,7 @@ class HuntTest {
 
     @Test
     void thePagesOfAFailedFsyncSurviveOneRestartAndAreThenLost() {
-        assumeTrue(LossyDisks.unavailableOnMachine().isEmpty(), "needs FUSE");
+        assumeTrue(LossyDisks.unavailableOnMachine().isEmpty(), "needs lossy disks");
         // it appends and syncs until that fails, and prints the number of zero bytes at each start
         String script =
                 "touch f; echo zeros $(tr -cd '\\000' <f | wc -c); while printf %4096s x >>f && sync f; do sleep 0.05;"

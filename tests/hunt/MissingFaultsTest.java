@@ -5,7 +5,7 @@ import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.is;
 import static org.hamcrest.Matchers.stringContainsInOrder;
 
-import cluster.MountRefused;
+import cluster.DisksRefused;
 import deploy.Deployment;
 import driver.FaultModel;
 import java.nio.file.Path;
@@ -31,7 +31,7 @@ class MissingFaultsTest {
     }
 
     private static void refuseDisks(Target.Setup setup) {
-        if (setup.lossyDisks()) throw new MountRefused("not permitted");
+        if (setup.lossyDisks()) throw new DisksRefused("not permitted");
     }
 
     private Result run(String flags, FaultModel model, Consumer<Target.Setup> machine) {

@@ -46,9 +46,8 @@ class MountedDiskTest {
     private Path temp;
 
     private void run(Case.Body body) {
-        LossyDisks.unavailableOnMachine().ifPresent(Assumptions::abort);
-        Result result = TestCase.run(temp, body);
-        Assumptions.assumeFalse(String.valueOf(result.reason()).startsWith(LossyDisks.CANNOT_MOUNT), result.reason());
+        Result result = TestCase.run(temp, List.of("--fuse"), body);
+        Assumptions.assumeFalse(result.verdict() == Verdict.SKIP, result.reason());
         assertThat(result.reason(), result.verdict(), is(Verdict.PASS));
     }
 

@@ -5,13 +5,11 @@ import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.greaterThanOrEqualTo;
 import static org.hamcrest.Matchers.is;
 
-import cluster.DiskBackend;
 import cluster.DiskMode;
 import cluster.LossyDisk;
 import cluster.LossyDisks;
 import cluster.Node;
 import cluster.Port;
-import cluster.TracedBackend;
 import fault.BreakableNode;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -40,7 +38,7 @@ class NodeDiskTest {
     /** A node that runs a shell script in its folder, and then waits. */
     private record Scripted(Case c, LossyDisk disk, Node node) {
         static Scripted on(Case c, boolean traced) {
-            if (traced) c.context().bind(DiskBackend.Factory.class, all -> new TracedBackend(all, DiskMode.EXT4));
+            if (!traced) LossyDisks.useFuse(c);
             DiskMode.EXT4.select(c);
             LossyDisk disk = LossyDisks.under(c, List.of("n1")).all().getFirst();
             return new Scripted(
@@ -103,6 +101,34 @@ class NodeDiskTest {
         });
     }
 
+    @ParameterizedTest(name = "traced: {0}")
+    @ValueSource(booleans = {false, true})
+    void aServerListsItsFolderAfterAPowerLoss(boolean traced) {
+        passes(c -> {
+            var server = Scripted.on(c, traced);
+            c.check("disk.is-the-chosen-one", server.disk().all().seeAllProcesses(), is(!traced));
+            server.run("mkdir data; echo a >data/kept; sync data/kept; echo b >data/lost");
+            server.losePower();
+            server.run("ls data >listed");
+            c.check("listing.has-the-synced-file", server.read("listed"), is("kept"));
+        });
+    }
+
+    @ParameterizedTest(name = "traced: {0}")
+    @ValueSource(booleans = {false, true})
+    void aDeletedOpenFileNeitherShowsNorKeepsItsFolder(boolean traced) {
+        passes(c -> {
+            var server = Scripted.on(c, traced);
+            server.run("mkdir sort; exec 3>sort/run 4<sort/run; echo a >&3; rm sort/run; ls -A sort >listed"
+                    + "; rmdir sort; echo b >&3; read a <&4; read b <&4; echo $a$b >content; exec 3>&- 4<&-; sync");
+            c.check("deleted-file.is-not-listed", server.read("listed"), is(""));
+            c.check("folder.is-removed", Files.exists(server.disk().folder().resolve("sort")), is(false));
+            c.check("open-file.still-works", server.read("content"), is("ab"));
+            server.losePower();
+            c.check("folder.stays-removed", Files.exists(server.disk().folder().resolve("sort")), is(false));
+        });
+    }
+
     @Test
     void unsyncedDataSurvivesAKillAndNotTheNextPowerLoss() {
         passes(c -> {
@@ -138,7 +164,7 @@ class NodeDiskTest {
             it.losePower();
         });
         assertThat(result.reason(), result.verdict(), is(Verdict.INCONCLUSIVE));
-        assertThat(result.reason(), containsString("fuse3"));
+        assertThat(result.reason(), containsString("add --fuse"));
     }
 
     @Test

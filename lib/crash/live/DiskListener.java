@@ -58,8 +58,12 @@ record DiskListener(TracedDisks disks, FollowedDisk own) implements TraceListene
 
     @Override
     public void syscallEntered(Syscall call) {
-        if (ASYNCHRONOUS.contains(call.number())) call.refuse(ENOSYS);
-        else disks.locked(() -> handle(call));
+        if (ASYNCHRONOUS.contains(call.number())) {
+            disks.noteAsynchronousIo();
+            call.refuse(ENOSYS);
+        } else {
+            disks.locked(() -> handle(call));
+        }
     }
 
     private void handle(Syscall call) throws IOException {

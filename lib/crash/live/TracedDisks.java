@@ -31,6 +31,7 @@ public final class TracedDisks implements AutoCloseable {
     private final ReentrantLock lock = new ReentrantLock(true);
 
     private volatile Optional<RecordingFailure> failure = Optional.empty();
+    private volatile boolean hasRefusedAsynchronousIo;
     private boolean closed;
     private long uncheckedBytes;
 
@@ -62,6 +63,15 @@ public final class TracedDisks implements AutoCloseable {
     /** The reason for which the disks no longer follow their folders. The nodes run on, on plain folders. */
     public Optional<RecordingFailure> failure() {
         return failure;
+    }
+
+    /** Whether a node had to do without io_uring or Linux's AIO. */
+    public boolean hasRefusedAsynchronousIo() {
+        return hasRefusedAsynchronousIo;
+    }
+
+    void noteAsynchronousIo() {
+        hasRefusedAsynchronousIo = true;
     }
 
     Collection<FollowedDisk> all() {

@@ -1,2 +1,2 @@
-/** Lossy disks without FUSE: plain folders whose calls a tracer or the simulator passes to the disk model. */
+/** Lossy disks on plain folders, whose calls a tracer or the simulator passes to the disk model. */
 package crash.live;

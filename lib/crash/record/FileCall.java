@@ -10,6 +10,7 @@ import trace.Syscall;
 import trace.ThreadFiles;
 import trace.ThreadFiles.Location;
 import trace.Tracee;
+import trace.Tracer;
 
 /** A system call on files that a thread is about to make. */
 record FileCall(FileSyscall type, Syscall syscall, Optional<NativeFile> borrowedTarget) {
@@ -84,7 +85,9 @@ record FileCall(FileSyscall type, Syscall syscall, Optional<NativeFile> borrowed
     /** Otherwise a sync could go unnoticed, which the comparison with the real folder would not show. */
     void requireAccess() {
         if (!isAccessible() && thread().isStopped())
-            throw RecordingFailure.unsupported(
-                    "one of its processes has changed its user or forbidden tracing, so that needs CAP_SYS_PTRACE");
+            throw new RecordingFailure(
+                    RecordingFailure.Reason.UNAVAILABLE,
+                    "a process has changed its user or forbidden tracing, so following it needs" + " CAP_SYS_PTRACE; "
+                            + Tracer.CAPABILITY_REMEDY);
     }
 }

@@ -1,7 +1,7 @@
 package hunt.clusters;
 
+import cluster.DisksRefused;
 import cluster.LossyDisks;
-import cluster.MountRefused;
 import cluster.Stacks;
 import deploy.AssertionFiles;
 import deploy.Deployment;
@@ -112,7 +112,7 @@ public final class Clusters {
     private boolean doWithLess(RuntimeException failure) {
         boolean skipped = failure instanceof Skipped;
         String dropped;
-        if (noDisks.isEmpty() && failure instanceof MountRefused) {
+        if (noDisks.isEmpty() && failure instanceof DisksRefused) {
             noDisks = Optional.of(failure.getMessage());
             dropped = "disk faults";
         } else if (noLinks.isEmpty() && (skipped || (Fabric.here().isEntered() && !triedWithoutLinks))) {

@@ -8,7 +8,7 @@ import static org.hamcrest.Matchers.hasItems;
 import static org.hamcrest.Matchers.is;
 import static org.hamcrest.Matchers.not;
 
-import cluster.MountRefused;
+import cluster.DisksRefused;
 import deploy.Deployment;
 import hunt.FakeHunt;
 import hunt.Hunt;
@@ -101,7 +101,7 @@ class ReproductionTest {
     @Test
     void aRefusedMountLeavesTheRealDiskInTheSettings() {
         Case.Body body = c -> Hunt.run(c, setup -> {
-            if (setup.lossyDisks()) throw new MountRefused("not permitted");
+            if (setup.lossyDisks()) throw new DisksRefused("not permitted");
             return failingAtRestart(c, "r1");
         });
         Result result = hunt.run("", Idle.replaying(body, "settings disk-mode=ext4", "kill 1"));
