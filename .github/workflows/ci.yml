@@ -34,6 +34,14 @@ jobs:
         if: failure() || cancelled() # a job that times out is cancelled
         with: {name: "runs-${{ matrix.shard }}", path: "runs\n!runs/latest\n!runs/**/data\n!**/finding*.zip"} # data have names that an upload refuses
 
+  machines: # imitations of what users have
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v7
+      - uses: ./.github/actions/prepare
+      - run: for machine in laptop ubuntu container macos; do .ci/machines/check $machine; done
+
   action:
     runs-on: ubuntu-24.04
     timeout-minutes: 15

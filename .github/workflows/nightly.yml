@@ -32,21 +32,26 @@ jobs:
         if: failure() || cancelled() # a job that times out is cancelled
         with: {name: runs-integration, path: "runs\n!runs/latest\n!runs/**/data\n!**/finding*.zip"}
 
-  macos: # it says what fails there, and turns nothing red before its first green run
-    runs-on: macos-latest
-    continue-on-error: true
+  other-machines: # the three ways to use the collection; what such a machine lacks is skipped
+    strategy:
+      fail-fast: false
+      matrix:
+        machine: [macos-latest, ubuntu-24.04-arm]
+        shard: [1, 2, 3]
+    runs-on: ${{ matrix.machine }}
     timeout-minutes: 60
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-java@v6
         with: {distribution: temurin, java-version: 25}
       - run: /bin/bash -n jbang
-      - run: ./jbang run_all.java --tags first --min 5
-      - run: ./jbang run_tests.java
-        if: always()
+      - run: ./jbang run_all.java doctor
+      - run: ./jbang cases/013_s3_gateway_basic.java
+      - run: ./jbang run_all.java new --from 078 my_case && ./jbang cases/my_case.java && rm cases/my_case.java
+      - run: ./jbang run_all.java --shard ${{ matrix.shard }}/3 --min 10
       - uses: actions/upload-artifact@v7
         if: failure() || cancelled() # a job that times out is cancelled
-        with: {name: runs-macos, path: "runs\n!runs/latest\n!runs/**/data\n!**/finding*.zip"}
+        with: {name: "runs-${{ matrix.machine }}-${{ matrix.shard }}", path: "runs\n!runs/latest\n!runs/**/data\n!**/finding*.zip"}
 
   slow: # cases that no push waits for: behind a gate, or on more nodes than usual
     runs-on: ubuntu-24.04

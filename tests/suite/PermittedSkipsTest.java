@@ -18,8 +18,8 @@ class PermittedSkipsTest {
     @ParameterizedTest
     @CsvSource(textBlock = """
         '[013] PASS', 1, 0
-        '  - RealLinksTest: Assumption failed: no Toxiproxy: none on the PATH', 2, 0
-        '  - RealLinksTest: Assumption failed: another reason', 2, 1
+        '  - ReportScriptTest: Assumption failed: no chromium on the PATH', 2, 0
+        '  - ReportScriptTest: Assumption failed: another reason', 2, 1
         '  - DiskFaultTest > losesPower(): Assumption failed: no FUSE', 2, 1
         '[057] SKIP  no FUSE', 2, 1
         'a skip in another format', 2, 1
