@@ -73,7 +73,7 @@ record CasesForTarget(RunOptions asked, TargetValidator judged, boolean toRun, P
                 .toList();
     }
 
-    private static List<TestedSystem> systems(List<CaseFile> files) {
+    static List<TestedSystem> systems(List<CaseFile> files) {
         return files.stream()
                 .flatMap(f -> f.header().map(Header::system).stream())
                 .distinct()

@@ -23,6 +23,7 @@ public final class ListCommand extends RunnerCommand {
                 "--tags",
                 "--system",
                 "--case-prefix",
+                "--all-cases",
                 "--failed",
                 "--shard",
                 "--target",

@@ -83,8 +83,9 @@ public final class RunAll {
         OwnCases own = OwnCases.takenFrom(asked.words, collection);
         Repository repository = collection.with(own.files());
         List<CaseFile> all = CaseFile.all(repository);
+        List<CaseFile> wanted = new CasesForProject(asked, repository, toRun, out).of(own.with(asked, all));
         List<CaseFile> selected = new CasesForTarget(asked, new TargetValidator(asked.options, repository), toRun, out)
-            .of(own.with(asked, all));
+            .of(wanted);
         all.stream().filter(f -> f.problem().isPresent() && !selected.contains(f)).forEach(f -> err.println("not selected, but broken: " + f.problem().get()));
         List<String> scratch = repository.scratchFiles().stream().map(Header::nameOf).toList();
         if (!scratch.isEmpty() && asked.words.isEmpty() && own.files().isEmpty())

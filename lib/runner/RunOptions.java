@@ -27,6 +27,8 @@ public final class RunOptions {
     List<String> tags = new ArrayList<>();
     @Option(names = "--system", paramLabel = "A,B", split = ",", description = "only cases of these systems, such as key-value or log")
     List<String> systems = new ArrayList<>();
+    @Option(names = "--all-cases", description = "in a project with a build, also select the cases that do not test it")
+    boolean allCases;
     @Option(names = "--failed", description = "only cases that failed last time or have not run yet")
     boolean failed;
     @Option(names = "--shard", paramLabel = "K/N", description = "only the Kth of N shards of similar duration (expected/durations.json); a hunt runs in each, with another seed", converter = Shard.Converter.class)

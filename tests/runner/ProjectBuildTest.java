@@ -10,7 +10,9 @@ import static org.hamcrest.Matchers.startsWith;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
+import org.apache.commons.lang3.ArrayUtils;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -77,12 +79,69 @@ class ProjectBuildTest {
         with("002_other", "pipeline", "", expects.formatted("reference"));
         script(program, "exit 0");
         assertThat(
-                repository.run().lastLine(),
+                repository.run("--all-cases").lastLine(),
                 is("All integration cases passed. Tested: target/release/" + program + ", the reference server."));
         assertThat(
                 repository.await(repository.startAlone("001_ours")).lastLine(),
                 allOf(containsString("PASS"), containsString(" on target/release/" + program)));
         assertThat(repository.run("001", "--target", "reference").verdicts().get("001_ours"), is("FAIL"));
+    }
+
+    private void withCasesOfTwoSystems() throws IOException {
+        with("001_ours", "object-store", "//TAGS first", "c.options().binary();" + PASSES);
+        with("002_ours", "object-store", "", "c.options().binary();" + PASSES);
+        with("101_other", "log", "//TAGS first feeds", PASSES);
+    }
+
+    private List<String> listed(String... options) throws Exception {
+        String output = repository.run(ArrayUtils.addFirst(options, "list")).output();
+        return output.lines()
+                .filter(line -> line.matches("\\d{3} .*"))
+                .map(line -> line.substring(0, 3))
+                .toList();
+    }
+
+    @Test
+    void aCommandThatNamesNoCasesRunsThoseOfTheBuild() throws Exception {
+        withCasesOfTwoSystems();
+        assertThat("without a build", listed(), is(List.of("001", "002", "101")));
+        script("rimio", "exit 0");
+        var ended = repository.run();
+        assertThat(ended.verdicts(), is(Map.of("001_ours", "PASS", "002_ours", "PASS")));
+        assertThat(
+                ended.output(),
+                startsWith("Selected 2 of 3 cases, to test this project's target/release/rimio;"
+                        + " --all-cases selects all.\n"));
+        assertThat(listed(), is(List.of("001", "002")));
+        assertThat(listed("--tags", "first"), is(List.of("001")));
+        assertThat(listed("--shard", "1/2"), is(List.of("001")));
+        assertThat(listed("--shard", "2/2"), is(List.of("002")));
+    }
+
+    @Test
+    void theCasesOfOtherSystemsRunWhenTheyAreAskedFor() throws Exception {
+        withCasesOfTwoSystems();
+        Path program = script("rimio", "exit 0");
+        assertThat(listed("--all-cases"), is(List.of("001", "002", "101")));
+        assertThat(listed("2-199"), is(List.of("002", "101")));
+        assertThat(listed("--system", "log,object-store"), is(List.of("001", "002", "101")));
+        assertThat("no case of the build has this tag", listed("--tags", "feeds"), is(List.of("101")));
+        assertThat(
+                repository.run("--chronik-binary", program.toString()).verdicts(),
+                is(Map.of("001_ours", "PASS", "002_ours", "PASS", "101_other", "PASS")));
+    }
+
+    @Test
+    void aMissingBuildStopsACommandThatNamesNoCases() throws Exception {
+        withCasesOfTwoSystems();
+        Files.writeString(repository.root.resolve("Cargo.toml"), "[[bin]]\nname = \"rimio\"\n");
+        var ended = repository.run();
+        assertThat(
+                ended.output(),
+                is("target/release/rimio is missing: --build-if-missing builds it,"
+                        + " and --all-cases runs all cases without it\n"));
+        assertThat(ended.exitCode(), is(2));
+        assertThat(listed(), is(List.of("001", "002")));
     }
 
     @Test

@@ -13,7 +13,7 @@ import picocli.CommandLine.Model.OptionSpec;
 
 /** The topics of a run's options: headings in the help and the manual, and the units in which commands accept them. */
 public enum OptionGroup {
-    SELECTION("Selection", "case-prefix tags system failed shard"),
+    SELECTION("Selection", "case-prefix tags system all-cases failed shard"),
     GATES("Gates", "include-all slow integration include-random include-s3 include-rfc0008"),
     EXECUTION("Execution", "jobs fail-fast retries repeat until-fail timeout time-scale record-durations"),
     STRICTNESS("Strictness", "min accept require-faults require-target"),

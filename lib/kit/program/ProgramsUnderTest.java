@@ -1,9 +1,7 @@
 package kit.program;
 
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -27,11 +25,7 @@ public final class ProgramsUnderTest {
      */
     public static void prepare(List<TestedSystem> systems, Options options, Repository repository) {
         if (options.on().isPresent()) return; // the files are on other hosts
-        if (options.namesNoServer()) {
-            List<CargoProject> projects =
-                    CargoProject.around(List.of(Path.of("").toAbsolutePath(), repository.root()));
-            systems.forEach(system -> adopt(system, projects, options));
-        }
+        ProjectBuild.find(systems, options, repository).forEach(build -> adopt(build, options));
         options.inputFiles().forEach((flag, file) -> {
             if (!isTakenBy(systems, flag)) return;
             if (flag.endsWith("binary") && !Files.exists(file) && options.buildIfMissing()) build(file, options);
@@ -50,31 +44,13 @@ public final class ProgramsUnderTest {
         options.settle("--build-if-missing");
     }
 
-    private static void adopt(TestedSystem system, List<CargoProject> projects, Options options) {
-        List<ProjectProgram> programs = system.projectPrograms(options);
-        for (CargoProject project : projects)
-            for (ProjectProgram program : programs)
-                if (Files.exists(project.program(program.name()), LinkOption.NOFOLLOW_LINKS)) {
-                    assume(system, program, project, options);
-                    return;
-                }
-        if (programs.isEmpty()) return;
-        for (CargoProject project : projects.stream()
-                .sorted(Comparator.comparing(project -> !project.isWorkspace()))
-                .toList())
-            for (ProjectProgram program : programs) {
-                if (project.manifestOf(program.name()).isEmpty()) continue;
-                if (options.buildIfMissing()) assume(system, program, project, options);
-                else
-                    System.err.println(CommandText.path(project.program(program.name()))
-                            + " is missing, so it is not tested; --build-if-missing builds it.");
-                return;
-            }
-    }
-
-    private static void assume(TestedSystem system, ProjectProgram program, CargoProject project, Options options) {
-        options.assume(system, program.flag(), CommandText.path(project.program(program.name())));
-        program.settings().forEach((flag, value) -> options.assume(system, flag, value));
+    private static void adopt(ProjectBuild build, Options options) {
+        if (!build.exists() && !options.buildIfMissing()) {
+            System.err.println(build.file() + " is missing, so it is not tested; --build-if-missing builds it.");
+            return;
+        }
+        options.assume(build.system(), build.program().flag(), build.file());
+        build.program().settings().forEach((flag, value) -> options.assume(build.system(), flag, value));
         options.settle("--build-if-missing");
     }
 
