@@ -70,7 +70,12 @@ final class CaseSaver {
     private String save(String snippets, Path file) throws IOException {
         if (Files.exists(file) && !written.contains(file))
             return CommandText.path(file) + " exists already, so nothing was saved: choose another name";
-        var lines = WorkedSnippets.of(snippets, SnippetExecution.outcomes());
+        Optional<WorkedSnippets> worked =
+                WorkedSnippets.of(snippets, Bindings.open().startUp().size(), SnippetExecution.outcomes());
+        if (worked.isEmpty())
+            return "The lines compile differently on their own, as after /drop, so nothing was saved:"
+                    + " /save FILE writes them as they were typed";
+        WorkedSnippets lines = worked.get();
         Files.createDirectories(file.getParent());
         written.add(file);
         Optional<String> error = write(file, lines, false);

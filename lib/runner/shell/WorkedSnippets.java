@@ -1,10 +1,10 @@
 package runner.shell;
 
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import jdk.jshell.JShell;
 import jdk.jshell.Snippet;
@@ -20,28 +20,39 @@ import kit.os.ClassPath;
  * runs nothing, but meets the same calls in the same order as the first one, whose outcomes it is given.
  */
 final class WorkedSnippets implements ExecutionControlProvider {
-    private final Iterator<Boolean> outcomes;
+    private final List<Boolean> outcomes;
     private final List<Snippet> compiled = new ArrayList<>();
     private final Set<Snippet> thrown = new LinkedHashSet<>();
+    private int startUpLeft;
+    /** JShell's prompt numbers the typed snippets that compile, and names a value such as {@code $3} after its snippet. */
+    private int nextNumber = 1;
+
+    private int calls;
     private boolean hasThrown;
 
-    private WorkedSnippets(List<Boolean> outcomes) {
-        this.outcomes = outcomes.iterator();
+    private WorkedSnippets(int startUp, List<Boolean> outcomes) {
+        startUpLeft = startUp;
+        this.outcomes = outcomes;
     }
 
     /**
-     * Sorts the snippets of one shell.
+     * Sorts the snippets of one shell. The result is empty if the second shell makes other calls than the first, as
+     * when a line uses a name after its {@code /drop}.
      *
      * @param saved the file of {@code /save -all}
+     * @param startUp the number of snippets in the start-up script, with which that file begins
      * @param outcomes whether each call of the first shell worked
      */
-    static WorkedSnippets of(String saved, List<Boolean> outcomes) {
-        var snippets = new WorkedSnippets(outcomes);
-        try (JShell shell = JShell.builder().executionEngine(snippets, Map.of()).build()) {
+    static Optional<WorkedSnippets> of(String saved, int startUp, List<Boolean> outcomes) {
+        var snippets = new WorkedSnippets(startUp, outcomes);
+        try (JShell shell = JShell.builder()
+                .executionEngine(snippets, Map.of())
+                .tempVariableNameGenerator(() -> "$" + snippets.nextNumber)
+                .build()) {
             shell.addToClasspath(ClassPath.OWN);
             snippets.replay(shell, saved);
         }
-        return snippets;
+        return Optional.of(snippets).filter(it -> it.calls == outcomes.size());
     }
 
     /** In their order. */
@@ -81,6 +92,8 @@ final class WorkedSnippets implements ExecutionControlProvider {
         List<Snippet> active =
                 made.stream().filter(it -> shell.status(it).isActive()).toList();
         compiled.addAll(active);
+        if (startUpLeft > 0) startUpLeft -= made.size();
+        else nextNumber += active.size();
         if (hasThrown) thrown.addAll(active);
         return made.size();
     }
@@ -105,7 +118,8 @@ final class WorkedSnippets implements ExecutionControlProvider {
 
             @Override
             public String invoke(String className, String methodName) {
-                hasThrown |= !outcomes.hasNext() || !outcomes.next();
+                hasThrown |= calls < outcomes.size() && !outcomes.get(calls);
+                calls++;
                 return "";
             }
 
