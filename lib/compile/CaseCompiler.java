@@ -8,6 +8,7 @@ import java.nio.file.StandardCopyOption;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
+import kit.AssertStatements;
 import kit.Digests;
 import kit.Header;
 import kit.Leftovers;
@@ -73,8 +74,12 @@ public record CaseCompiler(Repository repository, String classPath) {
                 + Digests.sha256OfText(all).substring(0, 16));
         if (Files.isDirectory(folder)) folder.toFile().setLastModified(System.currentTimeMillis());
         else if (cache().toFile().mkdirs() || Files.isWritable(cache())) build(sources, path, folder);
-        else folder = Javac.SHARED.compile(sources, path, Lifeline.get().newFolder("casebook-classes-"));
+        else folder = compileInto(sources, path, Lifeline.get().newFolder("casebook-classes-"));
         return Stream.concat(Stream.of(folder), jars.stream()).toList();
+    }
+
+    private static Path compileInto(List<Source> sources, String path, Path folder) throws IOException {
+        return AssertStatements.enableIn(Javac.SHARED.compile(sources, path, folder));
     }
 
     /** Changes whenever code that uses this entry of the class path must be recompiled. */
@@ -101,7 +106,7 @@ public record CaseCompiler(Repository repository, String classPath) {
     private void build(List<Source> sources, String path, Path folder) throws IOException {
         Path aside = Files.createTempDirectory(cache(), ".building-");
         try {
-            Files.move(Javac.SHARED.compile(sources, path, aside), folder, StandardCopyOption.ATOMIC_MOVE);
+            Files.move(compileInto(sources, path, aside), folder, StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException e) {
             if (!Files.isDirectory(folder)) throw e; // else the other run was faster
         } finally {

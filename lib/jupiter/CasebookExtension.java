@@ -3,6 +3,7 @@ package jupiter;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Optional;
+import kit.AssertStatements;
 import kit.Case;
 import kit.Skipped;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -49,6 +50,7 @@ public final class CasebookExtension implements ParameterResolver, InvocationInt
             return;
         }
         invocation.skip();
+        AssertStatements.requireEnabled(method.getDeclaringClass());
         Optional<CasebookTest> settings = AnnotationSupport.findAnnotation(method, CasebookTest.class);
         var run = new MethodRun(
                 context.getRequiredTestClass().getSimpleName() + "#" + method.getName(),

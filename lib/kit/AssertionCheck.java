@@ -18,11 +18,16 @@ public final class AssertionCheck {
         try {
             work.run();
         } catch (AssertionError e) {
-            ClientThreads.reportMissingLibrary(e);
-            String message = e.getMessage() == null ? e.toString() : e.getMessage();
-            c.run.failed(CHECK, new Mismatch("the assertions of the test hold", message), Claim.MUST, Diagnosis.WRONG);
-            throw new CheckFailed(CHECK);
+            throw fail(c, e);
         }
         if (c.run.usesAssertions) c.run.passed(CHECK, Claim.MUST);
+    }
+
+    /** Records a failed assertion, and returns the exception that stops the work. */
+    public static CheckFailed fail(Case c, AssertionError error) {
+        ClientThreads.reportMissingLibrary(error);
+        String message = error.getMessage() == null ? error.toString() : error.getMessage();
+        c.run.failed(CHECK, new Mismatch("the assertions of the test hold", message), Claim.MUST, Diagnosis.WRONG);
+        return new CheckFailed(CHECK);
     }
 }

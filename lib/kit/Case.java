@@ -90,6 +90,7 @@ public final class Case {
             throw new UsageError("Case.run would exit the test JVM: take the Case as a parameter of a @jupiter.CasebookTest method (docs/reference/junit.md)");
         Class<?> caller = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE).getCallerClass();
         if (host == null) DaemonHandover.attempt(caller, args);
+        AssertStatements.requireEnabled(caller);
         Surroundings.settle();
         Optional.ofNullable(host).ifPresentOrElse(runner -> CommandLineStart.hosted(args, body, runner),
             () -> CommandLineStart.alone(caller, args, body));

@@ -33,6 +33,7 @@ public final class ChildCase implements AutoCloseable {
         Path run = c.workspace().file(name);
         Path temporary = c.workspace().newDataFolder(name);
         List<String> line = new ArrayList<>(ChildProcess.java("--enable-native-access=ALL-UNNAMED",
+            "-ea:...", // the unnamed package: the JVM compiles this file itself
             "--sun-misc-unsafe-memory-access=allow", "-Djava.io.tmpdir=" + temporary, "-cp", ClassPath.OWN,
             file.toString(), "--run-folder", run.toString()));
         line.addAll(List.of(options));

@@ -89,12 +89,22 @@ public final class ClientThreads {
         return (Blame.isVerdict(error) || (isFatal(error) && isFromScript(error))) && report(error);
     }
 
-    /** Cases and drivers are in the unnamed package. */
     private static boolean isFromScript(Throwable error) {
-        Stream<String> callers = Stream.of(error.getStackTrace())
-                .filter(frame -> frame.getModuleName() == null)
-                .map(StackTraceElement::getClassName);
-        return (error instanceof AssertionError ? callers : callers.limit(1)).anyMatch(name -> !name.contains("."));
+        Stream<StackTraceElement> callers =
+                Stream.of(error.getStackTrace()).filter(frame -> frame.getModuleName() == null);
+        return error instanceof AssertionError
+                ? callers.anyMatch(frame -> isInUnnamedPackage(frame) || isLoadedWithScript(frame))
+                : callers.limit(1).anyMatch(ClientThreads::isInUnnamedPackage);
+    }
+
+    /** Cases are, and most drivers. */
+    private static boolean isInUnnamedPackage(StackTraceElement frame) {
+        return !frame.getClassName().contains(".");
+    }
+
+    /** The class loader of a driver and its libraries has no name, unlike that of the class path. */
+    private static boolean isLoadedWithScript(StackTraceElement frame) {
+        return frame.getClassLoaderName() == null;
     }
 
     /** Takes errors for the case of this thread, from threads that do not inherit it. */

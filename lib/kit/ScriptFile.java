@@ -25,10 +25,11 @@ public final class ScriptFile {
 
     private ScriptFile() {}
 
-    /** Called by JBang, in its own JVM, before there is a class path of the kit. */
+    /** Called by JBang, in its own JVM, before there is a class path of the kit, and before it packs the classes. */
     public static Map<String, Object> postBuild(
             Path classes, Path pom, List<?> repositories, List<?> libraries, List<String> comments, boolean isNative)
             throws IOException {
+        AssertStatements.enableIn(classes);
         String script = System.getProperty("jbang.source");
         byte[] source = Files.readAllBytes(Path.of(script));
         return Map.of("files", Map.of(KEPT, script.getBytes(StandardCharsets.UTF_8), SOURCE, source));

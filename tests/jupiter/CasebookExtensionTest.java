@@ -5,8 +5,9 @@ import static org.hamcrest.Matchers.anyOf;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.is;
 
-import compile.CaseCompiler;
+import compile.Javac;
 import compile.Jbang;
+import compile.Source;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -47,6 +48,12 @@ class CasebookExtensionTest {
             @Test void exits() { Case.run(new String[0], c -> {}); }
             @TestFactory Object ready() { return Cases.run("orders_survive.java"); }
             @TestFactory Object none() { return Cases.hunt("missing.yaml", java.time.Duration.ofSeconds(1)); }
+        }
+        """;
+
+    private static final String SKIPPING = """
+        class Skipping {
+            @jupiter.CasebookTest void withoutEa(kit.Case c) { assert false; }
         }
         """;
 
@@ -120,7 +127,8 @@ class CasebookExtensionTest {
         new UserFolder(folder).copy("docs/examples", "OrdersTest.java", "orders.py", "orders_survive.java");
         Files.writeString(folder.resolve("Verdicts.java"), VERDICTS);
         Files.writeString(folder.resolve("Lifecycle.java"), LIFECYCLE);
-        sharedOutput = launch(List.of(), "Verdicts", "OrdersTest", "Lifecycle");
+        Files.writeString(folder.resolve("Skipping.java"), SKIPPING);
+        sharedOutput = launch(List.of(), "Verdicts", "OrdersTest", "Lifecycle", "Skipping");
     }
 
     /** Prints a line for each test of these classes. */
@@ -150,7 +158,8 @@ class CasebookExtensionTest {
     private static String launch(List<Path> libraries, String... names) throws IOException {
         List<Path> sources =
                 Stream.of(names).map(name -> folder.resolve(name + ".java")).toList();
-        List<Path> classes = new CaseCompiler(Repository.find()).compile(sources, List.of());
+        Path classes =
+                Javac.SHARED.compile(Source.all(sources), ClassPath.OWN, Files.createTempDirectory(folder, "classes"));
         String path = ClassPath.of(classes, libraries, ClassPath.OWN);
         List<String> command = ChildProcess.java(ArrayUtils.insert(0, names, "-cp", path, Launcher.class.getName()));
         return ChildProcess.run(new UserFolder(folder).command("").command(command))
@@ -174,6 +183,11 @@ class CasebookExtensionTest {
                 "mocks SUCCESSFUL",
                 "keepsFixture SUCCESSFUL",
                 "leaks FAILED.*leftover.no-process");
+    }
+
+    @Test
+    void aTestWhoseAssertWouldBeSkippedDoesNotPass() {
+        assertLines(sharedOutput, "withoutEa FAILED Skipping has assert statements that this JVM would skip");
     }
 
     @Test

@@ -36,8 +36,8 @@ class SameVerdictTest {
     private static final List<Awkward> CASES = List.of(
             new Awkward(
                     "//RUNTIME_OPTIONS -ea -Dmode=strict",
-                    "var seen = System.getProperty(\"mode\"); assert (seen += \"+asserts\") != null;",
-                    "strict+asserts"),
+                    "var seen = System.getProperty(\"mode\") + \"+\" + kit.Case.class.desiredAssertionStatus();",
+                    "strict+true"),
             new Awkward("", MUTATION, "nothing"),
             new Awkward("", "var seen = System.getenv(\"store.mode\") + System.getProperty(\"left\", \"\");", "fast"),
             new Awkward("//SOURCES parts/*.java", "var seen = Rule.NAME;", "rule"),
@@ -66,6 +66,8 @@ class SameVerdictTest {
                     "//SYSTEM service",
                     "class Trial { static void main(String[] args) { kit.Case.run(args, c -> {",
                     one.code,
+                    "boolean asserts = false; assert asserts = true;",
+                    "c.check(\"assert.is-enabled\", asserts, org.hamcrest.Matchers.is(true));",
                     "c.check(\"seen.is-right\", seen, org.hamcrest.Matchers.is(\"" + one.expected + "\")); }); } }");
             files.add(Files.write(SOURCES.resolve("89" + files.size() + "_trial.java"), lines)
                     .toString());

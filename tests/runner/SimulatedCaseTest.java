@@ -76,12 +76,17 @@ class SimulatedCaseTest {
     }
 
     @Test
-    void aRunThatEndsEarlyHasNoVerdictAndALoadIsSkipped() throws Exception {
+    void anEarlyEndHasNoVerdictALoadIsSkippedAndAFalseAssertFails() throws Exception {
         try (var repository = new SyntheticRepository()
                 .with("001_dies", "", "c.check(\"one.is-two\", 1, is(2)); Runtime.getRuntime().halt(0);")
+                .with("003_asserts", "", "assert 1 == 2 : \"one value is missing\";")
                 .with("002_load", "//TAGS load", "c.check(\"one.is-one\", 1, is(1));")) {
             var ended = repository.run("--simulate", "--seed", "7", "--jobs", "1");
-            assertThat(ended.output(), ended.verdicts(), is(Map.of("001_dies", "ERROR", "002_load", "SKIP")));
+            assertThat(
+                    ended.output(),
+                    ended.verdicts(),
+                    is(Map.of("001_dies", "ERROR", "002_load", "SKIP", "003_asserts", "FAIL")));
+            assertThat(ended.reasons().get("003_asserts"), containsString("AssertionError: one value is missing"));
             assertThat(ended.reasons().get("001_dies"), endsWith("in real time: ./jbang cases/001_dies.java --seed 7"));
             assertThat(Files.exists(repository.caseFolder("001_dies").resolve("case.log")), is(true));
         }

@@ -27,11 +27,11 @@ public record Blame(String check, String expected, String got, Symptom symptom) 
             "Cannot allocate memory",
             "Resource temporarily unavailable");
 
-    /** @param served whether a server under test has served before: until then a case can only say that its set-up broke */
+    /** @param served whether a server under test has served before: until then only a failed assertion is more than a broken set-up */
     public static Optional<Blame> of(Throwable e, boolean served, CaseStack stack) {
         if (e instanceof NoAnswer)
             return Optional.of(new Blame(ANSWERED, "a whole HTTP answer", e.getMessage(), Symptom.NONE));
-        if (!served) return Optional.empty();
+        if (!served && !(ExceptionUtils.getRootCause(e) instanceof AssertionError)) return Optional.empty();
         for (Throwable cause = e; cause != null; cause = cause.getCause()) {
             if (cause instanceof SetupError s)
                 return s.failedCheck()

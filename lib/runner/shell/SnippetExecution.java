@@ -8,10 +8,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 import jdk.jshell.execution.LocalExecutionControl;
 import jdk.jshell.execution.LocalExecutionControlProvider;
 import jdk.jshell.spi.ExecutionControl;
 import jdk.jshell.spi.ExecutionEnv;
+import kit.AssertStatements;
+import kit.AssertionCheck;
 
 /**
  * JShell's local engine, without its race. That engine starts a snippet, lists the threads of its group, and joins them
@@ -45,7 +48,9 @@ public final class SnippetExecution extends LocalExecutionControlProvider {
             public void load(ClassBytecodes[] classes)
                     throws ClassInstallException, NotImplementedException, EngineTerminationException {
                 for (ClassBytecodes snippet : classes) SharedJvm.loads(snippet.bytecodes());
-                super.load(classes);
+                super.load(Stream.of(classes)
+                        .map(it -> new ClassBytecodes(it.name(), AssertStatements.enabled(it.bytecodes())))
+                        .toArray(ClassBytecodes[]::new));
             }
 
             @Override
@@ -76,6 +81,8 @@ public final class SnippetExecution extends LocalExecutionControlProvider {
         try {
             return snippet.method.invoke(null);
         } catch (InvocationTargetException e) {
+            if (e.getCause() instanceof AssertionError failed)
+                throw AssertionCheck.fail(Bindings.open().c(), failed);
             throw e.getCause();
         }
     }

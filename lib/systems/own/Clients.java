@@ -86,6 +86,7 @@ final class Clients<C extends AnyClient> implements AutoCloseable {
             client = kept().orElse(null);
             if (client == null) client = within(threads, deadline, this::opened);
         } catch (ExecutionException e) {
+            ClientThreads.reportAssertion(e.getCause());
             throw new NoConnection("no connection: " + Causes.told(e.getCause()));
         } catch (TimeoutException e) {
             var late = new NoConnection("no connection within " + limit.toMillis() + " ms");

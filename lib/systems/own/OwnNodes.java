@@ -37,6 +37,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.UnaryOperator;
 import kit.Case;
 import kit.ChildProcess;
+import kit.ClientThreads;
 import kit.NetworkChoice;
 import kit.Options;
 import kit.Patience;
@@ -298,9 +299,19 @@ public class OwnNodes extends DeployedDriver {
         long limitNanos =
                 (long) (shareOfTimeout * Processors.stretched(own.request(c)).toNanos());
         try {
-            return Clients.within(looks, System.nanoTime() + limitNanos, question);
+            return callDriver(limitNanos, question);
         } catch (ExecutionException e) {
             throw e.getCause() instanceof Exception cause ? cause : e;
+        }
+    }
+
+    /** Callers take an exception for a node that does not answer, so a failed assertion is reported here. */
+    private <T> T callDriver(long limitNanos, Callable<T> call) throws ExecutionException, TimeoutException {
+        try {
+            return Clients.within(looks, System.nanoTime() + limitNanos, call);
+        } catch (ExecutionException e) {
+            ClientThreads.reportAssertion(e.getCause());
+            throw e;
         }
     }
 
@@ -321,11 +332,10 @@ public class OwnNodes extends DeployedDriver {
 
     /** Limits a call of the driver to the time of a request. */
     void call(Unchecked.Action action) throws ExecutionException, TimeoutException {
-        Clients.within(
-                looks, System.nanoTime() + Processors.stretched(own.request(c)).toNanos(), () -> {
-                    action.run();
-                    return true;
-                });
+        callDriver(Processors.stretched(own.request(c)).toNanos(), () -> {
+            action.run();
+            return true;
+        });
     }
 
     public boolean tellsTerms() {

@@ -3,8 +3,10 @@ package runner.shell;
 import static org.hamcrest.MatcherAssert.assertThat;
 import static org.hamcrest.Matchers.allOf;
 import static org.hamcrest.Matchers.containsString;
+import static org.hamcrest.Matchers.endsWith;
 import static org.hamcrest.Matchers.is;
 import static org.hamcrest.Matchers.not;
+import static org.hamcrest.Matchers.stringContainsInOrder;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -91,5 +93,49 @@ class SavedSessionTest {
                         containsString("versions/old.is-4"),
                         not(containsString("versions/new.is-4")),
                         containsString("stopped at versions/required.is-3")));
+    }
+
+    @Test
+    void aSavedCaseKeepsChecksOfNumberedValuesAndFalseAsserts() throws Exception {
+        Path file = folder.resolve("numbered.java");
+        Path unsaved = folder.resolve("unsaved.java");
+        Path lines = Files.writeString(folder.resolve("lines"), """
+            int first = 1, second = 2
+            "three"
+            misspelt()
+            Integer.parseInt("four")
+            "five"
+            c.check("third.is-three", $3, is("three"))
+            c.check("fifth.is-three", $5, is("three"))
+            assert first == second : "they differ"
+            save %s
+            /drop first
+            first + 1
+            save %s
+            """.formatted(file, unsaved));
+        String shell = ChildProcess.run(
+                        runAll("shell", "key-value", "--nodes", "1").redirectInput(lines.toFile()))
+                .text();
+        assertThat(
+                shell,
+                stringContainsInOrder(
+                        "FAIL 000/assertions.hold\n"
+                                + "  expected the assertions of the test hold\n"
+                                + "  got      they differ\n",
+                        "Run it: ",
+                        "so nothing was saved"));
+        assertThat(Files.exists(unsaved), is(false));
+        assertThat(Files.readString(file).replaceAll("(?m)^ +", ""), endsWith("""
+            int first = 1;
+            int second = 2;
+            var $3 = "three";
+            // This threw in the shell: Integer.parseInt("four")
+            var $5 = "five";
+            c.check("third.is-three", $3, is("three"));
+            c.check("fifth.is-three", $5, is("three"));
+            assert first == second : "they differ";
+            }
+            }
+            """));
     }
 }
