@@ -9,6 +9,7 @@ import static org.hamcrest.Matchers.not;
 import static org.hamcrest.Matchers.stringContainsInOrder;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import cluster.Port;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
@@ -34,12 +35,13 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The first start on a machine without Java, JBang and Maven. A local mirror serves a JDK that only echoes. */
 class WrapperDownloadTest {
-    private static final List<String> TOOLS =
-            List.of("bash", "gzip", "mkdir", "mv", "readlink", "rm", "sha256sum", "shasum", "sleep", "tar", "uname");
+    private static final List<String> TOOLS = List.of(
+            "bash", "grep", "gzip", "mkdir", "mv", "readlink", "rm", "sha256sum", "shasum", "sleep", "tar", "uname");
     private static final String JDK = "/jdk.tar.gz";
     private static final String JBANG = "/download/v0.132.1/jbang.tar";
 
@@ -120,7 +122,11 @@ class WrapperDownloadTest {
     }
 
     private String startsJbang(int retries) throws IOException {
-        var said = ChildProcess.run(wrapper(retries));
+        return startsJbang(wrapper(retries));
+    }
+
+    private String startsJbang(ProcessBuilder wrapper) throws IOException {
+        var said = ChildProcess.run(wrapper);
         assertThat(said.text(), endsWith("/jbang.jar dev.jbang.Main version\n"));
         assertThat(said.exitCode(), is(0));
         assertThat(leftovers(), is(empty()));
@@ -150,6 +156,31 @@ class WrapperDownloadTest {
         assertThat(first, not(containsString("hidden")));
         served.clear();
         assertThat(startsJbang(0), not(containsString("downloading")));
+    }
+
+    /** The mirror also answers as a proxy. Nothing listens at the address that the wrapper is given. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        curl | proxy = PROXY; -w "%{http_code}"
+        curl | -x PROXY; include; -O; output-dir = nowhere; dump-header = -
+        wget | http_proxy = PROXY; save_headers = on
+        wget | HTTP-Proxy = PROXY; spider = on
+        """)
+    void theUsersProxyAppliesButNoSettingThatChangesTheDownload(String client, String settings) throws IOException {
+        assumeTrue(install(client), "no " + client + " on the PATH");
+        String proxy = "http://127.0.0.1:" + mirror.getAddress().getPort();
+        Files.writeString(
+                home.resolve("." + client + "rc"),
+                settings.replace("PROXY", proxy).replace("; ", "\n"));
+        try (Port unused = Port.free()) {
+            ProcessBuilder wrapper = wrapper(0);
+            wrapper.environment().put("CASEBOOK_JDK_URL", "http://" + unused.address() + JDK);
+            wrapper.environment().put("JBANG_DOWNLOAD_BASEURL", "http://" + unused.address());
+            startsJbang(wrapper);
+        }
+        Path boot = home.resolve(".cache/jbang-boot/0.132.1-all");
+        assertThat(Files.readString(boot.resolve("cp")), is(boot + "/jbang.jar"));
+        assertThat(Files.readString(boot.resolve("jbang.jar")), is("a jar"));
     }
 
     @Test

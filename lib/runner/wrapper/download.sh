@@ -1,11 +1,30 @@
 # Downloads a JDK and JBang for the first start. Sourced by ./jbang.
 
-fetch_url() { # URL FILE
+# Of the user's configuration, curl and wget get only the settings that say how to reach a server: proxies,
+# certificates, credentials and addresses. Any other setting might change what is written, or where.
+curl_settings() {
+  local file names='[a-z-]*proxy|socks|ca-?(cert|path|native)|cert|crlfile|key|pass|pinnedpubkey|insecure|ssl|tls|ciphers'
+  names+='|user|netrc|header|oauth2|anyauth|digest|negotiate|ntlm|resolve|connect-to|interface|ipv[46]'
+  for file in ${CURL_HOME:+"$CURL_HOME/.curlrc"} ${XDG_CONFIG_HOME:+"$XDG_CONFIG_HOME"/{,.}curlrc} "$home"/{.,.config/}curlrc; do
+    [ -r "$file" ] || continue
+    grep -E "^[[:space:]]*((--)?($names)|-[xUEuH]|-[kn46]+[[:space:]]*$)" "$file"
+    return
+  done
+}
+
+wget_settings() {
+  local file=${WGETRC:-$home/.wgetrc} names='proxy|cert|ca.?dir|crl|key|secure|ciphers|user|passw|netrc|auth|inet|family|bind'
+  [ ! -r "$file" ] || grep -Ei "^[[:space:]]*([a-z_-]*($names)|header)" "$file"
+}
+
+fetch_url() { # URL FILE; standard output is not the client's, since callers return a path there
   if command -v curl >/dev/null; then
-    curl --fail --location --silent --show-error --connect-timeout 15 --speed-time 60 --output "$2" "$1"
+    curl_settings |
+      curl -q --config - --fail --location --silent --show-error --connect-timeout 15 --speed-time 60 --output "$2" "$1"
   else
-    wget -q -t 1 -T 60 -O "$2" "$1"
-  fi
+    (umask 077; wget_settings >"$2.wgetrc") # wget reads no pipe
+    WGETRC=$2.wgetrc wget -q -t 1 -T 60 -O "$2" "$1"
+  fi >&2
 }
 
 fetch_with_retries() { # URL FILE; with JBang's own variables and their defaults
