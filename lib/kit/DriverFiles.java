@@ -1,7 +1,6 @@
 package kit;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -61,7 +60,7 @@ public final class DriverFiles {
 
     public static ConfigNode read(Path driver) throws IOException {
         try {
-            return ConfigNode.read(driver, new YAMLFactory());
+            return ConfigNode.readYaml(driver);
         } catch (JsonProcessingException e) {
             throw new IOException(
                     e.getOriginalMessage().strip()

@@ -1,6 +1,5 @@
 package kit;
 
-import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -30,7 +29,7 @@ final class LedgerRows {
     static List<Row> in(Path file) {
         List<Row> rows = new ArrayList<>();
         Unchecked.run(file.getFileName() + " is not a valid ledger", () -> {
-            ConfigNode all = ConfigNode.read(file, new YAMLFactory());
+            ConfigNode all = ConfigNode.readYaml(file);
             ConfigNode listed = all.isNone() ? all : all.members(GROUPS).get("rows");
             for (ConfigNode entry : listed == null || listed.isNone() ? List.<ConfigNode>of() : listed.list()) {
                 Row row = row(file, entry);

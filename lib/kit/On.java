@@ -5,6 +5,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import kit.text.YamlEvents;
 
 /**
  * Where nodes run, as {@code --on} names it.
@@ -26,7 +28,20 @@ public record On(String way, List<String> where, boolean yes) {
         if (Set.copyOf(on.where).size() < on.where.size()) throw new UsageError(on + ": a node is named twice");
         if (!on.way.equals("compose")) on.requireYes();
         else if (!Files.isRegularFile(Path.of(on.where.getFirst()))) throw new UsageError(on + ": no such file");
+        else on.composeFiles().forEach(YamlEvents::requireWithinLimits);
         return on;
+    }
+
+    /** The named file and its override, which Compose itself merges only if no file is named. */
+    public List<Path> composeFiles() {
+        Path named = Path.of(where.getFirst()).toAbsolutePath();
+        String name = named.getFileName().toString();
+        if (!name.matches("(docker-)?compose\\.ya?ml")) return List.of(named);
+        Stream<Path> override = Stream.of("yaml", "yml")
+                .map(suffix -> named.resolveSibling(name.replaceFirst("ya?ml$", "override." + suffix)))
+                .filter(Files::isRegularFile)
+                .limit(1);
+        return Stream.concat(Stream.of(named), override).toList();
     }
 
     /** Whether an engine starts the nodes, in place of the driver's command line. */

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import kit.Header;
+import kit.Ledger;
 import kit.Options;
 import kit.TestedSystem;
 import kit.TestedSystems;
@@ -47,7 +48,17 @@ record CasesForTarget(RunOptions asked, TargetValidator judged, boolean toRun, P
             judged.requireReady(system);
             system.announcement(asked.options).ifPresent(out::println);
         }
+        requireReadableLedgers(concerned);
         return concerned;
+    }
+
+    /** Otherwise each case would find the same fault of the file, and end as ERROR. */
+    private void requireReadableLedgers(List<CaseFile> files) {
+        files.stream()
+                .flatMap(f -> f.header().stream())
+                .map(asked.options::target)
+                .distinct()
+                .forEach(target -> Ledger.of(judged.repository(), asked.options, target));
     }
 
     /** Cases of no system that is known judge whatever they like. */

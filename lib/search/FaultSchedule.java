@@ -80,7 +80,7 @@ public record FaultSchedule(long seed, int nodes, List<ScheduleStep> steps) {
     }
 
     private static FaultSchedule parse(Path file) throws IOException {
-        ConfigNode all = ConfigNode.read(file, Json.MAPPER.getFactory());
+        ConfigNode all = ConfigNode.readJson(file);
         Map<String, ConfigNode> given = all.members(KEYS);
         List<ScheduleStep> steps = new ArrayList<>();
         if (given.containsKey("steps"))

@@ -59,7 +59,7 @@ final class ComposeProject extends RemoteSite {
                         .findFirst()
                         .orElseThrow(() ->
                                 new UsageError(on + " needs docker compose, or podman with docker-compose 2 or later"))
-                + files(Path.of(on.where().getFirst()).toAbsolutePath()).stream()
+                + on.composeFiles().stream()
                         .map(file -> " -f " + quoted("" + file))
                         .collect(Collectors.joining());
         config = local.json(compose + " config --format json");
@@ -77,17 +77,6 @@ final class ComposeProject extends RemoteSite {
     static String hostOf(String endpoint) {
         var remote = Pattern.compile("(?:ssh|tcp)://(?:.*@)?(\\[.*]|[^:/]+).*").matcher(endpoint);
         return remote.matches() && !remote.group(1).equals("localhost") ? remote.group(1) : LOOPBACK;
-    }
-
-    /** Compose merges the override of a default file only if no file is named. */
-    static List<Path> files(Path named) {
-        String name = named.getFileName().toString();
-        if (!name.matches("(docker-)?compose\\.ya?ml")) return List.of(named);
-        Stream<Path> override = Stream.of("yaml", "yml")
-                .map(suffix -> named.resolveSibling(name.replaceFirst("ya?ml$", "override." + suffix)))
-                .filter(Files::isRegularFile)
-                .limit(1);
-        return Stream.concat(Stream.of(named), override).toList();
     }
 
     /** Compose selects containers by project name, which all files in folders of the same name share. */

@@ -1,12 +1,10 @@
 package kit.text;
 
-import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -27,7 +25,7 @@ import kit.TextFile;
  * @param scalar a text of YAML with its type; else null
  */
 public record ConfigNode(int line, String key, Object value, JsonNode scalar) {
-    /** Parsed files, by format and text. Each case reads its ledger, and Rimio's takes 20 ms to parse. */
+    /** Parsed YAML files, by their text. Each case reads its ledger, and Rimio's takes 20 ms to parse. */
     private static final Map<String, ConfigNode> PARSED = new ConcurrentHashMap<>();
 
     public ConfigNode(int line, String key, Object value) {
@@ -42,17 +40,16 @@ public record ConfigNode(int line, String key, Object value, JsonNode scalar) {
         return new ConfigNode(line, key, otherValue, otherScalar);
     }
 
-    /** Of an empty file the value is none. */
-    public static ConfigNode read(Path file, JsonFactory format) throws IOException {
-        String text = TextFile.typed(file), both = format.getFormatName() + text;
-        if (PARSED.containsKey(both)) return PARSED.get(both);
-        ConfigNode all = format instanceof YAMLFactory ? new YamlReader(text).read() : readJson(text, format);
-        PARSED.put(both, all);
-        return all;
+    /** Of an empty file the value is none. {@link YamlEvents} has the limits. */
+    public static ConfigNode readYaml(Path file) throws IOException {
+        var events = new YamlEvents(file);
+        if (!PARSED.containsKey(events.text())) PARSED.put(events.text(), new YamlReader(events).read());
+        return PARSED.get(events.text());
     }
 
-    private static ConfigNode readJson(String text, JsonFactory format) throws IOException {
-        try (JsonParser in = format.createParser(text)) {
+    /** Of an empty file the value is none. */
+    public static ConfigNode readJson(Path file) throws IOException {
+        try (JsonParser in = Json.MAPPER.createParser(TextFile.typed(file))) {
             if (in.nextToken() == null) return emptyFile(1);
             ConfigNode all = next(in, in.currentTokenLocation().getLineNr(), "the file");
             if (in.nextToken() != null)

@@ -10,7 +10,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.error.YAMLException;
 import org.yaml.snakeyaml.events.AliasEvent;
 import org.yaml.snakeyaml.events.CollectionStartEvent;
@@ -18,25 +17,16 @@ import org.yaml.snakeyaml.events.Event;
 import org.yaml.snakeyaml.events.NodeEvent;
 import org.yaml.snakeyaml.events.ScalarEvent;
 import org.yaml.snakeyaml.nodes.Tag;
-import org.yaml.snakeyaml.parser.Parser;
-import org.yaml.snakeyaml.parser.ParserImpl;
-import org.yaml.snakeyaml.reader.StreamReader;
 
 /** Reads one YAML document with aliases and merge keys. Jackson would take an alias for text, and drop tags. */
 final class YamlReader {
-    /** Aliases of aliases grow exponentially. */
-    private static final int MAX_VALUES = 1_000_000;
-
     private static final Set<String> COLLECTION_TAGS = Set.of(Tag.MAP.getValue(), Tag.SEQ.getValue());
 
-    private final Parser parser;
-    private final Map<String, Anchored> anchors = new HashMap<>();
-    private int values;
+    private final YamlEvents events;
+    private final Map<String, ConfigNode> anchors = new HashMap<>();
 
-    private record Anchored(ConfigNode node, int values) {}
-
-    YamlReader(String text) {
-        parser = new ParserImpl(new StreamReader(text), new LoaderOptions());
+    YamlReader(YamlEvents events) {
+        this.events = events;
     }
 
     /** Throws {@link JsonParseException} for a syntax error. */
@@ -54,34 +44,31 @@ final class YamlReader {
     }
 
     private boolean skip(Event.ID kind) {
-        boolean isNext = parser.checkEvent(kind);
-        if (isNext) parser.getEvent();
+        boolean isNext = events.peek().is(kind);
+        if (isNext) events.next();
         return isNext;
     }
 
     private int line() {
-        return parser.peekEvent().getStartMark().getLine() + 1;
+        return events.peek().getStartMark().getLine() + 1;
     }
 
     /** The next value, with the line and key of this place. */
     private ConfigNode value(ConfigNode place) throws IOException {
-        var event = (NodeEvent) parser.getEvent();
+        var event = (NodeEvent) events.next();
         if (event instanceof AliasEvent) return alias(place, event.getAnchor());
-        int before = values++;
         ConfigNode node = event instanceof ScalarEvent scalar
                 ? place.with(scalar.getValue(), YamlScalars.typed(scalar, place))
                 : collection(place, (CollectionStartEvent) event);
-        if (event.getAnchor() != null) anchors.put(event.getAnchor(), new Anchored(node, values - before));
+        if (event.getAnchor() != null) anchors.put(event.getAnchor(), node);
         return node;
     }
 
     private ConfigNode alias(ConfigNode place, String name) throws IOException {
-        Anchored anchored = anchors.get(name);
+        ConfigNode anchored = anchors.get(name);
         if (anchored == null)
             throw place.wrong("has the alias *" + name + " without an earlier anchor; quote a text that begins with *");
-        values += anchored.values;
-        if (values > MAX_VALUES) throw place.wrong("has aliases that expand to too many values");
-        return place.with(anchored.node.value(), anchored.node.scalar());
+        return place.with(anchored.value(), anchored.scalar());
     }
 
     private ConfigNode collection(ConfigNode place, CollectionStartEvent start) throws IOException {
@@ -89,8 +76,8 @@ final class YamlReader {
             throw YamlScalars.unsupported(start.getTag(), place);
         if (start.is(Event.ID.MappingStart)) return place.with(members(place), null);
         List<ConfigNode> entries = new ArrayList<>();
-        while (!skip(Event.ID.SequenceEnd))
-            entries.add(value(new ConfigNode(line(), "an entry of " + place.key(), null)));
+        String entry = "an entry of " + place.key();
+        while (!skip(Event.ID.SequenceEnd)) entries.add(value(new ConfigNode(line(), entry, null)));
         return place.with(entries, null);
     }
 
@@ -99,7 +86,7 @@ final class YamlReader {
         Map<String, ConfigNode> members = new LinkedHashMap<>();
         Set<String> own = new HashSet<>();
         while (!skip(Event.ID.MappingEnd)) {
-            boolean merges = parser.peekEvent() instanceof ScalarEvent key
+            boolean merges = events.peek() instanceof ScalarEvent key
                     && key.isPlain()
                     && key.getValue().equals("<<");
             ConfigNode member = member(place);

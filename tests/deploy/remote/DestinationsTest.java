@@ -8,6 +8,8 @@ import static org.hamcrest.Matchers.is;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import kit.On;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,7 +35,11 @@ class DestinationsTest {
     @Test
     void onlyADefaultFileHasAnOverride(@TempDir Path folder) throws IOException {
         Path override = Files.createFile(folder.resolve("compose.override.yml"));
-        assertThat(ComposeProject.files(folder.resolve("compose.yaml")), hasItem(override));
-        assertThat(ComposeProject.files(folder.resolve("compose.test.yaml")), hasSize(1));
+        assertThat(composeFiles(folder.resolve("compose.yaml")), hasItem(override));
+        assertThat(composeFiles(folder.resolve("compose.test.yaml")), hasSize(1));
+    }
+
+    private static List<Path> composeFiles(Path named) {
+        return new On("compose", List.of(named.toString()), false).composeFiles();
     }
 }

@@ -75,11 +75,4 @@ class YamlValuesTest {
                         .getMessage(),
                 containsString(message));
     }
-
-    @Test
-    void nestedAliasesAreLimited() {
-        String doubling = "kind: log\ncommand: [&a x" + ", &b [*a, *a], &a [*b, *b]".repeat(20) + "]";
-        assertThat(
-                assertThrows(IOException.class, () -> read(doubling)).getMessage(), containsString("too many values"));
-    }
 }

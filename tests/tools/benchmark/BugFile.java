@@ -1,6 +1,5 @@
 package benchmark;
 
-import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -70,7 +69,7 @@ final class BugFile {
     static List<Bug> read(Path file) {
         if (!Files.isRegularFile(file)) throw new UsageError(file + ": no such file");
         try {
-            Fields top = Fields.of(ConfigNode.read(file, new YAMLFactory()), "products", "bugs");
+            Fields top = Fields.of(ConfigNode.readYaml(file), "products", "bugs");
             Map<String, Release.Product> products = new LinkedHashMap<>();
             for (ConfigNode node : namedEntries(top.get("products"))) products.put(node.key(), product(node));
             List<Bug> bugs = new ArrayList<>();
