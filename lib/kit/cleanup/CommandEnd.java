@@ -54,6 +54,14 @@ public final class CommandEnd extends Error {
                 false, IllegalStateException.class, () -> Runtime.getRuntime().removeShutdownHook(hook));
     }
 
+    /** Whether the JVM shuts down, as after Ctrl-C or SIGTERM. It then refuses any change of its hooks. */
+    public static boolean isShuttingDown() {
+        return Unchecked.orElse(
+                true,
+                IllegalStateException.class,
+                () -> Runtime.getRuntime().removeShutdownHook(Thread.currentThread()));
+    }
+
     public int exitCode() {
         return exitCode;
     }

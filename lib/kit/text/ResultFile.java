@@ -5,15 +5,11 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import kit.Unchecked;
+import kit.cleanup.CommandEnd;
 
 /** Writes a file that readers find whole, the old one or the new one. */
 public final class ResultFile {
-    private static final long PATIENCE_NANOS = TimeUnit.MINUTES.toNanos(1);
-    private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
-
     private ResultFile() {}
 
     public static void replace(Path file, byte[] content) throws IOException {
@@ -30,16 +26,21 @@ public final class ResultFile {
         Unchecked.quietly(() -> replace(file, content)); // the next write has all that this one had
     }
 
-    /** Writes a result with its secrets masked. It waits for a minute while the disk is full, or cannot be written. */
+    /**
+     * Writes a result with its secrets masked. A failure, as on a full disk, is retried within the time of
+     * {@link WriteRetries}, but not after an interrupt or a signal.
+     */
     public static void keep(Path file, byte[] content) {
         byte[] masked = MaskedFiles.masked(file, content);
-        for (long begin = System.nanoTime(); ; LockSupport.parkNanos(PAUSE_NANOS)) {
+        while (true) {
             try {
                 replace(file, masked);
                 return;
             } catch (IOException e) {
-                if (System.nanoTime() - begin > PATIENCE_NANOS)
-                    throw new UncheckedIOException("cannot write " + file + ": " + e, e);
+                String problem = "cannot write " + file + ": " + e;
+                boolean mustEnd = Thread.currentThread().isInterrupted() || CommandEnd.isShuttingDown();
+                if (mustEnd || !WriteRetries.failed(problem)) throw new UncheckedIOException(problem, e);
+                Unchecked.await(() -> Thread.sleep(WriteRetries.PAUSE));
             }
         }
     }
