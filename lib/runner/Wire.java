@@ -34,9 +34,10 @@ final class Wire {
          * VIOLATION: text names a failed safety check; the case goes on.
          * RELAUNCH: the case needs a worker with a private network; text says why.
          * SECRET: text is a value that the runner has to mask.
+         * WRITE_FAILED: text says which result cannot be written; the worker may retry.
          * PAUSED: the case asks for the terminal, which it keeps until it says RESUMED.
          */
-        enum Kind { STEP, PREPARES, VIOLATION, HELD, ENDED, BROKEN, BYE, RELAUNCH, SECRET, PAUSED, RESUMED }
+        enum Kind { STEP, PREPARES, VIOLATION, HELD, ENDED, BROKEN, BYE, RELAUNCH, SECRET, WRITE_FAILED, PAUSED, RESUMED }
     }
 
     /** Begins with a line break: what was written before it may lack one. */

@@ -36,6 +36,7 @@ import kit.cleanup.SharedProcesses;
 import kit.os.ClassPath;
 import kit.pause.Terminal;
 import kit.text.Secrets;
+import kit.text.WriteRetries;
 import kit.verdict.MissingLibrary;
 
 /**
@@ -68,6 +69,7 @@ public final class Worker implements Case.Host {
         Thread.ofPlatform().daemon().name("worker-listens").start(() -> worker.listen(orders));
         Case.hostedBy(worker);
         Secrets.shareWith(secret -> worker.report(Wire.Report.Kind.SECRET, secret, false));
+        WriteRetries.shareWith(problem -> worker.report(Wire.Report.Kind.WRITE_FAILED, problem, false));
         Lifeline.get().makeOwnTemporary();
         worker.work();
     }

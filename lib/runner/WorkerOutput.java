@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import kit.Unchecked;
 import kit.text.Secrets;
+import kit.text.WriteRetries;
 
 /** Reads a worker's standard output: reports go to a queue, the last of all other lines are kept for error messages. Bounded. */
 final class WorkerOutput implements Runnable {
@@ -38,6 +39,7 @@ final class WorkerOutput implements Runnable {
     private synchronized void take(String line) {
         Optional<Wire.Report> report = Wire.report(line);
         if (report.isPresent() && report.get().kind() == Wire.Report.Kind.SECRET) Secrets.keep(report.get().text());
+        else if (report.isPresent() && report.get().kind() == Wire.Report.Kind.WRITE_FAILED) WriteRetries.failed(report.get().text());
         else if (report.isPresent()) reports.add(report);
         else if (!line.isBlank() && !line.startsWith(NO_FOLDER_YET)) others.addLast(line);
         if (others.size() > LINES_KEPT) others.removeFirst();
