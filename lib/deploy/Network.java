@@ -63,7 +63,7 @@ public class Network {
 
     /** The names that {@link #toxiproxy} has for the links from and to these nodes. */
     public List<String> proxiesAround(Integer... nodes) {
-        return linksAround(List.of(nodes)).stream().map(links()::proxyName).toList();
+        return linksAround(List.of(nodes)).stream().map(Link::name).toList();
     }
 
     /** Cuts these nodes off from all others, but not from each other: connections are refused, and open ones closed. */

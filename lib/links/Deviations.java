@@ -23,7 +23,7 @@ final class Deviations {
     static List<String> ofProxies(Proxies carrier) {
         Map<String, ProxySpec> proxies = carrier.api().proxies();
         Links links = carrier.links();
-        return links.all().stream().map(link -> ofProxy(links, link, proxies.get(carrier.name(link))))
+        return links.all().stream().map(link -> ofProxy(links, link, proxies.get(link.name())))
             .filter(Objects::nonNull).toList();
     }
 

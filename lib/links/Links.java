@@ -52,10 +52,8 @@ public final class Links implements AutoCloseable {
      * Creates a proxy for each link by one request; they end with the case. The servers behind them need not run yet.
      * {@link SetupError} when an address is taken.
      */
-    public static Links open(Case c, List<Link> wanted) { return open(c, ToxiproxyServer.of(c), wanted); }
-
-    /** As {@link #open(Case, List)}, on a Toxiproxy that is there already. */
-    public static Links open(Case c, ToxiproxyServer server, List<Link> wanted) {
+    public static Links open(Case c, List<Link> wanted) {
+        ToxiproxyServer server = ToxiproxyServer.of(c);
         return carriedBy(c, links -> new Proxies(links, server, new ProxyApi(server.host(), server.port())), wanted);
     }
 
@@ -152,9 +150,6 @@ public final class Links implements AutoCloseable {
         if (carrier instanceof Proxies proxies) return proxies.server();
         throw new Skipped("Toxiproxy is not used with --on or on a private network");
     }
-
-    /** The name of a link's proxy on the {@link #server}. */
-    public String proxyName(Link link) { return Proxies.name(server(), link); }
 
     /** As {@link Carrier#whole}. */
     public String whole() { return carrier.whole(); }

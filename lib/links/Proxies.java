@@ -17,20 +17,11 @@ import toxiproxy.ToxiproxyServer;
 
 /** Carries each link by a proxy of one Toxiproxy. */
 record Proxies(Links links, ToxiproxyServer server, ProxyApi api) implements Carrier {
-    /** The name of a link's proxy. Other runs on a shared server use names such as l1_2_ctl, too. */
-    String name(Link link) {
-        return name(server, link);
-    }
-
-    static String name(ToxiproxyServer server, Link link) {
-        return (server.shared() ? "casebook-" + ProcessHandle.current().pid() + "-" : "") + link;
-    }
-
     @Override
     public void add(Collection<Link> wanted) {
         try {
             api.populate(wanted.stream()
-                    .map(l -> ProxySpec.of(name(l), l.listen(), l.upstream()))
+                    .map(l -> ProxySpec.of(l.name(), l.listen(), l.upstream()))
                     .toList());
         } catch (NoWitness e) {
             throw new SetupError("the links cannot be opened: " + e.getMessage(), e);
@@ -41,7 +32,7 @@ record Proxies(Links links, ToxiproxyServer server, ProxyApi api) implements Car
 
     @Override
     public void remove(Link link) {
-        api.delete(name(link));
+        api.delete(link.name());
     }
 
     private long disabling(Link link) {
@@ -53,16 +44,16 @@ record Proxies(Links links, ToxiproxyServer server, ProxyApi api) implements Car
     @Override
     public void impair(Collection<Link> over, String id, Impairment impairment) {
         for (Link link : over) {
-            if (impairment.disables() && disabling(link) == 1) api.disable(name(link));
-            impairment.toxics(id).forEach(toxic -> api.add(name(link), toxic));
+            if (impairment.disables() && disabling(link) == 1) api.disable(link.name());
+            impairment.toxics(id).forEach(toxic -> api.add(link.name(), toxic));
         }
     }
 
     @Override
     public void release(Collection<Link> over, String id, Impairment impairment) {
         for (Link link : over) {
-            impairment.toxics(id).forEach(toxic -> api.remove(name(link), toxic.name()));
-            if (impairment.disables() && disabling(link) == 0) api.enable(name(link));
+            impairment.toxics(id).forEach(toxic -> api.remove(link.name(), toxic.name()));
+            if (impairment.disables() && disabling(link) == 0) api.enable(link.name());
         }
     }
 
@@ -112,7 +103,7 @@ record Proxies(Links links, ToxiproxyServer server, ProxyApi api) implements Car
     public void close() {
         try (api) {
             Set<String> there = api.proxies().keySet();
-            links.all().stream().map(this::name).filter(there::contains).forEach(api::delete);
+            links.all().stream().map(Link::name).filter(there::contains).forEach(api::delete);
         }
     }
 }

@@ -23,7 +23,6 @@ import toxiproxy.Powerless;
 import toxiproxy.ProxyApi;
 import toxiproxy.ProxySpec;
 import toxiproxy.ToxicSpec;
-import toxiproxy.ToxiproxyServer;
 
 /** Links are what was asked for, and whatever is wrong with them is noticed. */
 abstract class LinksContract {
@@ -162,20 +161,5 @@ abstract class LinksContract {
         assertThat(result.verdict(), is(Verdict.ERROR));
         assertThat(result.reason(),
             matchesPattern("(?is)the links cannot be opened: toxiproxy: create proxies: .* address already in use.*"));
-    }
-
-    @Test void onASharedServerOnlyTheOwnProxiesAreTouched() {
-        passes(c -> {
-            var server = ToxiproxyServer.running(ToxiproxyServer.of(c).port());
-            try (var api = new ProxyApi(server.host(), server.port())) {
-                api.populate(List.of(new ProxySpec("l1_2_ctl", "127.0.0.1:0", "127.0.0.1:1", false, Map.of())));
-                Links links = new Ring(c, server).links();
-                links.impair(links.all(), new Impairment.Refusal()).release();
-                assertThat(links.deviations(), is(empty()));
-                links.close();
-                assertThat(api.proxies().keySet(), contains("l1_2_ctl"));
-                assertThat(api.proxies().get("l1_2_ctl").enabled(), is(false));
-            }
-        });
     }
 }

@@ -12,7 +12,6 @@ import java.util.Map;
 import java.util.Set;
 import kit.Case;
 import toxiproxy.Echo;
-import toxiproxy.ToxiproxyServer;
 
 /** Nodes 1, 2 and 3 that echo what they are told, a link for each ordered pair, and a client with a link {@code side_3}. */
 public final class Ring implements AutoCloseable {
@@ -21,15 +20,13 @@ public final class Ring implements AutoCloseable {
     private final Map<String, Echo> nodes = new LinkedHashMap<>();
     private final Links links;
 
-    public Ring(Case c) { this(c, ToxiproxyServer.of(c)); }
-
-    public Ring(Case c, ToxiproxyServer server) {
+    public Ring(Case c) {
         c.closeAtEnd(this);
         List<Link> wanted = new ArrayList<>();
         for (String d : IDS) nodes.put(d, echo("127.1." + d + "." + d));
         for (String s : IDS) for (String d : IDS) if (!s.equals(d)) wanted.add(Link.of(s, d, "ctl", "127.1." + s + "." + d + ":" + port(d), node(d).address(), Question.KAFKA));
         wanted.add(new Link("side_3", "client", "3", "side", "127.1.9.3:" + port("3"), node("3").address(), Question.HTTP));
-        links = Links.open(c, server, wanted);
+        links = Links.open(c, wanted);
     }
 
     private static Echo echo(String host) {

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import cluster.Node;
 import cluster.Port;
 import cluster.Wait;
-import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.Socket;
@@ -14,9 +13,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.stream.Stream;
 import kit.Leftovers;
+import kit.Options;
 import kit.TestTrail;
 
 /** A process of the real Toxiproxy for tests, where there is one. */
@@ -31,12 +29,11 @@ public final class RealToxiproxy implements AutoCloseable {
         this.folder = folder;
     }
 
-    /** Of TOXIPROXY_BIN, else on the PATH; a test that needs it is skipped without. */
+    /** Of TOXIPROXY_BIN; a test that needs it is skipped without. */
     public static String binary() {
-        Stream<String> onPath = Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator)).map(folder -> folder + "/toxiproxy-server");
-        Optional<String> found = Stream.concat(Stream.ofNullable(System.getenv("TOXIPROXY_BIN")), onPath).filter(file -> Files.isExecutable(Path.of(file))).findFirst();
-        assumeTrue(found.isPresent(), "no Toxiproxy: TOXIPROXY_BIN is not set, and no toxiproxy-server is on the PATH");
-        return found.get();
+        String named = new Options().toxiproxyBin().orElse(ToxiproxyServer.EMBEDDED);
+        assumeTrue(!named.equals(ToxiproxyServer.EMBEDDED), "no Toxiproxy: TOXIPROXY_BIN names none");
+        return named;
     }
 
     static RealToxiproxy start() {
