@@ -11,7 +11,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import links.wire.Effects;
 import links.wire.Wire;
 
-/** Proxies in this JVM, a {@link Wire} each, for machines without a Toxiproxy; {@link ProxyApi} commands them. */
+/** Proxies in this JVM, a {@link Wire} each; {@link ProxyApi} commands them. */
 public final class EmbeddedToxiproxy implements ProxyCommands, AutoCloseable {
     private static final Map<Integer, EmbeddedToxiproxy> HERE = new ConcurrentHashMap<>();
     /** No socket has such a number, so that none is taken for a Toxiproxy, or for this. */
@@ -22,7 +22,11 @@ public final class EmbeddedToxiproxy implements ProxyCommands, AutoCloseable {
 
     private final Map<String, Proxy> proxies = new TreeMap<>();
 
-    private record Toxic(ToxicSpec spec, ToxicDirection stream, Effects effects) {}
+    private record Toxic(ToxicSpec spec, ToxicDirection stream, Effects effects, Object identity) {
+        Toxic(ToxicSpec spec, Object identity) {
+            this(spec, spec.direction(), spec.effects(identity), identity);
+        }
+    }
 
     private record Proxy(String name, Wire wire, String upstream, Map<String, Toxic> toxics) {
         ProxySpec spec() {
@@ -100,9 +104,15 @@ public final class EmbeddedToxiproxy implements ProxyCommands, AutoCloseable {
 
     @Override
     public synchronized void add(String proxy, ToxicSpec spec) {
-        var toxic = new Toxic(spec, spec.direction(), spec.effects());
+        var toxic = new Toxic(spec, new Object());
         boolean isNew = named(proxy).toxics.putIfAbsent(spec.name(), toxic) == null;
         if (!isNew) throw new IllegalStateException("toxic already exists");
+        named(proxy).carry();
+    }
+
+    /** Changes the attributes of a toxic, which keeps what it has counted. */
+    synchronized void update(String proxy, ToxicSpec spec) {
+        named(proxy).toxics.computeIfPresent(spec.name(), (_, old) -> new Toxic(spec, old.identity));
         named(proxy).carry();
     }
 

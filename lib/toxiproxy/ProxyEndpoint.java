@@ -17,7 +17,7 @@ import kit.text.Json;
 
 /** Toxiproxy's HTTP API for the proxies of this JVM, as far as toxiproxy-java uses it. */
 final class ProxyEndpoint implements AutoCloseable {
-    static final String NEEDS_TOXIPROXY = "needs a real Toxiproxy: put toxiproxy-server on the PATH";
+    static final String NEEDS_TOXIPROXY = "needs a real Toxiproxy: name it with --toxiproxy-bin";
 
     private final EmbeddedToxiproxy proxies;
     private final HttpServer server;
@@ -135,8 +135,8 @@ final class ProxyEndpoint implements AutoCloseable {
         merged.withObjectProperty("attributes").setAll(((ObjectNode) changes).withObjectProperty("attributes"));
         ToxicSpec changed =
                 toxicOf(merged.put("toxicity", changes.path("toxicity").asDouble(1)));
-        proxies.remove(proxy, toxic.name());
-        return add(proxy, changed);
+        proxies.update(proxy, changed);
+        return Answer.of(described(changed));
     }
 
     private static ToxicSpec toxicOf(JsonNode body) {

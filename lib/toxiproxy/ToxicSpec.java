@@ -20,14 +20,19 @@ public record ToxicSpec(String name, String type, String stream, Map<String, Lon
         return ToxicDirection.valueOf(stream.toUpperCase(Locale.ROOT));
     }
 
-    /** The toxic's effects on its stream. @throws IllegalArgumentException for a type that is not built in */
-    Effects effects() {
+    /**
+     * The toxic's effects on its stream.
+     *
+     * @param identity stays the same from the toxic's addition to its removal
+     * @throws IllegalArgumentException for a type that is not built in
+     */
+    Effects effects(Object identity) {
         return switch (type) {
             case "latency" -> Effects.delay(attributes.get("latency"), attributes.getOrDefault("jitter", 0L));
             case "bandwidth" -> Effects.rate(attributes.get("rate"));
             case "timeout" -> Effects.silence(attributes.get("timeout").intValue());
-            case "reset_peer" -> Effects.delay(attributes.get("timeout"), 0).and(Effects.cutAfter(0));
-            case "limit_data" -> Effects.cutAfter(attributes.get("bytes"));
+            case "reset_peer" -> Effects.delay(attributes.get("timeout"), 0).and(Effects.reset());
+            case "limit_data" -> Effects.dataLimit(identity, attributes.get("bytes"));
             default ->
                 throw new IllegalArgumentException("a toxic of type " + type + " " + ProxyEndpoint.NEEDS_TOXIPROXY);
         };

@@ -258,6 +258,26 @@ abstract class ProxyApiContract {
     }
 
     @Test
+    void aDataLimitCountsFromItsAdditionAndThenCloses() throws IOException {
+        try (var open = connect()) {
+            open.roundTripMs("before");
+            add("limit", "limit_data", "downstream", Map.of("bytes", 4L));
+            open.roundTripMs("abc");
+            api.remove("p", "limit");
+            add("limit", "limit_data", "downstream", Map.of("bytes", 4L));
+            open.roundTripMs("de");
+            latency("other", "downstream", 1, 0);
+            open.roundTripMs("fg");
+            assertThat("closed without a further byte or a reset", open.readWithin(20_000), is(-1));
+        }
+        try (var fresh = connect()) {
+            fresh.send("abcdef");
+            fresh.reads("abcd");
+            assertThat(fresh.readWithin(20_000), is(-1));
+        }
+    }
+
+    @Test
     void noByteIsLostWhileToxicsComeAndGo() throws Exception {
         try (var socket = connect()) {
             socket.carriesAllWhile(() -> {

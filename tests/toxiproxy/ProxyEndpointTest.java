@@ -50,6 +50,18 @@ class ProxyEndpointTest {
     }
 
     @Test
+    void aChangedDataLimitKeepsItsCount() throws IOException {
+        var limit = proxy.toxics().limitData("limit", ToxicDirection.DOWNSTREAM, 4);
+        try (var connection = new Client(proxy.getListen())) {
+            connection.roundTripMs("abc");
+            limit.setBytes(5);
+            connection.send("defg");
+            connection.reads("de");
+            assertThat(connection.readWithin(20_000), is(-1));
+        }
+    }
+
+    @Test
     void aProxyIsDisabledAndDeleted() throws IOException {
         proxy.disable();
         assertThrows(ConnectException.class, () -> new Client(proxy.getListen()));

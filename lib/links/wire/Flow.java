@@ -7,6 +7,8 @@ import java.net.SocketTimeoutException;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -30,8 +32,8 @@ final class Flow implements Runnable {
     private final OutputStream tape;
     private final byte[] buffer = new byte[BUFFER_BYTES];
     private final Deque<Piece> waiting = new ArrayDeque<>();
+    private final Map<Object, Long> bytesByLimit = new HashMap<>();
     private long lineFreeNanos = System.nanoTime();
-    private long passedBytes;
 
     /** @param chance of its jitter, -1 to 1 */
     private record Piece(byte[] bytes, long atNanos, double chance) {
@@ -94,22 +96,30 @@ final class Flow implements Runnable {
         if (length < 0) return false;
         readBytes.addAndGet(length);
         tape.write(buffer, 0, length);
-        if (waiting.isEmpty() && effects.get() == Effects.NONE) write(buffer, length);
+        if (waiting.isEmpty() && effects.get() == Effects.NONE)
+            to.getOutputStream().write(buffer, 0, length);
         else waiting.add(Piece.of(Arrays.copyOf(buffer, length)));
         return true;
-    }
-
-    private void write(byte[] bytes, int length) throws IOException {
-        to.getOutputStream().write(bytes, 0, length);
-        passedBytes += length;
     }
 
     private void pass(Piece piece, Effects now) throws IOException {
         lineFreeNanos = dueNanos(piece, now);
         if (now.silent()) return;
-        int length = (int) Math.min(piece.bytes.length, Math.max(0, now.mostBytes() - passedBytes));
-        write(piece.bytes, length);
-        if (length == piece.bytes.length) return;
+        if (now.resets()) reset();
+        else writeWithin(now.dataLimits(), piece.bytes);
+    }
+
+    private void writeWithin(Map<Object, Long> limits, byte[] bytes) throws IOException {
+        long room = Long.MAX_VALUE;
+        for (var limit : limits.entrySet())
+            room = Math.min(room, limit.getValue() - bytesByLimit.getOrDefault(limit.getKey(), 0L));
+        int length = Math.clamp(room, 0, bytes.length);
+        to.getOutputStream().write(bytes, 0, length);
+        for (Object limit : limits.keySet()) bytesByLimit.merge(limit, (long) length, Long::sum);
+        if (length >= room) to.close();
+    }
+
+    private void reset() throws IOException {
         for (Socket side : new Socket[] {from, to}) {
             side.setSoLinger(true, 0); // so that it sees a reset
             side.close();

@@ -35,27 +35,6 @@ class WireTest {
     }
 
     @Test
-    void aConnectionEndsAfterSoManyBytes() throws IOException {
-        wire.carry(Effects.NONE, Effects.cutAfter(100));
-        try (var client = new Client(wire.address())) {
-            client.roundTripMs("x".repeat(60));
-            client.roundTripMs("y".repeat(40));
-            client.send("z");
-            client.isEnded();
-        }
-    }
-
-    @Test
-    void bytesBeforeTheCutArrive() throws IOException {
-        wire.carry(Effects.NONE, Effects.cutAfter(3));
-        try (var client = new Client(wire.address())) {
-            client.send("abcdef");
-            client.reads("abc");
-            client.isEnded();
-        }
-    }
-
-    @Test
     void itRefusesAndListensAgainAtTheSamePort() throws IOException {
         String address = wire.address();
         try (var open = new Client(address)) {
