@@ -83,6 +83,7 @@ final class RemoteProxies implements ProxyCommands {
             case "timeout" -> toxics.timeout(toxic.name(), stream, attributes.get("timeout"));
             case "bandwidth" -> toxics.bandwidth(toxic.name(), stream, attributes.get("rate"));
             case "reset_peer" -> toxics.resetPeer(toxic.name(), stream, attributes.get("timeout"));
+            case "limit_data" -> toxics.limitData(toxic.name(), stream, attributes.get("bytes"));
             case "latency" -> {
                 var latency = toxics.latency(toxic.name(), stream, attributes.get("latency"));
                 if (attributes.get("jitter") > 0) latency.setJitter(attributes.get("jitter"));

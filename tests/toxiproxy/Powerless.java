@@ -14,10 +14,11 @@ public final class Powerless {
 
     public static void toxics(ToxiproxyServer server, String proxy) {
         server.embedded().ifPresentOrElse(here -> here.wire(proxy).ifPresent(Powerless::carryAll), () -> {
-            String url = "http://" + server.host() + ":" + server.port() + "/proxies/" + proxy;
+            String url = "http://" + server.host() + ":" + server.port();
+            String toxics = "/proxies/" + proxy + "/toxics";
             try (var http = new Http("toxiproxy", url, Duration.ofSeconds(5), Listener.NONE)) {
-                for (var t : http.get("/toxics").send().json())
-                    http.post("/toxics/" + t.path("name").asText(), NEVER).send();
+                for (var t : http.get(toxics).send().json())
+                    http.post(toxics + "/" + t.path("name").asText(), NEVER).send();
             }
         });
     }
