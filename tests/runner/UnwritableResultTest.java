@@ -14,22 +14,24 @@ class UnwritableResultTest {
     private static final String RETRYING = "; retrying for up to a minute";
 
     /** The case's hook keeps its worker alive for as long as the write is retried. */
-    private static final String WRITES = """
-        var writer = Thread.currentThread();
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> kit.Unchecked.await(writer::join)));
-        try {
-            kit.text.ResultFile.keep(java.nio.file.Path.of("%s"), new byte[1]);
-        } catch (java.io.UncheckedIOException e) {
-            java.nio.file.Files.writeString(java.nio.file.Path.of("%s"), "gave up");
-        }
-        """;
+    private static String caseThatWrites(Path result, Path marker) {
+        return """
+            var writer = Thread.currentThread();
+            Runtime.getRuntime().addShutdownHook(new Thread(() -> kit.Unchecked.await(writer::join)));
+            try {
+                kit.text.ResultFile.keep(java.nio.file.Path.of("%s"), new byte[1]);
+            } catch (java.io.UncheckedIOException e) {
+                java.nio.file.Files.writeString(java.nio.file.Path.of("%s"), "gave up");
+            }
+            """.formatted(result, marker);
+    }
 
     @Test
     void theConsoleNamesAWorkersFailedWriteAndASignalEndsTheRetries() throws Exception {
         try (var repository = new SyntheticRepository()) {
             Path disk = Files.writeString(repository.root.resolve("disk"), "");
             Path result = disk.resolve("result.json");
-            repository.with("001_writes", "", WRITES.formatted(result, disk));
+            repository.with("001_writes", "", caseThatWrites(result, disk));
             Process runner = repository.start(Map.of());
             try {
                 while (runner.isAlive() && !repository.output().contains(RETRYING)) Thread.sleep(20);
