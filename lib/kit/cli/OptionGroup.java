@@ -20,7 +20,7 @@ public enum OptionGroup {
     OUTPUT("Output", "format"),
     DEBUGGING("Debugging", "watch pause-on-failure keep-running keep-artifacts defect tamper"),
     TARGET("Target", "target driver binary old-binary build-if-missing nodes max-nodes"),
-    DEPLOYMENT("Deployment", "at on yes network toxiproxy-bin"),
+    DEPLOYMENT("Deployment", "at on yes network fuse toxiproxy-bin"),
     SIMULATION("Simulation", "simulate pass-env pcap file-ops stop-at scheduler-seeds"),
     SEARCH(
             "Hunts, random runs",
