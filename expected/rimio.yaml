@@ -1733,6 +1733,13 @@ rows:
     got: 'was "5xx"'
     sometimes: true
     about: 0.9
+  - check: 076/history.is-linearizable
+    clause: "1"
+    seen: "A node shows a write before it has replicated it, and each node reads its own head: a later read at another node gets the older value."
+    since: 7a82d65
+    reproduce: ./jbang cases/076_partitioned_node.java --binary RIMIO
+    got: "was not: contradictory reads of {text}"
+    sometimes: true
   - check: 077/history.is-linearizable
     clause: "1"
     seen: "Concurrent writes at two nodes share a generation, so replicas diverge or mix two bodies. A returning node serves old objects."
