@@ -102,12 +102,21 @@ public final class Simulation {
         return this;
     }
 
-    /** Simulates a shell. Returns why this machine cannot, with the remedy. */
+    /** Simulates a shell. Returns why that does not work, with the remedy. */
     public static Optional<String> unavailable() {
+        return failedTrial().map(Outcome::reason);
+    }
+
+    /** As {@link #unavailable}, if the cause is the machine, and not an interrupt or a fault of the simulator. */
+    public static Optional<String> missingPrerequisite() {
+        return failedTrial().filter(it -> it.ending() == Ending.UNAVAILABLE).map(Outcome::reason);
+    }
+
+    private static Optional<Outcome> failedTrial() {
         if (hasWorked) return Optional.empty();
         Outcome trial = of(List.of("/bin/sh", "-c", ":")).run();
         hasWorked = trial.ending() == Ending.EXITED;
-        return hasWorked ? Optional.empty() : Optional.of(trial.reason());
+        return hasWorked ? Optional.empty() : Optional.of(trial);
     }
 
     /** Ends the run soon, from any thread. So does an interrupt of the thread in {@link #run}. */

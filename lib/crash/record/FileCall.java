@@ -87,7 +87,7 @@ record FileCall(FileSyscall type, Syscall syscall, Optional<NativeFile> borrowed
         if (!isAccessible() && thread().isStopped())
             throw new RecordingFailure(
                     RecordingFailure.Reason.UNAVAILABLE,
-                    "a process has changed its user or forbidden tracing, so following it needs" + " CAP_SYS_PTRACE; "
+                    "a process has changed its user or forbidden tracing, so following it needs CAP_SYS_PTRACE; "
                             + Tracer.CAPABILITY_REMEDY);
     }
 }

@@ -44,7 +44,7 @@ final class Build {
     }
 
     void run(TestProgram tool) throws IOException, InterruptedException {
-        Simulation.unavailable().ifPresent(reason -> {
+        Simulation.missingPrerequisite().ifPresent(reason -> {
             throw SeedRunner.cannotSimulate(reason);
         });
         Path log = c.workspace().privateFile("build.log");

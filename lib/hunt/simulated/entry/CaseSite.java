@@ -100,7 +100,7 @@ public final class CaseSite implements SimulationSite {
     private static Result resultOf(SimulatedCase c, RealTimeLimit limit) {
         for (String tag : c.header().tags())
             if (SKIPPED_TAGS.containsKey(tag)) return c.unfinished(Verdict.SKIP, SKIPPED_TAGS.get(tag));
-        Optional<String> obstacle = Simulation.unavailable();
+        Optional<String> obstacle = Simulation.missingPrerequisite();
         if (obstacle.isPresent()) return c.unfinished(Verdict.SKIP, "this machine cannot simulate: " + obstacle.get());
         try {
             return simulate(c, limit);
