@@ -31,7 +31,9 @@ final class MavenKit {
             "io.netty:netty-codec-protobuf",
             "com.google.protobuf.nano:protobuf-javanano",
             "io.netty:netty-codec-marshalling",
-            "org.jboss.marshalling:jboss-marshalling");
+            "org.jboss.marshalling:jboss-marshalling",
+            "org.signal:embedded-redis",
+            "commons-io:commons-io");
 
     private MavenKit() {}
 
