@@ -91,7 +91,7 @@ final class PatchedClocks implements ClockControl {
 
     @Override
     public synchronized void restore() {
-        if (code != null) each(ProcessClock::restore);
+        each(ProcessClock::restore);
     }
 
     /** Twice: a process that another one was just starting has the clock that this one had. */

@@ -42,7 +42,7 @@ class BrokenToolsTest {
 
     @Test
     void anInternalErrorOfTheDisk() {
-        assertError("NoSuchFileException", List.of(), c -> {
+        assertError("NoSuchFileException", List.of("--fuse"), c -> {
             LossyDisk disk = LossyDisks.under(c, List.of("n1")).all().getFirst();
             Files.createDirectory(disk.folder().resolve("data"));
             disk.settle();
