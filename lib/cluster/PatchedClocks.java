@@ -33,7 +33,8 @@ final class PatchedClocks implements ClockControl {
     private final Supplier<List<ProcessHandle>> processes;
     private ClockSetting setting = ClockSetting.RIGHT;
     private ClockCode code;
-    private boolean isAccessible;
+    private boolean wasTried;
+    private Optional<String> obstacle = Optional.empty();
     private Thread keeper;
     private volatile long lastStart;
 
@@ -48,24 +49,22 @@ final class PatchedClocks implements ClockControl {
                 () -> ChildProcess.of("sh", "-c", "echo; read -r never").start());
         try {
             Unchecked.run(() -> idle.getInputStream().readNBytes(1));
-            Optional<String> obstacle =
+            Optional<String> reason =
                     obstacleTo(() -> new PatchedClocks(() -> List.of(idle.toHandle())).set(ClockSetting.RIGHT));
-            worksOnMachine = obstacle.isEmpty();
-            return obstacle;
+            worksOnMachine = reason.isEmpty();
+            return reason;
         } finally {
             idle.destroyForcibly().onExit().join();
         }
     }
 
-    /** The node may run as another user, so its own processes are read, too. */
+    /** The node may run as another user, so its own processes are read, too. A hunt asks at each draw. */
     @Override
     public synchronized Optional<String> unavailable() {
-        if (isAccessible) return Optional.empty();
-        return unavailableOnMachine()
-                .or(() -> obstacleTo(() -> {
-                    each(ProcessClock::isOurs);
-                    isAccessible = !processes.get().isEmpty();
-                }));
+        if (wasTried) return obstacle;
+        obstacle = unavailableOnMachine().or(() -> obstacleTo(() -> each(ProcessClock::isOurs)));
+        wasTried = obstacle.isPresent() || !processes.get().isEmpty();
+        return obstacle;
     }
 
     private static Optional<String> obstacleTo(Runnable trial) {

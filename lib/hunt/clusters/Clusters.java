@@ -75,6 +75,7 @@ public final class Clusters {
         this.c = c;
         this.factory = factory;
         noDisks = LossyDisks.unavailable(c);
+        if (noDisks.isPresent()) MissingFaults.skipBundledHuntWithoutDisks(c);
         noDisks.ifPresent(reason -> c.announce("no disk faults on running nodes: " + reason));
         probes = new Probes(c);
         probed = c.options().hunt().usesProbes();

@@ -1,5 +1,6 @@
 package hunt.clusters;
 
+import cluster.LossyDisks;
 import fault.kinds.Trait;
 import hunt.Target;
 import hunt.steps.DiskSetting;
@@ -8,10 +9,21 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import kit.Case;
+import kit.Skipped;
 
 /** A hunt cannot pass without the faults that its server claims to survive, if only the machine stands in their way. */
 final class MissingFaults {
     private MissingFaults() {}
+
+    /** The collection's hunt of a bundled server has no owner who could narrow it, so it is skipped like any case. */
+    static void skipBundledHuntWithoutDisks(Case c) {
+        boolean isBundled = !c.header().isOwn() && c.options().namesNoServer();
+        if (!isBundled || !Repertoire.includesStandard(c.options().hunt().faults()) || DiskSetting.isRealByChoice(c))
+            return;
+        LossyDisks.unavailableOnMachine().ifPresent(reason -> {
+            throw new Skipped(reason);
+        });
+    }
 
     /** The reasons for which the cluster has no lossy disks and no private network come with their remedies. */
     static List<String> gaps(Case c, Target target, Optional<String> noDisks, Optional<String> noNetwork) {
