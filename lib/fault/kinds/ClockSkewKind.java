@@ -25,7 +25,7 @@ final class ClockSkewKind extends FaultKind {
     @Override
     public Optional<String> unavailable(Deployment deployment, ScheduleStep step) {
         Node process = deployment.node(step.number(0)).process();
-        if (process.pid() > 0) return process.clock().unavailable();
+        if (process.incarnation() > 0) return process.clock().unavailable();
         return Optional.of("only a process on this machine can get another clock");
     }
 

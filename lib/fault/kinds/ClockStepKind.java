@@ -27,7 +27,8 @@ final class ClockStepKind extends FaultKind {
     @Override
     public Optional<String> unavailable(Deployment deployment, ScheduleStep step) {
         BreakableNode node = deployment.node(step.number(0));
-        if (node.process().pid() <= 0) return Optional.of("only a process on this machine can get another clock");
+        if (node.process().incarnation() <= 0)
+            return Optional.of("only a process on this machine can get another clock");
         return node.process()
                 .clock()
                 .unavailable()
