@@ -30,10 +30,10 @@ class ClientLibraries {
             try (var response = cluster.node(3).okHttp().newCall(get.build()).execute()) { // an OkHttpClient
                 c.check("get.has-the-body", response.body().string(), containsString("meow"));
                 c.check("get.has-the-etag", response.header("etag"), is(put.eTag()));
+                long tookMs = response.receivedResponseAtMillis() - response.sentRequestAtMillis();
+                c.check("get.waits-for-a-slow-link", tookMs, greaterThanOrEqualTo(500L));
             }
         });
-        var write = cluster.node(3).blobs().put("dog.txt", c.bytes(4)); // it needs a second replica
-        c.check("put.waits-for-a-slow-link", write.tookMs(), greaterThanOrEqualTo(500L));
         var records = cluster.jedis().keys("*:" + cluster.config().namespace() + ":nodes:*"); // a Jedis
         c.check("registry.lists-all-nodes", records, hasSize(cluster.nodes().size()));
     }
