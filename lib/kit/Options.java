@@ -97,7 +97,8 @@ public final class Options {
     Tamper tamper;
     @Option(names = "--tlc-jar", paramLabel = "FILE", description = "TLC jar to use (TLA2TOOLS_JAR)")
     Path tlcJar;
-    @Option(names = "--toxiproxy-bin", paramLabel = "FILE", description = "Toxiproxy to start for link faults (TOXIPROXY_BIN); default: embedded, the built-in proxies")
+    @Option(names = "--toxiproxy-bin", paramLabel = "FILE",
+        description = "Toxiproxy to start for link faults (TOXIPROXY_BIN); default: embedded, the built-in proxies")
     String toxiproxyBin;
     @Option(names = "--include-s3", description = "enable cases that archive to an external S3 server")
     boolean includeS3;

@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 /** The system calls that each listener has asked for. One filter stops a thread for all, and this tells them apart. */
 final class Subscriptions {
     private final List<SyscallRule> rules = new ArrayList<>();
-    /** By the number of the call, in the order of the listeners. */
+    /** The subscriptions to each call number, in the order of their listeners. */
     private final Map<Integer, List<Subscription>> byNumber = new HashMap<>();
 
     private record Subscription(TraceListener listener, List<SyscallRule> rules) {

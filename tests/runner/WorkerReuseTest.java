@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A case that was cut short may have left threads that nobody can see, so its worker takes no other. */
+/** A worker is retired after an aborted case or a leftover, since virtual threads may still be running in it. */
 @Tag("long")
 class WorkerReuseTest {
     private static final String NOTE_WORKER = """

@@ -29,7 +29,7 @@ public final class RealToxiproxy implements AutoCloseable {
         this.folder = folder;
     }
 
-    /** Of TOXIPROXY_BIN; a test that needs it is skipped without. */
+    /** The program that TOXIPROXY_BIN names. The calling test is skipped if that variable names none. */
     public static String binary() {
         String named = new Options().toxiproxyBin().orElse(ToxiproxyServer.EMBEDDED);
         assumeTrue(!named.equals(ToxiproxyServer.EMBEDDED), "no Toxiproxy: TOXIPROXY_BIN names none");

@@ -40,14 +40,14 @@ public record ConfigNode(int line, String key, Object value, JsonNode scalar) {
         return new ConfigNode(line, key, otherValue, otherScalar);
     }
 
-    /** Of an empty file the value is none. {@link YamlEvents} has the limits. */
+    /** Reads within the limits of {@link YamlEvents}. An empty file gives a node without a value. */
     public static ConfigNode readYaml(Path file) throws IOException {
         var events = new YamlEvents(file);
         if (!PARSED.containsKey(events.text())) PARSED.put(events.text(), new YamlReader(events).read());
         return PARSED.get(events.text());
     }
 
-    /** Of an empty file the value is none. */
+    /** An empty file gives a node without a value. */
     public static ConfigNode readJson(Path file) throws IOException {
         try (JsonParser in = Json.MAPPER.createParser(TextFile.typed(file))) {
             if (in.nextToken() == null) return emptyFile(1);

@@ -68,8 +68,12 @@ public record CaseStack(Path caseFile) {
         return Stream.of(ExceptionUtils.getRootCause(error).getStackTrace())
                 .filter(CaseStack::isOfKit)
                 .findFirst()
-                .map(frame -> " at " + frame.getFileName() + ":" + frame.getLineNumber())
+                .map(CaseStack::placeOf)
                 .orElse("");
+    }
+
+    static String placeOf(StackTraceElement frame) {
+        return " at " + frame.getFileName() + ":" + frame.getLineNumber();
     }
 
     private static boolean isOfKit(StackTraceElement frame) {

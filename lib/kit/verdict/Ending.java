@@ -51,7 +51,7 @@ public record Ending(Verdict verdict, String reason, Cause cause) {
     public static String at(Throwable e) {
         for (StackTraceElement frame : e.getStackTrace())
             if (frame.getFileName() != null && !frame.getClassName().contains("."))
-                return " at " + frame.getFileName() + ":" + frame.getLineNumber();
+                return CaseStack.placeOf(frame);
         return CaseStack.inKit(e);
     }
 }

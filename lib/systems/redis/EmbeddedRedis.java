@@ -21,7 +21,10 @@ import kit.Unchecked;
 import kit.cleanup.Lifeline;
 import redis.embedded.RedisExecProvider;
 
-/** The redis-server inside org.signal:embedded-redis, which needs no installed library. It is unpacked once, and runs as a process of its own. */
+/**
+ * The redis-server inside org.signal:embedded-redis, which needs no installed library. It is unpacked once, and runs
+ * as a process of its own.
+ */
 final class EmbeddedRedis {
     private static final Duration START_LIMIT = Duration.ofSeconds(5);
     private static final String PROGRAM = "redis-server";
@@ -57,7 +60,8 @@ final class EmbeddedRedis {
     /** The name of the jar's entry for a machine. */
     static String build(String system, String processor) {
         if (!SYSTEMS.containsKey(system) || !PROCESSORS.containsKey(processor))
-            throw new Skipped("there is no embedded Redis for " + system + " on " + processor + "; start a Redis and give --redis-url");
+            throw new Skipped("there is no embedded Redis for " + system + " on " + processor
+                + "; start a Redis and give --redis-url");
         return PROGRAM + "-7.0.15-" + SYSTEMS.get(system) + "-" + PROCESSORS.get(processor);
     }
 

@@ -52,7 +52,9 @@ class ShellTest {
     @Test void linesOfACaseWorkAndChecksTellAtOnce() throws Exception {
         var ended = shell("""
             byte[] body = c.bytes(1000)
-            c.requireWithin(java.time.Duration.ofMinutes(1), "nodes.are-warm", () -> node(1).blobs().put("warm" + System.nanoTime(), body).status() + " " + node(3).blobs().get("none").status(), is("201 404"))
+            c.requireWithin(java.time.Duration.ofMinutes(1), "nodes.are-warm", \
+            () -> node(1).blobs().put("warm" + System.nanoTime(), body).status() \
+            + " " + node(3).blobs().get("none").status(), is("201 404"))
             var put = node(1).blobs().put("a/b", body)
             c.check("put.answers-201", put.status(), is(201))
             faults.kill(2)
